@@ -14,8 +14,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! Saylau never guesses where the files or the law leave something open. The [`Error`] then has a [`Question`] with the
-//! answers that settle it:
+//! Saylau guesses the layout of an unfamiliar file, and can be wrong: check the [`Reading`]. Where it sees several
+//! readings, or the law leaves something open, the [`Error`] has a [`Question`] with the answers that settle it:
 //!
 //! ```
 //! use saylau::{Date, Election, Input, Kind, Language};

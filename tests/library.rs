@@ -304,7 +304,7 @@ fn a_finding_blocks_until_it_is_accepted_with_a_reason() {
 fn the_guards_of_the_command_hold_for_the_library() {
     let (votes, other) = (Input::bytes("a.csv", "candidate,votes\nAsh,70\nElm,30\n"), || Input::bytes("b.csv", TIE));
     let of = || president().ballots(votes.clone());
-    for (election, said) in [
+    for (election, said) in vec![
         (president(), "has no votes"),
         (Election::stored(other()), "this is not a folder"),
         (of().voters(90), "100 ballots but only 90 voters"),

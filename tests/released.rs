@@ -259,7 +259,13 @@ fn every_key_that_tally_and_inspect_printed_is_still_there() {
             let in_folder = |word: &str| if folder.join(word).is_file() { folder.join(word) } else { word.into() };
             let now: Value = serde_json::from_str(&done(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
             let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
-            let lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
+            let mut lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
+            // Documented headers are no assumption, and an empty list shows no keys of its entries.
+            if now["assumed"].as_array().is_some_and(Vec::is_empty) {
+                let of_assumptions =
+                    [".assumed[]", ".findings[].values.kk", ".findings[].values.ru", ".findings[].values.en"];
+                lost.retain(|key| !of_assumptions.iter().any(|prefix| key.starts_with(prefix)));
+            }
             assert_eq!((lost, votes(&now)), (Vec::new(), votes(&then)), "{call}");
         }
     }

@@ -1,7 +1,10 @@
 //! Tables of totals: known headers bind, one thing has one name, and nothing that a person gives is passed over.
 
+mod controls;
 mod damage;
+mod law;
 mod literal;
+mod paper;
 mod stated;
 
 use std::collections::BTreeMap;
@@ -49,6 +52,21 @@ impl Election {
         fs::write(self.folder.path().join(argument.rsplit('=').next().unwrap()), text).unwrap();
         self.arguments.push(argument.to_owned());
         self
+    }
+
+    /// Runs any command in its folder.
+    fn run(&self, command: &str) -> Run {
+        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        program.current_dir(&self.folder).env("LC_ALL", "C").args(command.split(' '));
+        Run::from(program.output().unwrap())
+    }
+
+    /// A command succeeds, and prints this text.
+    #[track_caller]
+    fn says(&self, command: &str, text: &str) -> String {
+        let run = self.run(command);
+        assert!(run.code == Some(0) && run.said().contains(text), "{command}\n{}", run.said());
+        run.said()
     }
 
     fn certify(&self, more: &[&str]) -> Certified {

@@ -51,7 +51,7 @@ fn a_president_in_two_rounds_fits_a_screen_with_ballots_and_turnout() {
         "Ballots 460 500",
         "Turnout 57.50% 62.50%",
         "A first-round win needed 251 votes. Runoff percentages are of 453 valid votes.",
-        "Assumed: no candidate is missing, and there are only 4 stations.",
+        "Basis: columns stated, ballot paper as found, ballots not reconciled.",
         "Decided by the law in force from 7 October 1998, which Saylau has only in part.",
         "Wrote out/report.html and out-election/.",
         "SHA-256 ",

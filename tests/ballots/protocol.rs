@@ -69,7 +69,7 @@ fn nothing_is_established_that_was_only_assumed() {
         let (signed, annexes) = protocol(&Desk::new(), &table, PRESIDENT);
         assert_eq!(signed.contains("stations counted|2|"), are_stations, "{signed}");
         assert!(["nvalid", "Turnout", "are only"].iter().all(|assumed| !signed.contains(assumed)), "{signed}");
-        has(&annexes, &["state no invalid ballots", if are_stations { "only 2 stations" } else { "only 2 places" }]);
+        has(&annexes, &["state no invalid ballots", "ballots not reconciled"]);
     }
 }
 

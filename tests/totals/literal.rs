@@ -233,3 +233,18 @@ fn names_are_compared_however_many_there_are() {
         format!("station,candidate,votes\n{others}1,Irina Belova,900\n1,Elm,700\n2,Irina Belowa,910\n2,Elm,710\n");
     Election::of(&PRESIDENT, &table).stops(&[], "Irina Belowa");
 }
+
+#[test]
+fn a_first_station_may_look_like_the_numbers_of_the_columns() {
+    let election =
+        |next: u8| Election::of(&PRESIDENT, &format!("station,Ash,Elm,Fir\n1,2,3,4\n{next},11,6,2\n12,9,8,3\n"));
+    assert_eq!(election(5).certify(&[]).votes, "Ash 22, Elm 17, Fir 9");
+    assert_eq!(election(1).certify(&[]).votes, "Ash 20, Elm 14, Fir 5");
+    election(11).finds(&[], "if it is station 1");
+}
+
+#[test]
+fn spoilt_ballots_under_any_word_are_reported_once() {
+    let table = "station,candidate,votes\n1,Ash,50\n1,Elm,40\n1,Rejected ballots,6\n1,Rejected ballots,6\n2,Ash,31\n2,Elm,30\n2,Rejected ballots,1\n";
+    Election::of(&PRESIDENT, table).stops(&[], "a.csv:5");
+}

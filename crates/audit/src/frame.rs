@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, ContestCount, Count, Overflow, StationCount};
-use saylau_tally::law::{Assertion, Edition, NoAssertions, assertions};
+use saylau_tally::law::{Assertion, NoAssertions, assertions};
 use saylau_tally::message::ToMessage;
 use saylau_tally::text::Id;
 
@@ -258,10 +258,10 @@ fn asserted(record: &Record, contest: &Id, scope: &Scope) -> Result<Vec<Assertio
     if record.provisional {
         return Err(Refusal::Provisional);
     }
-    let edition = Edition::named(&record.edition.name);
+    let edition = record.edition.law();
     let edition = edition.ok_or_else(|| Refusal::Edition(record.edition.name.clone()))?;
     let wanted = (contest, scope.constituency.as_ref());
-    let found = assertions(&record.election, &record.sums, &record.results, edition, wanted);
+    let found = assertions(&record.election, &record.sums, &record.results, &edition, wanted);
     let found = found.map_err(|reason| Refusal::NoAssertions { contest: contest.clone(), reason })?;
     if found.is_empty() { Err(Refusal::nothing(contest, scope)) } else { Ok(found) }
 }

@@ -32,9 +32,12 @@ pub(crate) struct Ballots {
     /// How many electors were present at the sitting that elects a senator
     #[arg(long, value_name = "N", value_parser = number)]
     present: Option<u64>,
-    /// The ballot paper: a table of names in their order. It may give code, constituency, party, who withdrew, the order of registration and the length of a list. Nobody else is a candidate
-    #[arg(long, value_name = "FILE")]
+    /// The ballot paper: names such as "Ash,Elm,Oak", or a table of them, which may give code, constituency, party, who withdrew, the order of registration and the length of a list. Nobody else is a candidate
+    #[arg(long, value_name = "NAMES|FILE")]
     candidates: Option<PathBuf>,
+    /// A control figure that the count must have: ballots=N, invalid=N or stations=N; or a table of them by place, round and contest
+    #[arg(long, value_name = "FIGURE=N|FILE")]
+    pub(crate) expect: Vec<PathBuf>,
     /// A value that marks a spoilt ballot
     #[arg(long, value_name = "WORD", allow_hyphen_values = true)]
     invalid: Vec<String>,
@@ -59,6 +62,8 @@ impl Ballots {
     pub(crate) fn add_to(&self, election: Election) -> Election {
         let is_table = |given: &&String| Voters::number(given).is_none() || Path::new(given).exists();
         let (table, number): (Vec<_>, Vec<_>) = self.voters.iter().partition(is_table);
+        let (paper, names): (Vec<_>, Vec<_>) = self.candidates.iter().partition(|given| given.exists());
+        let (controls, figures): (Vec<_>, Vec<_>) = self.expect.iter().partition(|given| given.exists());
         election
             .with_files(Election::second_round, &self.second_round)
             .with("second-date", self.second_date)
@@ -67,7 +72,10 @@ impl Ballots {
             .with_files(Election::voter_table, table)
             .with("voters", number)
             .with("present", self.present)
-            .with_files(Election::candidates, &self.candidates)
+            .with_files(Election::candidates, paper)
+            .with("candidates", names.iter().map(|names| names.display()))
+            .with_files(Election::control_figures, controls)
+            .with("expect", figures.iter().map(|figure| figure.display()))
             .with("invalid", &self.invalid)
             .with("same", &self.same)
             .with("amends-constitution", self.amends_constitution)

@@ -15,18 +15,19 @@ use saylau_tally::text::{Language, visible};
 use crate::advice;
 use crate::arguments::Lang;
 use crate::commission::Commission;
-use crate::drafting::{Drafting, WithOptions};
+use crate::drafting::Drafting;
 use crate::exit::{Exit, Failure, said};
 use crate::messages::{FileLines, MessageFormat, say_findings, say_refusal};
 use crate::output::{quiet, result_text};
 use crate::reading::{in_short, notes, shown, to_check};
 
 /// The options that `-h` shows, each in a line, so that it fits a screen.
-pub(crate) const USUAL: [(&str, &str); 14] = [
+pub(crate) const USUAL: [(&str, &str); 15] = [
     ("files", "Files of ballots or results, or an election's folder"),
     ("out", "The folder to write"),
     ("provisional", "Write the result although it cannot be certified"),
     ("steps", "Print every step with its arithmetic"),
+    ("law", "Another edition of the law, such as 1998"),
     ("json", "Print record.json"),
     ("lang", "The language to print in"),
     ("kind", "What is elected, by the law of Kazakhstan"),
@@ -36,7 +37,7 @@ pub(crate) const USUAL: [(&str, &str); 14] = [
     ("second_round", "The ballots or totals of the runoff"),
     ("second_date", "The day of the runoff"),
     ("voters", "How many may vote: a number or a table"),
-    ("candidates", "The ballot paper: a table of names"),
+    ("candidates", "The ballot paper: names, or a table of them"),
 ];
 
 const SHORT_EXAMPLE: &str = "\
@@ -79,9 +80,7 @@ pub(crate) struct Arguments {
     /// Sign the result too, with this private key of OpenSSH; once for each member at the table
     #[arg(long, value_name = "FILE", conflicts_with = "provisional")]
     key: Vec<PathBuf>,
-    /// Decide by another edition of the law than that of the election's day, such as 1998 or 2004-09-19
-    #[arg(long, value_name = "EDITION")]
-    law: Option<String>,
+
     /// What reads ballot files: the fast scanner, or the csv crate to check it; the result is the same
     #[arg(long, value_enum, default_value = "fast")]
     scanner: ScannerName,
@@ -127,7 +126,7 @@ fn say_reading(reading: &Reading, arguments: &Arguments, format: MessageFormat) 
 pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let lang = arguments.lang.into();
     let counted = arguments.drafting.with_progress(&arguments.files, |election| {
-        let election = election.with("law", &arguments.law).scanner(arguments.scanner.into());
+        let election = election.scanner(arguments.scanner.into());
         let election =
             election.option("provisional", arguments.provisional).option("merge-small", arguments.merge_small);
         arguments.commission.add_to(election).count()
@@ -226,8 +225,12 @@ fn summary(result: &ElectionResult, written: &Written, arguments: &Arguments, (f
         }
     }
     last.extend((!arguments.provisional && summary.is_final).then(|| render_protocol_command(&written.folder, lang)));
-    let law =
-        arguments.law.iter().flat_map(|law| ["--law", law]).chain(arguments.merge_small.then_some("--merge-small"));
+    let law = arguments
+        .drafting
+        .law
+        .iter()
+        .flat_map(|law| ["--law", law])
+        .chain(arguments.merge_small.then_some("--merge-small"));
     let again = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), out.as_os_str()];
     let again: Vec<OsString> = again.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
     last.extend(advice::after_the_runoff(record, &advice::typed(&again)).map(|next| next.get(lang).to_owned()));

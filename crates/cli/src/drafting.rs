@@ -24,6 +24,9 @@ pub(crate) struct Drafting {
     /// The day of voting, such as 2004-09-19
     #[arg(long, value_parser = day)]
     pub(crate) date: Option<Date>,
+    /// Decide by this edition of the law instead of the one in force on that day: 1998 has the 7% threshold and the Senate
+    #[arg(long, value_name = "EDITION")]
+    pub(crate) law: Option<String>,
     /// The election's identifier; by default its kind and day, or the name of the first file
     #[arg(long)]
     pub(crate) id: Option<String>,
@@ -77,6 +80,9 @@ pub(crate) struct By {
     /// The share needed: `7` for at least 7 per cent, `>50` for more than half, `>2/3`. `--bar` means the same
     #[arg(long = "threshold", alias = "bar", value_name = "SHARE")]
     pub(crate) bar: Option<String>,
+    /// The share of --voters who must cast a ballot, valid or not, in each round of a --rule: `>50`, `2/3`
+    #[arg(long, value_name = "SHARE")]
+    pub(crate) quorum: Option<String>,
     /// Whether the threshold is a share of all ballots or of the valid ones
     #[arg(long, value_parser = ["ballots", "valid"])]
     pub(crate) base: Option<String>,
@@ -171,7 +177,7 @@ pub(crate) fn of_files(
 impl Drafting {
     /// The election of some files, as the library takes it.
     pub(crate) fn election(&self, files: &[PathBuf]) -> Election {
-        let By { kind, rule, seats, bar, base, method } = &self.by;
+        let By { kind, rule, seats, bar, quorum, base, method } = &self.by;
         let election = of_files(files, &self.told, &self.opening, self.profile.as_deref(), self.reading)
             .option("kind", kind.name())
             .with("rule", rule.map(DraftRule::name))
@@ -179,6 +185,8 @@ impl Drafting {
             .with("threshold", bar)
             .with("base", base)
             .with("method", method)
+            .with("quorum", quorum)
+            .with("law", &self.law)
             .with("date", self.date)
             .with("id", &self.id)
             .with("title", &self.title)

@@ -1,10 +1,13 @@
 //! `saylau generate`: an election to rehearse with, made from the result of another.
 
+use std::fs::OpenOptions;
+use std::io::Write;
 use std::num::NonZeroU64;
 use std::path::PathBuf;
 
 use clap::ValueEnum;
 use saylau_ingest::{Options, load};
+use saylau_inspect::law_toml;
 use saylau_record::staging::Staging;
 use saylau_rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Given, Order, Settings, generate};
 use saylau_tally::message::say;
@@ -122,6 +125,12 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let settings = settings(arguments)?;
     let loaded = load(&arguments.folder, &Options { max_bytes: max_bytes(), ..Options::default() })
         .map_err(|error| error.in_folder(&arguments.folder))?;
+    if loaded.election.contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
+        return Err(say!(
+            "ranked ballots cannot be made up; rehearse with an election in which a ballot has one choice"
+        )
+        .into());
+    }
     let given = Given { election: &loaded.election, counts: &loaded.counts, decisions: &loaded.decisions };
     if arguments.out.symlink_metadata().is_ok() {
         return Err(GenerateError::Exists(arguments.out.clone()).into());
@@ -129,6 +138,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     // Files of a nation take a while, and a run that is killed meanwhile must leave nothing in the way of the next.
     let staging = Staging::of(&arguments.out)?;
     let generated = generate(given, &settings, &staging.join("folder"))?;
+    let law = law_toml(loaded.named_edition(), loaded.quorum());
+    OpenOptions::new().append(true).open(staging.join("folder/election.toml"))?.write_all(law.as_bytes())?;
     staging.put("folder", &arguments.out)?;
     let out = arguments.out.display();
     let mut next = format!("next: {}", certify_command(&arguments.out));

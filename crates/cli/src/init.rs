@@ -130,7 +130,10 @@ impl Begun {
 
 /// Begins an election of which there is no figure yet.
 fn begin(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> Result<Exit, Failure> {
-    let commission = &election.commission_toml()?;
+    if !arguments.drafting.ballots.expect.is_empty() {
+        return Err(say!("--expect checks a count; give it to `saylau certify` once the protocols are in").into());
+    }
+    let commission = &(election.law_toml()? + &election.commission_toml()?);
     guards::ranked_options_fit(election.choices())?;
     if arguments.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
         return Err(say!("a ranked count needs the ballots themselves; name their files").into());

@@ -34,18 +34,29 @@ pub(crate) struct Wanted {
 impl Wanted {
     /// Whether anybody asks who is elected.
     pub(crate) fn asks(&self) -> bool {
-        let Drafting { by: By { kind, rule, seats, bar, base, method }, date, title, .. } = &self.drafting;
+        let Drafting { by: By { kind, rule, seats, bar, base, method, .. }, date, law, title, .. } = &self.drafting;
         let of_rule = bar.is_some() || base.is_some() || method.is_some() || self.drafting.decisions.is_said();
-        let of_page = date.is_some() || title.is_some() || self.page.is_some() || self.steps;
+        let of_page = date.is_some() || law.is_some() || title.is_some() || self.page.is_some() || self.steps;
         *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || of_rule || of_page
     }
 
     /// What a person has to say first.
-    pub(crate) fn lacks(&self) -> Result<(), Failure> {
+    pub(crate) fn lacks(&self, prints_day: bool) -> Result<(), Failure> {
         if self.page.as_deref().and_then(Path::extension).is_some_and(|ending| ending.eq_ignore_ascii_case("pdf")) {
             return Err(say!("--page writes a web page, such as result.html; a browser can print it as PDF").into());
         }
-        if self.asks() { guards::has_rule_and_day(self.drafting.election(&[]).choices()) } else { Ok(()) }
+        let Drafting { by, law, date, .. } = &self.drafting;
+        if law.is_some() && !by.elects() {
+            return Err(say!("--law needs what is elected, such as --kind president, majilis or senate").into());
+        }
+        if by.kind != DraftKind::Custom && law.is_none() && date.is_none() {
+            return Err(
+                say!("add the day of voting, such as --date 2024-06-09, or name the law, such as --law 1998").into()
+            );
+        }
+        // The day only selects the law, unless it is printed.
+        let needs_day = !by.elects() || prints_day || self.page.is_some();
+        if self.asks() && needs_day { guards::has_rule_and_day(self.drafting.election(&[]).choices()) } else { Ok(()) }
     }
 
     /// Decides the count of some files, as `certify` does, and writes the page where one is asked for.

@@ -35,6 +35,7 @@ const EXAMPLE: &str = "\
 Example:
   saylau tally ballots.csv
   saylau tally ballots.csv --kind president --date 1999-01-10
+  saylau tally lists.csv --kind majilis --law 1998
   saylau tally results.csv --contest Mayor
   saylau tally results.csv --rule plurality --seats 1 --date 2024-06-09 \\
       --page result.html
@@ -73,7 +74,7 @@ enum Format {
 
 pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let Arguments { files, wanted, lang, .. } = arguments;
-    wanted.lacks()?;
+    wanted.lacks(matches!(arguments.format, Format::Rctab))?;
     let (words, printed) = (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
     if matches!(printed, Format::Rctab) && !wanted.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
         return Err(say!("--format rctab needs --rule instant-runoff or --rule stv").into());

@@ -121,6 +121,7 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         KindFormat::MajilisList | KindFormat::KurultaiList => {
             let meant = *format.kind.get_ref() == KindFormat::KurultaiList;
             match (Edition::has_kurultai(file.date(&election.date)?), meant) {
+                _ if election.law.edition.is_some() => ContestKind::MajilisList,
                 (true, false) => return Err(other_chamber(file, format, KURULTAI, "kurultai-list")),
                 (false, true) => return Err(other_chamber(file, format, MAJILIS, "majilis-list")),
                 _ => ContestKind::MajilisList,

@@ -17,6 +17,7 @@ use toml::Spanned;
 use toml::value::Datetime;
 
 use super::layouts::SourceFormat;
+use super::premises::{ControlFigures, LawFormat, ReadingFormat};
 use super::values::{Name, OneOrMany};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::opening::Encoding;
@@ -52,6 +53,12 @@ pub(crate) struct ElectionFormat {
     pub assumption: Vec<AssumptionFormat>,
     #[serde(default)]
     pub warning: Vec<AssumptionFormat>,
+    #[serde(default)]
+    pub law: LawFormat,
+    #[serde(default)]
+    pub reading: Vec<ReadingFormat>,
+    #[serde(default)]
+    pub expect: Vec<Spanned<ControlFigures>>,
     pub calendar: Option<CalendarFormat>,
     pub commission: Option<Spanned<CommissionFormat>>,
     pub corrections: Option<CorrectionsFormat>,

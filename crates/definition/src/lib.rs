@@ -21,6 +21,7 @@ mod described;
 mod format;
 mod layouts;
 mod parties;
+mod premises;
 mod profile;
 mod ranked;
 mod row_rules;
@@ -52,6 +53,8 @@ use self::format::BelowFormat;
 #[doc(hidden)]
 pub use self::format::Original;
 pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
+#[doc(hidden)]
+pub use self::premises::{ControlFigures, Premises};
 pub use self::sources::{
     BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings,
     WideLayout,
@@ -160,6 +163,7 @@ pub struct ElectionFile {
     warnings: OnceLock<Vec<Text>>,
     originals: OnceLock<Vec<Original>>,
     unstated: OnceLock<Vec<Unstated>>,
+    premises: OnceLock<Premises>,
 }
 
 impl std::ops::Deref for ElectionFile {
@@ -183,6 +187,7 @@ impl ElectionFile {
             warnings: OnceLock::new(),
             originals: OnceLock::new(),
             unstated: OnceLock::new(),
+            premises: OnceLock::new(),
         })
     }
 
@@ -204,6 +209,12 @@ impl ElectionFile {
         self.unstated.get().map_or(&[], Vec::as_slice)
     }
 
+    /// What the result rests on besides its files. Read the settings first.
+    #[doc(hidden)]
+    pub fn premises(&self) -> &Premises {
+        self.premises.get_or_init(Premises::default)
+    }
+
     /// A place in the file, as findings name it.
     pub fn place(&self, span: Range<usize>) -> Place {
         let spot = self.spot(span);
@@ -217,9 +228,7 @@ impl ElectionFile {
         let format = format::ElectionFormat { source, ..format };
         let parties = parties::read(self, &format)?;
         let (contests, contest_settings) = contests::read(self, &format, &parties)?;
-        let unstated =
-            format.contest.iter().map(|one| unstated::read(self, one.get_ref())).collect::<Result<_, _>>()?;
-        self.unstated.get_or_init(|| unstated);
+
         let election = Election {
             id: self.id(&format.id)?,
             title: self.name(&format.title)?,
@@ -229,6 +238,11 @@ impl ElectionFile {
             parties,
             contests,
         };
+        let premises = premises::read(self, &format, &election)?;
+        self.premises.get_or_init(|| premises);
+        let unstated =
+            format.contest.iter().map(|one| unstated::read(self, one.get_ref())).collect::<Result<_, _>>()?;
+        self.unstated.get_or_init(|| unstated);
         let stations = self.stations(&format)?;
         let reported = self.reported(&format, stations)?;
 

@@ -114,7 +114,7 @@ fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: RuleName) -
     Ok(())
 }
 
-fn read_bar(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<Bar, Error> {
+pub(super) fn read_bar(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<Bar, Error> {
     let bar = format.get_ref();
     match (&bar.more_than, &bar.not_less_than) {
         (Some(share), None) => Ok(Bar::MoreThan(read_share(file, share)?)),

@@ -661,4 +661,10 @@ saylau_tally::message::texts! {
     "{present} {present|elector is|electors are} present, but there {entitled|is|are} only {entitled}"
         "{present} таңдаушы келген, ал олардың барлығы {entitled}"
         "{present|присутствует|присутствуют|присутствуют} {present} {present|выборщик|выборщика|выборщиков}, а всего их {entitled}"
+    "there is no such edition of the law"
+        "заңның мұндай редакциясы жоқ"
+        "такой редакции закона нет"
+    "this table needs `ballots`, `invalid` or `stations`"
+        "бұл кестеге `ballots`, `invalid` не `stations` керек"
+        "в этой таблице нужен ключ `ballots`, `invalid` или `stations`"
 }

@@ -21,7 +21,8 @@ pub struct Unstated {
 }
 
 pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<Unstated, Error> {
-    let mut unstated = Unstated { invalid_is_zero: contest.unstated_invalid.is_some(), present: Vec::new() };
+    let invalid_is_zero = contest.unstated_invalid.is_some() || file.premises().quorum.is_some();
+    let mut unstated = Unstated { invalid_is_zero, present: Vec::new() };
     for constituency in &contest.constituency {
         let Some(written) = &constituency.present else { continue };
         let present = *written.get_ref();

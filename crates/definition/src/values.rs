@@ -53,6 +53,7 @@ impl<'de> Deserialize<'de> for Name {
 }
 
 /// One value or a list of at least one, each with its place.
+#[derive(Clone, Debug)]
 pub struct OneOrMany<T>(pub Vec<Spanned<T>>);
 
 /// The values of a key that may be left out.

@@ -32,6 +32,7 @@ pub mod doubts;
 pub mod grouped;
 pub mod inputs;
 mod load;
+mod premises;
 mod rankings;
 pub mod readers;
 mod register;

@@ -26,6 +26,7 @@ use crate::doubts::{
 };
 use crate::grouped::{Digests, DraftHints, Grouped};
 use crate::inputs::{Inputs, RowCounts};
+use crate::premises;
 use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
@@ -278,13 +279,13 @@ fn run_pipeline(
         || completeness::check(&scope, &election, &counts, &assembled.aside),
         || alike::check(&scope, &election, &counts),
     );
-    findings.extend(incomplete);
-    findings.extend(alike);
+    findings.extend(incomplete.into_iter().chain(alike));
     findings.extend(check_election_date(file, &settings)?);
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
     counts.iter().try_for_each(check_no_overflow)?;
     findings.extend(impossible::check(&election, &counts));
-    findings.extend(invalid::check(&election, &counts, &filled, &settings.decisions));
+    findings.extend(invalid::check(&scope, &election, &counts, &filled));
+    premises::check(&scope, &election, &counts, &mut findings);
     findings.extend(uncounted::findings(&unused, &settings, &election, &counts));
     let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);

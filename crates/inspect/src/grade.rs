@@ -15,6 +15,7 @@ use crate::draft::column_names;
 use crate::given::role_of;
 use crate::shown::{self, column_word, joined, sanitized};
 use crate::taken::TableReading;
+use crate::totals::percentages::missing_votes;
 use crate::{DraftChoices, DraftKind, Role};
 
 /// The votes count as confirmed if they add up at this percentage of the stations. The others are reported.
@@ -38,7 +39,7 @@ pub(crate) fn describe_evidence(taken: &TableReading, counted: Option<&Loaded>) 
         say!("A total in the file is not the sum of its rows.")
     } else if !taken.table_roles().totals.is_empty() || taken.contests().all(has_total) {
         say!("The votes add up to the totals in the file.")
-    } else if let Some(shares) = taken.reading.percentages(taken.table) {
+    } else if let Some(shares) = taken.reading.percentages(taken.table).filter(|_| missing_votes(taken).is_none()) {
         sanitized(&say!("The votes agree with the percentages in “{}”.", shares.name))
     } else if confirmed > 0 {
         say!("The votes add up to the ballots in only {confirmed} of {all} places.")

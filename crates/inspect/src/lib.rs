@@ -37,6 +37,7 @@ mod given;
 mod grade;
 mod in_short;
 mod inspected;
+mod law;
 mod ledger;
 mod members;
 mod near;
@@ -63,7 +64,7 @@ mod typed_lists;
 use saylau_tally::finding::ReadAs;
 
 #[doc(hidden)]
-pub use self::amend::Decisions;
+pub use self::amend::{Controls, Decisions};
 #[doc(hidden)]
 pub use self::ballots::{Hints, Voters};
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
@@ -76,6 +77,8 @@ pub use self::forms::{Form, Turned};
 pub use self::inspected::inspect;
 #[doc(hidden)]
 pub use self::inspected::{View, view};
+#[doc(hidden)]
+pub use self::law::law_toml;
 #[doc(hidden)]
 pub use self::members::Members;
 #[doc(hidden)]

@@ -1,6 +1,11 @@
 //! Rules out quickly that two names are spellings of one, so that all pairs of many names can be compared.
 
+use std::collections::BTreeSet;
+
 use saylau_sheets::alike::fold;
+use saylau_sheets::nearest::nearest;
+
+use crate::totals::may_be_same_name;
 
 /// The most pairs of neighbouring letters that two typos destroy.
 const MAX_LOST_PAIRS: u32 = 4;
@@ -31,6 +36,22 @@ impl Sketch {
     }
 }
 
+pub(crate) fn folded_words(name: &str) -> BTreeSet<String> {
+    name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
+}
+
+/// Whether two names differ only in numbers or single letters, as `Group A` and `Group B` do. Those are there to tell
+/// them apart.
+pub(crate) fn differ_by_label(one: &str, other: &str) -> bool {
+    let (one, other) = (folded_words(one), folded_words(other));
+    let is_label = |word: &String| word.chars().count() < 2 || word.contains(char::is_numeric);
+    !one.is_subset(&other) && !other.is_subset(&one) && one.symmetric_difference(&other).all(is_label)
+}
+
+/// The one of `names` that a `written` name most likely stands for.
+pub(crate) fn meant_by<'n>(written: &str, names: impl Iterator<Item = &'n str> + Clone) -> Option<&'n str> {
+    names.clone().find(|name| may_be_same_name(written, name)).or_else(|| nearest(written, names))
+}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -69,6 +69,7 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
     };
     let files =
         files::expand(&[folder.to_owned()])?.into_iter().filter(|file| *file != path).filter_map(named).collect();
+    let request = &Request { edition: request.edition.or(loaded.named_edition()), ..request.clone() };
     let mut plan = Plan::new(Draft { toml, files, ..Draft::default() }, Ok(loaded));
     plan.is_stored = true;
     let paths = request.hints.second_round.clone();

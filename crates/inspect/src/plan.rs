@@ -11,6 +11,8 @@ use std::path::{Path, PathBuf};
 
 use crate::draft::in_memory_input;
 use crate::shown::Shown;
+use crate::{Controls, law_toml};
+use jiff::civil::Date;
 use saylau_ingest::grouped::{Digests, Grouped};
 use saylau_ingest::{Loaded, Options};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -50,6 +52,12 @@ pub struct Request<'a> {
     pub decisions: &'a Decisions,
     /// The edition of the law to apply; by default the one in force on polling day.
     pub edition: Option<&'static Edition>,
+    /// The day of voting, if the user gave it. `choices` may have a stand-in.
+    pub day: Option<Date>,
+    /// The share of the voters who must cast a ballot under a custom rule.
+    pub quorum: Option<&'a str>,
+    /// The figures that the count must have.
+    pub controls: &'a Controls,
     /// The workbook sheets to read; all if empty.
     pub sheets: &'a [String],
     /// The `--only` and `--skip` row filters.
@@ -64,7 +72,7 @@ pub struct Request<'a> {
     pub purpose: Purpose,
     /// Whether the digests of ballot files need to be computed.
     pub digests: Digests,
-    /// The commission's TOML section, to append to `election.toml`.
+    /// The commission and any further tables to append to `election.toml`.
     pub commission: &'a str,
 }
 
@@ -129,9 +137,9 @@ pub struct Plan {
 }
 
 impl<'a> Request<'a> {
-    /// The law by which the files are read and decided: the one that is named, else that of polling day.
-    pub(crate) fn law(&self) -> Option<&'static Edition> {
-        self.edition.or_else(|| self.choices.date.and_then(Edition::on))
+    /// The tables that options name. They hold no votes, though they may lie among the files that do.
+    pub(crate) fn side_tables(&self) -> impl Iterator<Item = InputPath> {
+        self.hints.tables().chain(self.controls.tables.iter().cloned())
     }
 
     /// A request to add up the votes in `paths`, with defaults for all other options.
@@ -141,7 +149,7 @@ impl<'a> Request<'a> {
         choices: &DraftChoices,
         options: &Options<'a>,
     ) -> Self {
-        static UNSAID: std::sync::LazyLock<(Hints, Decisions)> = std::sync::LazyLock::new(Default::default);
+        static UNSAID: std::sync::LazyLock<(Hints, Decisions, Controls)> = std::sync::LazyLock::new(Default::default);
         let mut choices = choices.clone();
         for (chosen, looked) in [
             (&mut choices.encoding, look.encoding),
@@ -154,6 +162,9 @@ impl<'a> Request<'a> {
             paths,
             store: paths.first().map(|path| path.store().clone()).unwrap_or_default(),
             look: InspectOptions { described: choices.describe_votes(), max_bytes: options.max_bytes, ..*look },
+            day: choices.date,
+            quorum: None,
+            controls: &UNSAID.2,
             choices,
             hints: &UNSAID.0,
             decisions: &UNSAID.1,
@@ -268,7 +279,11 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
         .iter()
         .map(|path| rereadable(path, &mut piped))
         .collect::<Result<Vec<_>, _>>()?;
-    let mut plan = parts::plan_request(&Request { paths: &paths, ..request.clone() })?;
+    let commission = &(law_toml(request.edition, request.quorum) + request.commission);
+    let mut fitted = Request { paths: &paths, commission, ..request.clone() };
+    fitted.fit_to_law()?;
+    let mut plan = parts::plan_request(&fitted)?;
+    plan.reading.lines.extend(fitted.other_law_note());
     if request.is_strict {
         plan.check_strict(request)?;
     }
@@ -326,7 +341,7 @@ fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
             }
             None => return Ok(None),
         };
-    draft.toml.push_str(request.commission);
+    draft.toml.extend([&Ledger::default().reading_toml(Some(false)), request.commission]);
     let reading = shown::by_profile(profile.name(), &loaded);
     let decides = matches!(purpose, Purpose::Outcome | Purpose::Result) && is_countable(&draft);
     let count =

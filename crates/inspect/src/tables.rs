@@ -345,7 +345,8 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     ledger.ensure_settled(&first.open.called(), request.is_strict)?;
     let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
-    let commission = ledger.toml() + request.commission;
+    let is_given = listed.is_some() || request.choices.answers();
+    let commission = ledger.reading_toml(Some(is_given)) + &ledger.toml() + request.commission;
     let mut plan = count_classified(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
     plan.reading.lines.extend(skipped);
     plan.reading.add_loose_ends(&ledger);

@@ -239,7 +239,8 @@ impl<'t> TableReading<'t> {
         let headed =
             |columns: &[usize]| column_names(columns.iter().map(|at| (at + 1, self.table.columns[*at].name.as_str())));
         let (votes, names) = (headed(&roles.votes), headed(&roles.choices));
-        let is_said = |at: &usize| role_of(&self.open.given, *at).is_some();
+        let is_said =
+            |at: &usize| role_of(&self.open.given, *at).or_else(|| self.open.statement.as_ref()?.role(*at)).is_some();
         let first = if self.is_chosen || roles.choices.iter().chain(&roles.votes).all(is_said) {
             None
         } else if self.reading.facts.ballots {

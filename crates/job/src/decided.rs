@@ -1,5 +1,6 @@
 //! An election read and decided: what `certify` writes and `verify` compares with.
 
+use std::borrow::Cow;
 use std::path::Path;
 
 use saylau_ingest::{Loaded, Options, load_folder};
@@ -20,7 +21,7 @@ use crate::Error;
 pub struct Decided {
     /// What was read and counted.
     pub loaded: Loaded,
-    edition: &'static Edition,
+    edition: Cow<'static, Edition>,
     sums: Vec<ContestSums>,
     results: Vec<ContestResult>,
     /// What an earlier election gave, where the election's file names its result.
@@ -36,7 +37,8 @@ impl Decided {
 
     /// The same for an election that is read already; errors point into the folder.
     pub fn of_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
-        let edition = edition.or_else(|| in_force(&loaded.election)).ok_or_else(|| no_edition(&loaded.election))?;
+        let edition = edition.or(loaded.named_edition()).or_else(|| in_force(&loaded.election));
+        let edition = loaded.law(edition.ok_or_else(|| no_edition(&loaded.election))?);
         let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>()?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
             let wrong = |reason: Message| Error::from(say!("{}: {reason}", folder.join(path).display()));
@@ -46,7 +48,7 @@ impl Decided {
         let mut decided = Self { loaded, edition, sums, results: Vec::new(), previous };
         let Loaded { election, rankings, decisions, .. } = &decided.loaded;
         let kept = keep_paths(election, &mut decided.sums, rankings, decisions);
-        match kept.and_then(|()| decide_election(election, &decided.sums, decisions, edition)) {
+        match kept.and_then(|()| decide_election(election, &decided.sums, decisions, &decided.edition)) {
             Ok(results) => decided.results = results,
             // Without a folder there are only files and options, and the contests have no names that anybody knows.
             Err(law::Error::SecondRoundNotCalled { constituency, .. }) if folder.as_os_str().is_empty() => {
@@ -74,8 +76,8 @@ impl Decided {
     }
 
     /// The edition it was decided by.
-    pub fn edition(&self) -> &'static Edition {
-        self.edition
+    pub fn edition(&self) -> &Edition {
+        &self.edition
     }
 
     /// What the law makes of its contests.
@@ -87,7 +89,7 @@ impl Decided {
     pub fn certification(&self, provisional: bool) -> Result<Certification<'_>, Error> {
         Ok(Certification {
             election: &self.loaded.election,
-            edition: saylau_record::record::Edition::of(self.edition)?,
+            edition: saylau_record::record::Edition::of(&self.edition)?,
             counts: &self.loaded.counts,
             paths: &self.sums,
             expected: &self.loaded.expected,

@@ -29,6 +29,7 @@ pub(crate) enum Holds {
     SecondRound,
     Voters,
     Candidates,
+    Controls,
     Corrections,
     Commission,
     /// What another input or an option names.
@@ -81,6 +82,12 @@ impl Election {
     /// Gives the ballot paper: a table with a name in each row.
     pub fn candidates(self, input: Input) -> Self {
         self.replace(Holds::Candidates, input)
+    }
+
+    /// Gives a table of control figures by place, round and contest. For those of the whole election, set the
+    /// [option](Self::option) `expect`: `option("expect", "ballots=500")`.
+    pub fn control_figures(self, input: Input) -> Self {
+        self.add(Holds::Controls, input)
     }
 
     /// Gives a table of corrected figures.

@@ -28,6 +28,20 @@ pub(crate) fn fit_together(given: &Given) -> Result<(), Error> {
     if let Some((option, other, _)) = lacking.into_iter().find(|(.., lacks)| *lacks) {
         return Err(say!("{option} is used only together with {other}").into());
     }
+    match settings.quorum.as_deref() {
+        Some(_) if settings.choices.rule.is_none() => {
+            return Err(
+                say!("the law sets its own quorum; leave out --quorum, or name a --rule instead of a --kind").into()
+            );
+        }
+        Some(share) if share.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !share.ends_with('%') => {
+            return Err(say!(
+                "--quorum takes a percentage or a fraction: write 50 or 1/2 for half, or {share}% if that is meant"
+            )
+            .into());
+        }
+        _ => {}
+    }
     if hints.is_runoff && has_second {
         return Err(say!("--round 2 is for a runoff without its first round; leave it out").into());
     }
@@ -64,12 +78,12 @@ pub fn has_rule_and_day(choices: &DraftChoices) -> Result<(), Error> {
 }
 
 /// Refuses an option that the law or the rule does not use.
-pub(crate) fn uses_every_option(choices: &DraftChoices) -> Result<(), Error> {
+pub(crate) fn uses_every_option(choices: &DraftChoices, named: Option<&Edition>) -> Result<(), Error> {
     let (share, base) = (("--threshold", choices.bar.is_some()), ("--base", choices.base.is_some()));
     let (method, seats) =
         (("--method", choices.method.is_some()), ("--seats", choices.seats.is_some_and(|seats| seats != 1)));
     // The law fixes all seats but those that the lists of a maslikhat share, and a person may repeat what it says.
-    let has_these_seats = |kind| match (kind, choices.date.and_then(Edition::on)) {
+    let has_these_seats = |kind| match (kind, named.or_else(|| choices.date.and_then(Edition::on))) {
         (DraftKind::Maslikhat, edition) => edition.is_none_or(|edition| edition.maslikhat_lists().is_some()),
         (DraftKind::Majilis | DraftKind::MajilisList | DraftKind::KurultaiList, edition) => {
             edition.is_none_or(|edition| choices.seats == Some(edition.list_seats().value))
@@ -174,7 +188,8 @@ pub fn ask_about_numbers(loaded: &Loaded) -> Result<(), Error> {
 
 /// Ballots cannot show a quorum.
 pub(crate) fn has_voters_for_its_quorum(given: &Given, plan: &Plan) -> Result<(), Error> {
-    let has_quorum = matches!(given.settings.choices.kind, DraftKind::Senate | DraftKind::Referendum);
+    let has_quorum = given.settings.quorum.is_some()
+        || matches!(given.settings.choices.kind, DraftKind::Senate | DraftKind::Referendum);
     let mut constituencies =
         plan.count.iter().flat_map(|loaded| &loaded.election.contests).flat_map(|contest| &contest.constituencies);
     let has_voters = given.hints.voters.is_some() || constituencies.any(|one| one.entitled.is_some());

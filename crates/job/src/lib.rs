@@ -30,6 +30,7 @@ mod reading;
 mod result;
 mod settings;
 mod texts;
+mod typed_paper;
 mod verify;
 
 #[doc(hidden)]

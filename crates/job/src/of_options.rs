@@ -28,6 +28,9 @@ impl Given<'_> {
         };
         let blamed = InputError::new(error.kind(), file, message);
         match error.help_text() {
+            _ if written == "\"majilis-list\"" => {
+                blamed.help(say!("set --kind kurultai-list, or add --law 1998 for the Majilis and its 7% threshold"))
+            }
             Some(_) => blamed.help(Message::in_each_language(|language| as_options(&error, language))),
             None => blamed,
         }
@@ -44,6 +47,7 @@ impl Given<'_> {
             "date" => ("--second-date", hints.second_date?.to_string()),
             "kind" if choices.kind != DraftKind::Custom => ("--kind", choices.kind.name().to_owned()),
             "bar" => return Some(("--threshold", choices.bar.clone()?)),
+            "quorum" => return Some(("--quorum", settings.quorum.clone()?)),
             "present" => ("--present", hints.present?.to_string()),
             "id" => ("--id", choices.id.clone()?),
             "title" => ("--title", choices.title.clone()?),

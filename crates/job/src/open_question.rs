@@ -27,6 +27,9 @@ impl Question {
         if firsts.is_empty() {
             return Self::of_results(certification.election, certification.results);
         }
+        // The command takes one reason, so its advice accepts all findings at once.
+        let acceptable = firsts.iter().filter(|finding| !finding.lacks_figures());
+        let all: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
         let asked = |(finding, worded): (&saylau_tally::finding::Finding, Finding)| {
             let (accepts, may_be_accepted) = (say!("If the commission accepts it"), !finding.lacks_figures());
             let accepted = answer(&[("accept", &finding.code), ("reason", "TEXT")], accepts.clone());
@@ -34,7 +37,7 @@ impl Question {
                 text: Message::in_each_language(|language| worded.text(language)),
                 answers: may_be_accepted.then_some(accepted).into_iter().collect(),
                 choose: 1,
-                advice: may_be_accepted.then(|| (accepts, format!("--accept {} --reason TEXT", finding.code))),
+                advice: may_be_accepted.then(|| (accepts, format!("{} --reason TEXT", all.join(" ")))),
             }
         };
         firsts.iter().zip(Finding::all(&firsts, &[], certification.election)).map(asked).collect()
@@ -68,6 +71,7 @@ impl Unresolved<'_> {
         let lacks_order =
             determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
         let among: Vec<&str> = question.among.iter().map(Id::as_str).collect();
+        let is_one_sitting = election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1);
         let stated = |text: Message, option: &str, placeholder: &str| Question {
             answers: vec![answer(&[(option, placeholder)], text.clone())],
             advice: Some((text.clone(), format!("--{option} {placeholder}"))),
@@ -86,8 +90,8 @@ impl Unresolved<'_> {
                 say!(
                     "Say how many electors were present; for several regions, give --voters a table with the columns region, electors and present"
                 ),
-                "present",
-                "N",
+                if is_one_sitting { "present" } else { "voters" },
+                if is_one_sitting { "N" } else { "FILE" },
             ),
             (QuestionKind::MissingFigure, _) => return None,
             (QuestionKind::Reading, ["constitutional-amendment", _]) => {

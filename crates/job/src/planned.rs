@@ -2,6 +2,8 @@
 
 use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
+use saylau_inspect::Controls;
+use saylau_inspect::law_toml;
 use saylau_inspect::{
     ByProfile, Decisions, DraftChoices, DraftError, FirstRows, Hints, InspectOptions, Members, Plan, Profile, Purpose,
     Request, TallyError, View, Voters, continued, first_rows, plan, view,
@@ -13,6 +15,7 @@ use saylau_tally::message::{ToMessage, say};
 use crate::election::Holds;
 use crate::election_folder::TOML;
 use crate::settings::Settings;
+use crate::typed_paper;
 use crate::{Election, Error, edition_named, guards, input};
 
 /// A plan, and the store in which its files are.
@@ -37,6 +40,7 @@ pub(crate) struct Given<'e> {
     pub files: Vec<InputPath>,
     pub hints: Hints,
     pub decisions: Decisions,
+    pub controls: Controls,
     pub members: Option<InputPath>,
     pub edition: Option<&'static Edition>,
 }
@@ -56,13 +60,17 @@ impl Election {
         let hints = Hints {
             second_round: all(Holds::SecondRound),
             voters: all(Holds::Voters).pop().map(Voters::Table).or_else(|| settings.hints.voters.clone()),
-            candidates: all(Holds::Candidates).pop(),
+            candidates: match settings.named.iter().rfind(|(holds, _)| *holds == Holds::Candidates) {
+                Some((_, given)) => Some(typed_paper::table(given, &store)),
+                None => all(Holds::Candidates).pop(),
+            },
             ..settings.hints.clone()
         };
         let decisions = Decisions { corrections: all(Holds::Corrections).pop(), ..settings.decisions.clone() };
         let (files, members) = (all(Holds::Votes), all(Holds::Commission).pop());
         let edition = settings.law.as_deref().map(edition_named).transpose()?;
-        let given = Given { election: self, settings, store, files, hints, decisions, members, edition };
+        let controls = settings.controls.with_tables(all(Holds::Controls));
+        let given = Given { election: self, settings, store, files, hints, decisions, controls, members, edition };
         guards::fit_together(&given).map(|()| given)
     }
 
@@ -97,6 +105,12 @@ impl Election {
         self.given()?.commission()
     }
 
+    /// The lines that name the edition of the law and the quorum in `election.toml`.
+    #[doc(hidden)]
+    pub fn law_toml(&self) -> Result<String, Error> {
+        Ok(law_toml(self.given()?.edition, self.settings.quorum.as_deref()))
+    }
+
     /// What is elected, and how the files are to be read.
     #[doc(hidden)]
     pub fn choices(&self) -> &DraftChoices {
@@ -117,6 +131,8 @@ impl Given<'_> {
             || self.settings.profile.is_some()
             || self.decisions != Decisions::default()
             || self.members.is_some()
+            || !self.controls.is_empty()
+            || self.settings.quorum.is_some()
     }
 
     /// Whether a person says what the columns are, so that no profile is looked for.
@@ -176,7 +192,7 @@ impl Given<'_> {
         let Self { settings, hints, decisions, edition, .. } = self;
         let commission = &self.commission()?;
         guards::ranked_options_fit(&settings.choices)?;
-        guards::uses_every_option(&settings.choices)?;
+        guards::uses_every_option(&settings.choices, *edition)?;
         let profile = &self
             .profile(self.tells_columns() || (settings.choices.votes_each.is_some() && purpose == Purpose::Sums))?;
         let request = Request::new(&self.files, &self.look(), &settings.choices, &self.options());
@@ -192,6 +208,8 @@ impl Given<'_> {
             purpose,
             digests,
             commission,
+            controls: &self.controls,
+            quorum: settings.quorum.as_deref(),
             ..request
         }) {
             Ok(mut plan) => {

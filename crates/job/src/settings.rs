@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use saylau_ballots::Scanner;
+use saylau_inspect::Controls;
 use saylau_inspect::{Decisions, DraftChoices, DraftKind, DraftRule, Hints, RowFilter, Voters};
 use saylau_sheets::form::Keep;
 use saylau_tally::message::{Message, say};
@@ -29,6 +30,8 @@ pub(crate) struct Settings {
     /// The attached files that options name.
     pub named: Vec<(Holds, String)>,
     pub law: Option<String>,
+    pub quorum: Option<String>,
+    pub controls: Controls,
     pub is_provisional: bool,
     pub merges_small: bool,
     pub scanner: Scanner,
@@ -146,6 +149,12 @@ impl Settings {
             "commission-name" => self.commission_name = Some(value.text()?),
 
             "law" => self.law = Some(own),
+            "quorum" => self.quorum = Some(value.text()?),
+            "expect" if text.contains('=') => self
+                .controls
+                .state(text)
+                .ok_or_else(|| say!("--expect takes ballots=N, invalid=N, stations=N or a file, and not “{text}”"))?,
+            "expect" => self.named.push((Holds::Controls, value.text()?)),
             "provisional" => self.is_provisional = value.yes()?,
             "merge-small" => self.merges_small = value.yes()?,
             "max-bytes" => self.max_bytes = Some(value.positive()?),

@@ -57,9 +57,20 @@ impl Corrections {
         decisions: &[RecordedDecision],
         edition: &str,
     ) -> Result<Self, Error> {
+        Self::by(corrections, election, after, decisions, law::Edition::named(edition))
+    }
+
+    /// The same by an edition that may have the election's own quorum; `None` if the program lacks it.
+    #[doc(hidden)]
+    pub fn by(
+        corrections: &[Correction],
+        election: &Election,
+        after: &[ContestSums],
+        decisions: &[RecordedDecision],
+        edition: Option<&law::Edition>,
+    ) -> Result<Self, Error> {
         let refuse = |reason: String| Error::Document { file: "record.json", reason };
-        let edition = law::Edition::named(edition)
-            .ok_or_else(|| refuse(format!("there is no edition of the law called `{edition}`")))?;
+        let edition = edition.ok_or_else(|| refuse("there is no such edition of the law".to_owned()))?;
         let effect = law::effect(election, after, corrections, decisions, edition)
             .map_err(|misfit| refuse(misfit.to_string()))?;
         let made = corrections.iter().cloned().zip(effect.changed);
@@ -77,7 +88,8 @@ pub fn check(record: &Record, counts: &[ContestCount]) -> Option<Difference> {
     if let Some(broken) = broken_chain(&corrections, &record.election, counts) {
         return Some(broken);
     }
-    match Corrections::of(&corrections, &record.election, &record.sums, &record.decisions, &record.edition.name) {
+    let edition = record.edition.law();
+    match Corrections::by(&corrections, &record.election, &record.sums, &record.decisions, edition.as_deref()) {
         Ok(anew) if anew == *held => None,
         Ok(anew) => json_difference("corrections", &anew, held),
         Err(error) => Some(difference("record.json", "corrections", say!("corrections that fit"), error.to_string())),

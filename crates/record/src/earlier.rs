@@ -92,14 +92,14 @@ fn edition(value: &Value, day: Option<Date>) -> Option<Edition> {
 
 /// Explains the outcomes as this release does it. One that it does not come to stays as it is, for whoever checks.
 pub(crate) fn explain(record: &mut Record) {
-    let Some(edition) = law::Edition::named(&record.edition.name) else { return };
+    let Some(edition) = &record.edition.law() else { return };
     if let Ok(anew) = decide_election(&record.election, &record.sums, &record.decisions, edition) {
         explained(&mut record.results, anew);
     }
     (record.closeness, record.certainty) = record.nearness(edition);
     if let Some(held) = &mut record.corrections {
         let made: Vec<_> = held.made.iter().map(|made| made.correction.clone()).collect();
-        let anew = Corrections::of(&made, &record.election, &record.sums, &record.decisions, edition.name());
+        let anew = Corrections::by(&made, &record.election, &record.sums, &record.decisions, Some(edition));
         if let (Some(results), Some(anew)) = (&mut held.before.results, anew.ok().and_then(|anew| anew.before.results))
         {
             explained(results, anew);

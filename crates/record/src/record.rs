@@ -3,6 +3,7 @@
 //! It is self-contained. Whoever has it can run the law again on its sums, and whoever has the inputs too can make the whole
 //! of it again and compare the bytes. `docs/development/record.md` describes it for those who write a verifier of their own.
 
+use std::borrow::Cow;
 use std::path::Path;
 
 use jiff::civil::Date;
@@ -162,6 +163,13 @@ pub struct Edition {
 }
 
 impl Edition {
+    /// The edition of this name that the program has, with the election's own quorum.
+    #[doc(hidden)]
+    pub fn law(&self) -> Option<Cow<'static, law::Edition>> {
+        let quorum = self.parameters.iter().find(|parameter| parameter.key == law::Edition::OWN_QUORUM);
+        Some(law::Edition::named(&self.name)?.with_quorum(quorum.map(|quorum| quorum.value.as_str())))
+    }
+
     /// An edition of the law as a record holds it, with the digest of its parameters.
     pub fn of(edition: &law::Edition) -> Result<Self, Error> {
         let parameters = edition.parameters().to_vec();

@@ -7,7 +7,6 @@ use std::path::Path;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, SetAside, Severity};
-use saylau_tally::law::Edition;
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Id;
 
@@ -87,8 +86,8 @@ impl Documents {
         let inputs = digest::list_of(&sources);
         let rows_set_aside = u64::try_from(certification.set_aside.len()).unwrap_or(u64::MAX);
         let correct = |made| {
-            let (election, edition) = (certification.election, &certification.edition.name);
-            Corrections::of(made, election, &sums, certification.decisions, edition)
+            let (election, edition) = (certification.election, certification.edition.law());
+            Corrections::by(made, election, &sums, certification.decisions, edition.as_deref())
         };
         let corrections = certification.corrections.map(correct).transpose()?;
         let mut record = Record {
@@ -134,7 +133,7 @@ impl Documents {
         let (results, roots, stations) = (results?, roots?, stations?);
         record.roots = roots;
         record.digests.results_csv = digest::sha256(&results);
-        if let Some(edition) = Edition::named(&record.edition.name) {
+        if let Some(edition) = &record.edition.law() {
             (record.closeness, record.certainty) = record.nearness(edition);
         }
         let bytes = record.to_bytes()?;

@@ -60,7 +60,7 @@ pub(crate) fn in_short(ordered: &[ListedFinding], rows_set_aside: u64) -> Findin
 
 /// Whether a record holds the finding of this code that stands in this place of the file, 0 for the first.
 fn is_listed(at: usize, code: &str) -> bool {
-    at < LISTED || ALWAYS_LISTED.iter().any(|always| always.name() == code)
+    at < LISTED || code == LaterCode::RestsOn.name() || ALWAYS_LISTED.iter().any(|always| always.name() == code)
 }
 
 /// The header of a `findings.csv` and the rows that a record holds, to the byte.
@@ -152,7 +152,7 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
     let said = words.say(&format!("finding-{}", finding.code), &values);
     // These sentences hold of the nation as they are, and of a part of it behind its name.
     let is_placed = LaterCode::ALL.iter().any(|code| finding.code == code.name());
-    ["region", "constituency"].into_iter().fold(said, |said, part| match finding.values.get(part) {
+    ["place", "region", "constituency"].into_iter().fold(said, |said, part| match finding.values.get(part) {
         Some(Value::Text(name)) if is_placed => {
             words.say(&format!("within-{part}"), &Values::default().text("name", name).text("said", said))
         }

@@ -800,7 +800,7 @@ fn against_record(held: &Held<Record>, kind: CheckKind, record: &Record) -> Opti
         }
         CheckKind::Roots => held.check_counts(record, |counts| roots(counts, record))?,
         CheckKind::Edition => edition(&record.edition).into(),
-        CheckKind::Outcomes => match law::Edition::named(&record.edition.name) {
+        CheckKind::Outcomes => match &record.edition.law() {
             Some(edition) => outcomes(record, edition).into(),
             // That the edition is not known is the failure of the check before this one.
             None => return None,
@@ -902,7 +902,7 @@ fn roots(counts: &[ContestCount], record: &Record) -> Option<Difference> {
 }
 
 fn edition(held: &Edition) -> Option<Difference> {
-    let Some(law) = law::Edition::named(&held.name) else {
+    let Some(law) = &held.law() else {
         return Some(difference(
             "record.json",
             "edition.name",

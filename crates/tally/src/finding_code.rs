@@ -83,7 +83,7 @@ codes! {
     MoreBallotsThanVoters = "more-ballots-than-voters", MoreBallotsThanPresent = "more-ballots-than-present",
     MorePresentThanElectors = "more-present-than-electors", TooManyRegions = "too-many-regions",
     TooManyConstituencies = "too-many-constituencies", RunoffLacksStation = "runoff-lacks-station",
-    RunoffLacksRegion = "runoff-lacks-region",
+    RunoffLacksRegion = "runoff-lacks-region", ControlFigureDiffers = "control-figure-differs", RestsOn = "rests-on",
 }
 
 impl Code {

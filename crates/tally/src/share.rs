@@ -135,6 +135,23 @@ pub enum Bar {
 }
 
 impl Bar {
+    /// The bar as a parameter has it: `> 1/2` or `>= 2/3`.
+    #[doc(hidden)]
+    pub fn written(self) -> String {
+        match self {
+            Self::MoreThan(ratio) => format!("> {ratio}"),
+            Self::NotLessThan(ratio) => format!(">= {ratio}"),
+        }
+    }
+
+    pub(crate) fn from_written(text: &str) -> Option<Self> {
+        match text.split_once(' ')? {
+            (">", ratio) => ratio.parse().ok().map(Self::MoreThan),
+            (">=", ratio) => ratio.parse().ok().map(Self::NotLessThan),
+            _ => None,
+        }
+    }
+
     /// More than one half.
     pub const MAJORITY: Self = Self::MoreThan(Ratio::HALF);
 

@@ -15,7 +15,7 @@ export const USES = ["votes", "second-round", "voters", "candidates", "commissio
 const ONE_FILE = ["voters", "candidates", "commission", "corrections"];
 
 /** The options that add up. The command takes any other once. */
-const REPEATED = ["column", "only", "skip", "invalid", "same", "withdrawn", "lot", "ruling", "accept", "second-round"];
+const REPEATED = ["column", "only", "skip", "invalid", "same", "withdrawn", "lot", "ruling", "accept", "second-round", "expect"];
 export const FLAGS = ["strict", "provisional", "merge-small", "batch", "until-two"];
 
 /** @param {string} use */
@@ -30,9 +30,11 @@ export function fieldNames() {
   const applies = {
     kind: isNew,
     date: isNew,
+    law: isNew && !isOwn,
     rule: isOwn,
     seats: (isOwn && ["party-list", "plurality", "stv"].includes(rule)) || (isNew && kind === "maslikhat"),
     threshold: isOwn && ["party-list", "majority", "question"].includes(rule),
+    quorum: isOwn,
     method: isOwn && ["party-list", "stv"].includes(rule),
     "second-date": used("second-round").length > 0,
     voters: used("voters").length === 0,

@@ -41,12 +41,13 @@ function control(name) {
   /** @type {Record<string, [string[], Record<string, string>]>} */
   const menus = {
     kind: [state.lists.kinds, w.kinds],
+    law: [state.lists.laws, {}],
     rule: [state.lists.rules, w.rules],
     method: [isStv ? ["scotland", "portland"] : ["largest-remainders", "d-hondt", "sainte-lague"], w.methods],
   };
   if (name in menus) {
     const [values, labels] = menus[name];
-    return menu(["", ...values].map(one => [one, one ? labelOf(labels, one) : w.choose]), value, one => setField(name, one), { id });
+    return menu(["", ...values].map(one => [one, one ? labelOf(labels, one) : name === "law" ? w.lawOfTheDay : w.choose]), value, one => setField(name, one), { id });
   }
   const isDay = name.endsWith("date");
   const isNumber = ["seats", "voters", "present"].includes(name);

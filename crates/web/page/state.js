@@ -8,7 +8,7 @@ import { words } from "./words.js";
 
 export const state = {
   /** @type {Lists} */
-  lists: { version: "", kinds: [], rules: [], roles: [] },
+  lists: { version: "", kinds: [], laws: [], rules: [], roles: [] },
   /** @type {Reply | undefined} The answer about the election as it is now. */
   reply: undefined,
   /** @type {Work | undefined} */

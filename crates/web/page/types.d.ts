@@ -18,7 +18,7 @@ type Asked =
   | { to: "unpack"; archive: SentFile }
   | { to: "verify"; result: SentFile[]; election: Sent | null };
 
-interface Lists { version: string; kinds: string[]; rules: string[]; roles: string[] }
+interface Lists { version: string; kinds: string[]; laws: string[]; rules: string[]; roles: string[] }
 interface FirstRows { file: string; headers: string[]; rows: string[][] }
 interface Column { file: string; position: number; header: string; role: string; cells: string[] }
 interface Paper { contest: string; title: Worded; place: Worded; votes: Worded<[string, number][]> }

@@ -2,6 +2,7 @@
 
 use saylau_inspect::{DraftKind, DraftRule, FirstRows, role_names};
 use saylau_job::{Answer, BallotPaper, Column, ElectionResult, Error, Finding, Question, Reading, Verification};
+use saylau_tally::law::Edition;
 use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
@@ -16,6 +17,7 @@ pub(crate) fn lists() -> Value {
     json!({
         "version": env!("CARGO_PKG_VERSION"),
         "kinds": DraftKind::ALL.iter().map(|kind| kind.name()).collect::<Value>(),
+        "laws": Edition::all().iter().map(Edition::name).collect::<Value>(),
         "rules": DraftRule::ALL.iter().map(|rule| rule.name()).collect::<Value>(),
         "roles": role_names().collect::<Value>(),
     })

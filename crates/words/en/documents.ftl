@@ -98,13 +98,7 @@ text-rows-not-counted = { $rows } { $rows-plural ->
     [one] row is
    *[other] rows are
 } not counted.
-text-assumed = Assumed: { $assumed }
-text-assumed-both = { $first }, and { $last }
-text-assumed-paper = no candidate is missing
-text-assumed-stations = { $stations-any ->
-    [no] all votes are in
-   *[yes] there are only { $stations } stations
-}
+text-assumed = Assumed:
 text-spoilt = Spoilt
 text-ballots = Ballots
 text-votes = Votes
@@ -184,4 +178,3 @@ export-election = Election
 export-country = Kazakhstan
 export-defused = A text that starts with =, +, -, @, a tab, a carriage return or an apostrophe has one apostrophe put in front: spreadsheets run such cells as formulas.
 digest-withheld = SHA-256 withheld: small stations are merged, and it would let anybody guess their figures
-text-assumed-places = there are only { $stations } places

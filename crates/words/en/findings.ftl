@@ -202,6 +202,7 @@ finding-regions-not-listed = The files name only { $found } of the { $regions } 
     .help = List every region of the country in election.toml with [[region]]; those without protocols are named then.
 within-constituency = Constituency { $name }. { $said }
 within-region = Region { $name }. { $said }
+within-place = Station { $name }. { $said }
 finding-more-ballots-than-voters = There { $ballots-plural ->
     [one] is
    *[other] are
@@ -293,6 +294,28 @@ finding-stations-without-region = The election has regions, but { $stations } { 
 finding-votes-unchecked = The files give votes and no number of ballots that they could be checked against.
     .heading = Votes that cannot be cross-checked
     .help = If the file has columns for in_boxes, invalid or valid, name them in [source.figures], or in [source.accounts] if the source has a layout.
+finding-rests-on = Basis: { $columns ->
+    [stated] columns stated
+    [guessed] columns guessed
+   *[described] columns as described
+}, { $ballot_paper ->
+    [given] ballot paper given
+    [as-found] ballot paper as found
+   *[described] ballot paper as described
+}, { $ballots ->
+    [reconciled] ballots reconciled
+    [partly-reconciled] ballots partly reconciled
+   *[not-reconciled] ballots not reconciled
+}.
+    .heading = What the result rests on
+    .help = State the columns by documented headers or --column, the ballot paper by --candidates, and the number of ballots by --expect.
+finding-control-figure-differs = { $figure ->
+    [stations] Stations
+    [invalid] Invalid ballots
+   *[ballots] Ballots
+}: { $expected } expected and { $counted } counted, a difference of { $difference }.
+    .heading = Count differs from a control figure
+    .help = Look for a row, sheet or file that is missing or given twice. If the control figure is wrong, give the right one with --expect; a table there gives each place, round or contest its own.
 finding-ballot-paper-assumed = No candidate or list is missing from the names found on the ballots.
     .heading = Ballot paper taken from the ballots
     .help = Compare the names with the printed ballot paper. Then give them with --candidates, or take "ballot-paper" out of assumed in election.toml.

@@ -41,7 +41,7 @@ law-of-1995 = Articles of the Constitution of 1995 were in force until 30 June 2
 law-more = `--edition` shows the numbers of another day, `--sources` the texts behind them, the code and the tests.
 law-error-nobody = nobody
 law-error-place = `{ $contest }`, constituency `{ $constituency }`
-law-error-kind-unknown = the program has no rule for `{ $kind }` in version { $edition } of the law ({ $at }: { $missing }); check the date and the kind, or decide by the last version that has one: --law { $other }
+law-error-kind-unknown = the program has no rule for `{ $kind }` in version { $edition } of the law ({ $at }: { $missing }); check the date and the kind, or decide by the last version that has one: --law { $other }, or by the wording of 1998: --law 1998
 law-error-reading-by-lot = contest `{ $contest }`, constituency `{ $constituency }`: what the law says cannot be drawn by lot; record a ruling with `by = "ruling"`
 law-error-round-unknown = contest `{ $contest }`: its rule has no runoff
 law-error-first-round-missing = contest `{ $contest }` follows `{ $follows }`, which is no first round of the same kind

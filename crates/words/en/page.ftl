@@ -259,6 +259,7 @@ parameter-assembly-seats = Deputies elected by the Assembly of the People
 parameter-senators-per-region = Senators elected in each region
 parameter-appointed-senators = Senators appointed by the President
 parameter-senate-quorum = Quorum of an election of a senator
+parameter-own-quorum = Quorum: the share of voters who must cast a ballot
 parameter-base = Percentages are of
 parameter-against-all = Against all on the ballot paper
 parameter-parliament-majority = Where the majority is laid down

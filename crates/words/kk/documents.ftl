@@ -62,13 +62,7 @@ text-findings = Табылды: { $found }.
 text-notes = Мәлімет үшін: { $notes }.
 text-more-doubts = Қалған { $more } ескертпені --steps көрсетеді.
 text-rows-not-counted = { $rows } жол есепке алынбады.
-text-assumed = Жорамал: { $assumed }
-text-assumed-both = { $first } және { $last }
-text-assumed-paper = бюллетеньде басқа кандидат жоқ
-text-assumed-stations = { $stations-any ->
-    [no] барлық дауыс келіп түсті
-   *[yes] барлығы { $stations } учаске бар
-}
+text-assumed = Жорамал:
 text-spoilt = Жарамсыз
 text-ballots = Бюллетень
 text-votes = Дауыс
@@ -124,4 +118,3 @@ export-election = Сайлау
 export-country = Қазақстан
 export-defused = =, +, -, @, табуляция, жол басына қайтару таңбасы немесе апостроф белгісінен басталатын мәтіннің алдына бір апостроф қойылған: кестелік бағдарламалар мұндай ұяшықты формула ретінде орындайды.
 digest-withheld = SHA-256 жарияланбайды: шағын учаскелер біріктірілген, ал ол арқылы олардың сандарын тауып алуға болады
-text-assumed-places = барлығы { $stations } аумақ бар

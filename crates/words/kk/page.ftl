@@ -199,6 +199,7 @@ parameter-assembly-seats = Халық Ассамблеясы сайлайтын 
 parameter-senators-per-region = Әр өңірден сайланатын Сенат депутаттары
 parameter-appointed-senators = Президент тағайындайтын Сенат депутаттары
 parameter-senate-quorum = Сенат депутатын сайлау кворумы
+parameter-own-quorum = Кворум: дауыс беруі тиіс сайлаушылардың үлесі
 parameter-base = Пайыз неден есептеледі
 parameter-against-all = Бюллетеньдегі «Бәріне қарсымын»
 parameter-parliament-majority = Көпшілік қайда белгіленген

@@ -105,13 +105,7 @@ text-rows-not-counted = { $rows } { $rows-plural ->
     [few] строки не учтены
    *[many] строк не учтено
 }.
-text-assumed = Допущение: { $assumed }
-text-assumed-both = { $first }, и { $last }
-text-assumed-paper = в бюллетене нет других кандидатов
-text-assumed-stations = { $stations-any ->
-    [no] поступили все голоса
-   *[yes] участков всего { $stations }
-}
+text-assumed = Допущение:
 text-spoilt = Недействительных
 text-ballots = Бюллетеней
 text-votes = Голосов
@@ -196,4 +190,3 @@ export-election = Выборы
 export-country = Казахстан
 export-defused = Перед текстом, который начинается с =, +, -, @, табуляции, возврата каретки или апострофа, стоит ещё один апостроф: табличные программы выполняют такие ячейки как формулы.
 digest-withheld = SHA-256 не публикуется: малые участки объединены, а по нему можно подобрать их числа
-text-assumed-places = территорий всего { $stations }

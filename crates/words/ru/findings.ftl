@@ -210,6 +210,7 @@ finding-regions-not-listed = В файлах есть только { $found } и
     .help = Перечислите все регионы страны в election.toml таблицами [[region]]; тогда будут названы и те, откуда нет протоколов.
 within-constituency = Округ { $name }. { $said }
 within-region = Регион { $name }. { $said }
+within-place = Участок { $name }. { $said }
 finding-more-ballots-than-voters = На { $ballots } { $ballots-plural ->
     [one] бюллетень
     [few] бюллетеня
@@ -317,6 +318,28 @@ finding-stations-without-region = Регионы заданы, но у { $statio
 finding-votes-unchecked = В файлах есть голоса и нет числа бюллетеней, с которым их можно сверить.
     .heading = Голоса, которые не с чем сверить
     .help = Если в файле есть столбцы для in_boxes, invalid или valid, укажите их в [source.figures], а если задан layout — в [source.accounts].
+finding-rests-on = Основание: { $columns ->
+    [stated] столбцы заданы
+    [guessed] столбцы распознаны автоматически
+   *[described] столбцы по описанию
+}, { $ballot_paper ->
+    [given] состав бюллетеня задан
+    [as-found] состав бюллетеня взят из файлов
+   *[described] состав бюллетеня по описанию
+}, { $ballots ->
+    [reconciled] число бюллетеней сверено
+    [partly-reconciled] число бюллетеней сверено частично
+   *[not-reconciled] число бюллетеней не сверено
+}.
+    .heading = На чём основан результат
+    .help = Задайте столбцы стандартными заголовками или через --column, состав бюллетеня – через --candidates, число бюллетеней – через --expect.
+finding-control-figure-differs = { $figure ->
+    [stations] Участки
+    [invalid] Недействительные бюллетени
+   *[ballots] Бюллетени
+}: должно быть { $expected }, учтено { $counted }, разница – { $difference }.
+    .heading = Подсчёт расходится с контрольной цифрой
+    .help = Проверьте, нет ли пропущенных или повторённых строк, листов и файлов. Если неверна контрольная цифра, укажите верную через --expect; таблицей можно задать свои цифры для каждого места, тура или голосования.
 finding-ballot-paper-assumed = В бюллетене были только те имена, которые встретились в файлах.
     .heading = Состав бюллетеня взят из файлов
     .help = Сверьте имена с печатным бюллетенем. Затем задайте их через --candidates или уберите "ballot-paper" из assumed в election.toml.

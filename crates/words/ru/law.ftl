@@ -41,7 +41,7 @@ law-of-1995 = Статьи Конституции 1995 года действов
 law-more = `--edition` показывает числа на другой день, `--sources` — тексты за ними, код и тесты.
 law-error-nobody = никого
 law-error-place = `{ $contest }`, округ `{ $constituency }`
-law-error-kind-unknown = у программы нет правила для `{ $kind }` в редакции закона { $edition } ({ $at }: { $missing }); проверьте дату и вид голосования или примените последнюю редакцию, где оно есть: --law { $other }
+law-error-kind-unknown = у программы нет правила для `{ $kind }` в редакции закона { $edition } ({ $at }: { $missing }); проверьте дату и вид голосования или примените последнюю редакцию, где оно есть: --law { $other }, либо редакцию 1998 года: --law 1998
 law-error-reading-by-lot = голосование `{ $contest }`, округ `{ $constituency }`: что говорит закон, жребием не решают; запишите решение с `by = "ruling"`
 law-error-round-unknown = голосование `{ $contest }`: в его правиле нет второго тура
 law-error-first-round-missing = голосование `{ $contest }` следует за `{ $follows }`, а это не первый тур того же вида

@@ -285,6 +285,7 @@ parameter-assembly-seats = Депутаты, избираемые Ассамбл
 parameter-senators-per-region = Депутаты Сената от каждого региона
 parameter-appointed-senators = Депутаты Сената, назначаемые Президентом
 parameter-senate-quorum = Кворум выборов депутата Сената
+parameter-own-quorum = Кворум: доля избирателей, которые должны проголосовать
 parameter-base = От чего считаются проценты
 parameter-against-all = «Против всех» в бюллетене
 parameter-parliament-majority = Где установлено большинство

@@ -114,6 +114,12 @@ impl<'a> ProtocolBuilder<'a> {
     /// Adds a row's figures to the protocol; fails on an unknown choice or a repeated figure.
     pub fn take(&mut self, using: usize, located: &Located, figures: &[Figure], origin: Origin) -> Result<(), Reason> {
         self.empty_is_zero |= self.all[using].description.empty_is_zero;
+        // The table of a runoff may keep zeros for whoever did not reach it.
+        let reader = &self.all[using];
+        let stands = |figure: &&Figure| figure.number > 0 || reader.resolve_choice(located, figure.choice).is_ok();
+        let is_runoff = reader.scope.settings.contests[located.contest].second_round;
+        let standing: Option<Vec<Figure>> = is_runoff.then(|| figures.iter().filter(stands).copied().collect());
+        let figures = standing.as_deref().unwrap_or(figures);
         // Fast path: most rows have one figure and need no allocation.
         if let [figure] = figures {
             let line = self.line(using, located, figure.choice)?;

@@ -7,7 +7,6 @@ use saylau_sheets::opening::{Unseen, is_workbook};
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Code, Finding, Severity, Source};
-use saylau_tally::law::Edition;
 use saylau_tally::message::Message;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Language, Text};
@@ -28,11 +27,11 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
         let assumed = settings.assumed.iter().filter_map(|assumption| match assumption {
             Assumption::BallotPaper => Some(note(Code::BallotPaperAssumed).about(&contest.id)),
             Assumption::NoRepeats => Some(note(Code::BallotsNotNumbered).about(&contest.id)),
-            Assumption::Constituencies => Some(constituency_mismatch(contest, election)?.about(&contest.id)),
+            Assumption::Constituencies => Some(constituency_mismatch(contest, scope)?.about(&contest.id)),
             Assumption::Stations => (!is_stated()).then(|| note(Code::StationsNotStated)),
         });
         findings.extend(day.map(|day| day.about(&contest.id)).into_iter().chain(assumed));
-        findings.extend(unavailable_law(contest, election));
+        findings.extend(unavailable_law(contest, scope));
     }
     findings
 }
@@ -74,8 +73,8 @@ pub(crate) fn message_finding(sentence: &Message, severity: Severity) -> Finding
 
 /// Reports that the Law on Elections in force on election day was not available in full. For a maslikhat this is a
 /// warning, because the Constitution has no rule for electing it.
-fn unavailable_law(contest: &Contest, election: &Election) -> Option<Finding> {
-    let edition = Edition::on(election.date).filter(|edition| !edition.knows_law_on_elections())?;
+fn unavailable_law(contest: &Contest, scope: &Scope) -> Option<Finding> {
+    let edition = scope.edition().filter(|edition| !edition.knows_law_on_elections())?;
     match contest.kind {
         ContestKind::Custom(_) | ContestKind::Referendum { .. } => None,
         ContestKind::Maslikhat { .. } => {
@@ -88,8 +87,8 @@ fn unavailable_law(contest: &Contest, election: &Election) -> Option<Finding> {
 
 /// Reports that the files have fewer constituencies than the law prescribes, or that the law of the day has none and
 /// another edition decides the election.
-fn constituency_mismatch(contest: &Contest, election: &Election) -> Option<Finding> {
-    let all = constituencies_by_law(contest, election.date).filter(|_| contest.round == Round::First)?;
+fn constituency_mismatch(contest: &Contest, scope: &Scope) -> Option<Finding> {
+    let all = constituencies_by_law(contest, scope).filter(|_| contest.round == Round::First)?;
     let found = contest.constituencies.len() as u64;
     let severity = if found > all { Severity::Warning } else { Severity::Note };
     (found < all || (found > 0 && all == 0))

@@ -6,7 +6,6 @@ use jiff::civil::{Date, date};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind, Election, Role, Round};
 use saylau_tally::finding::{Code, Finding, LaterCode, Place, Severity};
-use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -151,7 +150,7 @@ fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &
     let ContestKind::Referendum { amends_constitution, announced_regions } = &election.contests[contest].kind else {
         return None;
     };
-    Edition::on(election.date)?.referendum_regions()?;
+    scope.edition()?.referendum_regions()?;
     if *amends_constitution == Some(false) || !scope.settings.election.regions.is_empty() {
         return None;
     }
@@ -168,10 +167,10 @@ fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &
 }
 
 /// The number of constituencies that the law prescribes for a contest on a date, if it does.
-pub(crate) fn constituencies_by_law(contest: &Contest, day: Date) -> Option<u64> {
+pub(crate) fn constituencies_by_law(contest: &Contest, scope: &Scope) -> Option<u64> {
     match contest.kind {
-        ContestKind::MajilisConstituency => Some(Edition::on(day)?.constituency_seats().value),
-        ContestKind::Senate => Some(regions_on(day)? as u64),
+        ContestKind::MajilisConstituency => Some(scope.edition()?.constituency_seats().value),
+        ContestKind::Senate => Some(regions_on(scope.settings.election.date)? as u64),
         _ => None,
     }
 }
@@ -182,7 +181,7 @@ fn too_many_constituencies(scope: &Scope, contest: usize, election: &Election) -
     let is_assumed = scope.settings.contests[contest].assumed.contains(&Assumption::Constituencies);
     let contest = &election.contests[contest];
     // If the law has no constituencies at all, the election is rejected for that reason instead.
-    let all = constituencies_by_law(contest, election.date).filter(|all| *all > 0)?;
+    let all = constituencies_by_law(contest, scope).filter(|all| *all > 0)?;
     let found = contest.constituencies.len() as u64;
     (is_assumed && contest.first_round().is_none() && found > all).then(|| {
         let finding = LaterCode::TooManyConstituencies.finding(Severity::Blocking);

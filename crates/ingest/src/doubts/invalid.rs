@@ -4,17 +4,20 @@
 
 use std::collections::BTreeMap;
 
+use saylau_definition::ControlFigures;
 use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law::{Case, Edition, decide};
 use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{Determination, Outcome, RecordedDecision};
+use saylau_tally::share::Bar;
 use saylau_tally::text::Id;
 
 use crate::doubts::assumed::{in_each_language, message_finding};
 use crate::doubts::completeness::stations_of;
 use crate::doubts::impossible::{self, voters};
+use crate::scope::Scope;
 use crate::unstated::ballots;
 
 /// The share of invalid ballots, in percent of those cast, that is plausible at any station.
@@ -23,21 +26,27 @@ const PLAUSIBLE_PER_CENT: u128 = 5;
 /// Notes the contests with unreported invalid ballots, and warns if these could change an outcome. `filled` holds, per
 /// contest, the indices of the stations that report none.
 pub(crate) fn check(
+    scope: &Scope,
     election: &Election,
     counts: &[ContestCount],
     filled: &[Vec<usize>],
-    decisions: &[RecordedDecision],
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
     for ((contest, count), filled) in election.contests.iter().zip(counts).zip(filled) {
         let stations: Vec<&StationCount> = filled.iter().map(|at| &count.stations[*at]).collect();
-        if stations.is_empty() {
+        // A control figure of the whole contest leaves no room for further ballots.
+        let states_all = |control: &ControlFigures| {
+            control.is_of_all_places()
+                && control.ballots.or(control.invalid).is_some()
+                && control.contests.iter().any(|at| election.contests[*at].id == contest.id)
+        };
+        if stations.is_empty() || scope.file.premises().controls.iter().any(states_all) {
             continue;
         }
         findings.push(message_finding(&note(&stations, count.stations.len()), Severity::Note).about(&contest.id));
         // A partial result decides nothing, so it needs no warning.
         if election.part.is_none() {
-            let warnings = warnings(election, counts, (contest, count), &stations, decisions).unwrap_or_default();
+            let warnings = warnings(election, counts, (contest, count), &stations, scope).unwrap_or_default();
             findings.extend(warnings.iter().map(|text| message_finding(text, Severity::Warning).about(&contest.id)));
         }
     }
@@ -64,8 +73,9 @@ fn warnings(
     counts: &[ContestCount],
     (contest, count): (&Contest, &ContestCount),
     stations: &[&StationCount],
-    decisions: &[RecordedDecision],
+    scope: &Scope,
 ) -> Option<Vec<Message>> {
+    let (decisions, quorum) = (&scope.settings.decisions, scope.file.premises().quorum.map(Bar::written));
     let sums = count.sums().ok()?;
     let first = match contest.first_round() {
         None => None,
@@ -75,11 +85,12 @@ fn warnings(
         }
     };
     // If the edition in force has no rule for the contest, only an earlier edition can decide it.
-    let of_the_day = Edition::on(election.date).or(Edition::all().first());
+    let of_the_day = scope.edition().or(Edition::all().first());
     let (edition, before) = of_the_day.into_iter().chain(Edition::all().iter().rev()).find_map(|edition| {
         let case = Case { contest, sums: &sums, first_round: None, regions: &election.regions, decisions };
         let case = first.as_ref().map_or(case, |(contest, sums)| Case { contest, sums, ..case });
-        Some((edition, decided(case, edition)?))
+        let edition = edition.with_quorum(quorum.as_deref());
+        decided(case, &edition).map(|before| (edition, before))
     })?;
     let first_round = first.as_ref().map(|(contest, sums)| (*contest, sums, &before[..]));
     let whole = Case { contest, sums: &sums, first_round, regions: &election.regions, decisions };
@@ -87,7 +98,7 @@ fn warnings(
     let here = stations.chunk_by(|one, next| one.constituency == next.constituency).filter_map(|stations| {
         let constituency = contest.constituency(&stations.first()?.constituency)?;
         let voters = voters(election, counts, contest, constituency);
-        let fewest = WhatIf::new(whole, &bare, constituency, stations, edition).fewest_to_change(voters, count)?;
+        let fewest = WhatIf::new(whole, &bare, constituency, stations, &edition).fewest_to_change(voters, count)?;
         Some(warning(election, contest, constituency, fewest))
     });
     Some(here.collect())

@@ -5,6 +5,7 @@ pub(crate) mod assumed;
 pub(crate) mod cells;
 pub(crate) mod checks;
 pub(crate) mod completeness;
+pub(crate) mod controls;
 pub(crate) mod copies;
 pub(crate) mod expected;
 pub(crate) mod impossible;

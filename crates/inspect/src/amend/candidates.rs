@@ -33,6 +33,9 @@ impl Election<'_> {
             List::read(path, &self.request.look)?.candidates(&names.collect(), &places)?
         };
         for one in &mut listed {
+            if one.facts.withdrew_on.is_some() && self.request.day != self.request.choices.date {
+                return Err(crate::law::lacks_day().into());
+            }
             one.facts.date_withdrawal(self.loaded.election.date);
         }
         self.check_listed_constituencies(&listed, &contests);

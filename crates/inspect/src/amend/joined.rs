@@ -4,6 +4,7 @@ use saylau_ingest::Loaded;
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
+use toml_edit::{InlineTable, Table};
 use toml_edit::{Item, Value, value};
 
 use super::text::{ElectionText, inner, name, number, tables};
@@ -158,6 +159,7 @@ impl ElectionText {
     /// Changes the id of a contest, and the references to it in its sources.
     pub(super) fn rename_contest(&mut self, old: &Id, new: &str) {
         let is_alone = tables(self.root(), "contest").len() == 1;
+        let mut own_rows = Vec::new();
         for source in self.sources(old) {
             if let Some(named) = inner(source, "contests") {
                 let own = named.iter_mut().filter(|(_, id)| id.as_str() == Some(old.as_str()));
@@ -165,8 +167,28 @@ impl ElectionText {
             } else if is_alone || source.contains_key("contest") {
                 inner(source, "columns").and_then(|columns| columns.remove("contest"));
                 source.insert("contest", value(new));
+            } else {
+                own_rows.extend(rows_of_contest(source, old, new));
             }
+        }
+        if !own_rows.is_empty() {
+            tables(self.root(), "source").extend(own_rows);
         }
         self.contest(old).insert("id", value(new));
     }
+}
+
+/// A copy of a source whose columns name the contest, for the rows of `old` alone and under the id `new`.
+fn rows_of_contest(source: &Table, old: &Id, new: &str) -> Option<Table> {
+    let mut own = source.clone().into_inline_table().into_table();
+    let columns = match inner(&mut own, "columns")?.remove("contest")?.into_value().ok()? {
+        Value::Array(columns) => columns.into_iter().collect(),
+        column => vec![column],
+    };
+    let key = |column: &Value| column.as_str().map(str::to_owned).or_else(|| Some(column.as_integer()?.to_string()));
+    let cells = columns.iter().zip(old.as_str().splitn(columns.len(), '/'));
+    let kept: InlineTable = cells.map(|(column, cell)| Some((key(column)?, cell))).collect::<Option<_>>()?;
+    own.remove("other_contests");
+    own.extend([("contest", value(new)), ("keep", value(kept))]);
+    Some(own)
 }

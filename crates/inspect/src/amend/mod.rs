@@ -5,6 +5,7 @@
 //! inspects the count, edits the text, and has the engine recount.
 
 mod candidates;
+mod controls;
 mod decisions;
 mod impossible;
 mod joined;
@@ -24,6 +25,7 @@ use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_path
 use saylau_tally::message::{Message, say};
 use toml_edit::value;
 
+pub use self::controls::Controls;
 pub use self::decisions::Decisions;
 pub(crate) use self::joined::one_vote;
 use self::text::ElectionText;
@@ -64,7 +66,11 @@ impl<'r> Election<'r> {
         runoff: impl FnOnce(&mut Self) -> Result<(), TallyError>,
     ) -> Result<Plan, TallyError> {
         // A draft that cannot be counted yet is still written.
-        if plan.count.is_err() && !request.hints.amend() && *request.decisions == Decisions::default() {
+        if plan.count.is_err()
+            && request.controls.is_empty()
+            && !request.hints.amend()
+            && *request.decisions == Decisions::default()
+        {
             return Ok(plan);
         }
         let mut election = Self::new(plan, request)?;
@@ -76,6 +82,7 @@ impl<'r> Election<'r> {
         election.enter_corrections()?;
         election.enter_voters()?;
         election.enter_withdrawals(&left)?;
+        election.enter_controls()?;
         election.enter_acceptances()?;
         election.enter_decisions()?;
         election.check_impossible_counts()?;
@@ -147,7 +154,7 @@ impl<'r> Election<'r> {
     /// Applies the electoral law to the current count and returns the result of each contest.
     fn decided(&mut self) -> Result<Result<Vec<ContestResult>, law::Error>, Error> {
         let named = self.request.edition;
-        let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
+        let loaded @ Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
         let edition = named.or_else(|| Edition::on(election.date)).or(Edition::all().first());
         let (Some(edition), Ok(mut sums)) =
             (edition, counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>())
@@ -155,7 +162,7 @@ impl<'r> Election<'r> {
             return Ok(Ok(Vec::new()));
         };
         let kept = keep_paths(election, &mut sums, rankings, decisions);
-        Ok(kept.and_then(|()| decide_election(election, &sums, decisions, edition)))
+        Ok(kept.and_then(|()| decide_election(election, &sums, decisions, &loaded.law(edition))))
     }
 
     /// Writes the ballot options of each constituency of `contest` explicitly into the text.

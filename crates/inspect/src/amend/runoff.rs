@@ -10,6 +10,7 @@ use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, InlineTable, Item, Table, value};
 
 use super::candidates::name;
+use super::text::is_of_totals;
 use super::text::{self, ElectionText, day, inner, number, tables};
 use super::{Election, has_gaps, is_second, refused};
 use crate::ballots::{lines, quoted_names};
@@ -78,6 +79,8 @@ impl Election<'_> {
         let (contests, loaded) = (self.contests()?, second.take_count()?);
         let file = second.draft.files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
         let mut text = ElectionText::parse(&second.draft.toml)?;
+        // The first round settles the ballot paper.
+        tables(text.root(), "reading").iter_mut().for_each(|reading| _ = reading.remove("ballot_paper"));
         let firsts: Vec<&Contest> = contests.iter().filter(|contest| kind_of_runoff(contest).is_some()).collect();
         for contest in &loaded.election.contests {
             let first = first_round_of(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
@@ -103,6 +106,10 @@ impl Election<'_> {
             let own = self.text_mut()?;
             own.contest(&first.id).insert("title", round_title(first, &say!("First round"), contests.len()));
             own.extend_register(&first.id, &id);
+        }
+        // Each contest now has a source for its own rows, which would pass over those of no contest.
+        if loaded.set_aside.is_empty() {
+            tables(text.root(), "source").retain(|source| !is_of_totals(source) || source.contains_key("contest"));
         }
         self.plan.lacks_second_date = self.request.hints.second_date.is_none();
         self.join(second, &loaded, text, FOLDER)
@@ -153,8 +160,16 @@ impl Election<'_> {
         Ok(())
     }
 
+    fn has_votes(&self, contest: &Id, place: &Id, option: &Id) -> bool {
+        let paper = self.loaded.election.contest(contest).and_then(|contest| contest.constituency(place));
+        let at = paper.and_then(|paper| paper.options.iter().position(|one| one.id == *option));
+        let mut stations =
+            self.loaded.counts.iter().filter(|count| count.contest == *contest).flat_map(|count| &count.stations);
+        at.is_none_or(|at| stations.any(|one| one.constituency == *place && one.count.votes[at] > 0))
+    }
+
     /// Adds to a runoff's ballot paper the `expected` finalists who are not `found` in its files, having got no vote.
-    /// Fails if the files have a candidate who did not qualify.
+    /// Fails if the files have votes for a candidate who did not qualify.
     pub(super) fn complete_pair(
         &mut self,
         contest: &Id,
@@ -173,10 +188,10 @@ impl Election<'_> {
         let names = |options: &[&BallotOption]| quoted_names(options.iter().map(|option| name(option)));
         let withdrawn: Vec<String> =
             lacking.iter().map(|one| format!("--withdrawn {}", shell_word(name(one)))).collect();
-        let second = contests
-            .iter()
-            .find(|second| second.id == *contest)
-            .filter(|_| strangers.is_empty() && !lacking.is_empty());
+        // A table may keep a column of zeros for whoever did not reach the runoff.
+        let fits = strangers.iter().all(|one| !self.has_votes(contest, place, &one.id))
+            && lacking.is_empty() != strangers.is_empty();
+        let second = contests.iter().find(|second| second.id == *contest).filter(|_| fits);
         let Some(mut second) = second.cloned() else {
             let question = say!(
                 "The first round sends {} to the runoff, and its files have {}. Who withdrew?",
@@ -191,9 +206,13 @@ impl Election<'_> {
             );
         };
         for paper in second.constituencies.iter_mut().filter(|paper| paper.id == *place) {
+            paper.options.retain(|one| strangers.iter().all(|stranger| stranger.id != one.id));
             paper.options.extend(lacking.iter().copied().cloned());
         }
         self.list_papers(&second)?;
+        if lacking.is_empty() {
+            return Ok(());
+        }
         self.assume(say!(
             "{} stood in the runoff and got no vote; otherwise say {}",
             names(&lacking),

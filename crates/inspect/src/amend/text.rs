@@ -10,7 +10,7 @@ use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike,
 use crate::DraftError;
 
 /// The keys of the arrays of tables that can be copied from one `election.toml` into another.
-const MERGEABLE_KEYS: [&str; 5] = ["contest", "source", "original", "assumption", "warning"];
+const MERGEABLE_KEYS: [&str; 6] = ["contest", "source", "reading", "original", "assumption", "warning"];
 
 /// An editable `election.toml` document.
 pub(crate) struct ElectionText(DocumentMut);

@@ -34,7 +34,9 @@ pub(super) fn draft_and_count(
 ) -> Result<(Draft, Result<Loaded, Error>), Stop> {
     let Request { choices, hints, options, .. } = request;
     let mut draft = draft::from_ballots(found, choices, hints)?;
-    draft.toml.extend([&ledger.toml(), request.commission]);
+    let is_closed = found.contests.iter().all(|contest| contest.is_closed);
+    let reading = ledger.reading_toml(is_closed.then_some(hints.candidates.is_some() || choices.answers()));
+    draft.toml.extend([&reading, &ledger.toml(), request.commission]);
     let toml = if is_countable(&draft) {
         draft.toml.clone()
     } else {

@@ -224,7 +224,12 @@ impl List {
         let facts = FactColumns::find(self);
         // Yes/no ballots for a sole candidate do not contain the name.
         let is_only = |at: &usize| self.only_name().is_some_and(|name| self.rows[self.rows.len() - 1][*at] == name);
-        let key = self.columns().filter(|at| (self.among(*at, chosen) > 0 || is_only(at)) && !facts.all().contains(at));
+        // Names that are all shortened are still the ballot paper, and each is asked about.
+        let is_part = |row: &Vec<String>| chosen.iter().any(|name| name.contains(&fold(&row[0])));
+        let is_shortened = first.len() == 1 && self.rows[1..].iter().any(is_part);
+        let key = self
+            .columns()
+            .filter(|at| (self.among(*at, chosen) > 0 || is_shortened || is_only(at)) && !facts.all().contains(at));
         let key = key
             .max_by_key(|at| {
                 (!is_placed(at), is_named(at) && !is_code(at), self.among(*at, chosen), is_code(at), Reverse(*at))

@@ -26,6 +26,7 @@ mod shown;
 pub(crate) mod sources;
 mod surveyed;
 pub(crate) mod table;
+mod total_rows;
 
 use saylau_sheets::input::InputPath;
 use saylau_statement::Paper;
@@ -327,7 +328,9 @@ fn plan_grouped(
     counted::align_weights(&mut all, &asking)?;
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
     let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
-    let mut election = contests::find(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking)?;
+    let election = contests::find(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking);
+    ledger.ensure_all_listed()?;
+    let mut election = election?;
     if let Some(list) = &voters {
         roll::check_voters(list, &all, look, &mut ledger)?;
     }

@@ -169,7 +169,7 @@ pub(super) fn build_papers(
         let found = values.entry(value).or_default();
         *found = ValueCount { ballots: found.ballots + more.ballots, party: found.party.or(more.party), ..more };
     }
-    let listed = allowed_candidates(contest, &values, known, asking);
+    let listed = allowed_candidates(contest, &values, known, asking).map(|all| with_against_all(all, &values, asking));
     let is_marked = contest.parts.iter().all(|part| all[part.table].has_printed_paper(part));
     let mut names =
         NameResolver { contest, all, meanings: BTreeMap::new(), votes: BTreeMap::new(), values: &values, asking };
@@ -190,7 +190,10 @@ pub(super) fn build_papers(
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
     }
     let papers = names.papers(
-        listed.as_deref().filter(|all| known.first.is_none() && (!asking.hints.is_runoff || all.len() <= 2)),
+        listed.as_deref().filter(|all| {
+            known.first.is_none()
+                && (!asking.hints.is_runoff || all.iter().filter(|one| role(&one.name).is_none()).count() <= 2)
+        }),
         known.first,
         ids,
     )?;
@@ -257,6 +260,19 @@ fn allowed_candidates(
     let are_offices = contest.parts.iter().any(|part| part.area.is_some() && part.area == part.paper)
         && !values.keys().all(|(_, constituency)| words::has_digit(constituency));
     (!own.is_empty() || !asking.has_two_votes() || are_offices).then_some(own)
+}
+
+/// Adds the line "against all", which the law prints, in every spelling that the ballots have.
+fn with_against_all(mut listed: Vec<Candidate>, values: &ValueCounts, asking: &BallotContext) -> Vec<Candidate> {
+    let is_line = |name: &String| role(name) == Some("against-all");
+    let meant = asking.hints.same.iter().map(|(_, name)| visible(name));
+    let spellings: BTreeSet<String> =
+        values.keys().map(|(value, _)| visible(value)).chain(meant).filter(is_line).collect();
+    for spelling in spellings {
+        let name = listed.iter().map(|one| &one.name).find(|name| is_line(name)).unwrap_or(&spelling).clone();
+        listed.push(Candidate { name, code: Some(spelling), constituency: None, party: None, facts: Facts::default() });
+    }
+    listed
 }
 
 /// Works out what each choice value of a contest means: a name, a spoilt ballot or several names.

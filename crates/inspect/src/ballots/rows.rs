@@ -104,7 +104,7 @@ impl BallotSet {
             let first = files.rows.iter().map(|row| &row[*at]).find(|cell| !cell.is_empty());
             (grouped.is_none() || self.table.columns[*at].values.is_empty())
                 && files.told[*at].is_none()
-                && request.choices.date.is_some()
+                && request.day.is_some()
                 && first.is_some_and(|cell| cell.contains(':'))
         };
         let mut days: Vec<(usize, Days)> =

@@ -10,7 +10,9 @@ use saylau_ingest::grouped::Grouped;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
 use saylau_statement::compile::ColumnSource;
+use saylau_statement::says_total;
 
+use super::total_rows::stated_total;
 use crate::Role;
 use crate::describe::FileSet;
 use crate::describe::words::{self, Spoilt, has_digit};
@@ -156,6 +158,8 @@ pub(super) struct Table {
     pub left_out: BTreeMap<(usize, String), u64>,
     /// Whether a group whose weights were added up may hold totals or notes, which only its separate rows can show.
     pub may_hide_notes: bool,
+    /// What the rows of totals say, by the index of their file.
+    pub totals: BTreeMap<usize, Vec<u64>>,
     /// The number of ballots whose number cell is empty.
     pub unnumbered: u64,
     /// The cell values, by column, that identify rows to skip: totals, repeated headers and empty rows.
@@ -207,6 +211,9 @@ impl Table {
                     table.may_hide_notes |= file.grouping.weight.is_some_and(|weight| cells[weight.column] == "0")
                         && files.is_stray(&cells, &kept, 1, is_sum);
                     if files.is_stray(&cells, &kept, group.rows, is_sum) {
+                        table.totals.entry(input).or_default().extend(
+                            stated_total(&cells).into_iter().flat_map(|total| (0..group.rows).map(move |_| total)),
+                        );
                         strays.insert(cells);
                         continue;
                     } else if !is_whole {
@@ -348,7 +355,7 @@ impl FileSet {
         let are_figures =
             rest.iter().all(|cell| cell.chars().all(|letter| letter.is_ascii_digit() || letter.is_whitespace()));
         let is_note = || {
-            ((is_sum || begins_total(first)) && are_figures)
+            ((is_sum || begins_total(first) || says_total(first)) && are_figures)
                 || (is_signature(first) && cells.iter().any(String::is_empty))
         };
         is_header

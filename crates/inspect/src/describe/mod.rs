@@ -116,9 +116,9 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
 
 /// The input files of the first and the second round, each list flagged with whether it is the second. Tables named by
 /// an option are removed from the first round.
-fn files_by_round(Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
+fn files_by_round(request @ Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
     let second = if hints.second_round.is_empty() { Vec::new() } else { crate::files::expand(&hints.second_round)? };
-    let apart = second.iter().cloned().chain(hints.tables());
+    let apart = second.iter().cloned().chain(request.side_tables());
     let apart: BTreeSet<InputPath> = apart.filter_map(|path| path.canonicalize().ok()).collect();
     let mut first = crate::files::expand(paths)?;
     first.retain(|path| apart.is_empty() || !path.canonicalize().is_ok_and(|path| apart.contains(&path)));

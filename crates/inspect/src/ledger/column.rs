@@ -73,7 +73,7 @@ impl Ledger {
                 say!("No row with {} under “{header}” has a choice. Are these rows ballots?", value_counts(&empty));
             self.ask(column.file, question, column.answers(&empty));
         } else if !other_days.is_empty() {
-            let (days, date) = (value_counts(&other_days), request.choices.date.unwrap_or_default());
+            let (days, date) = (value_counts(&other_days), request.day.unwrap_or_default());
             if other_days.len() < column.values.len() {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Do these rows count?");
                 self.ask(column.file, question, column.answers(&other_days));
@@ -118,7 +118,7 @@ impl Ledger {
     /// Warns if a timestamp column has dates other than polling day. `days` are its dates with their row counts. It is
     /// only a warning, since machines are tested beforehand and their clocks may be wrong.
     pub(crate) fn times(&mut self, header: &str, days: &[(&str, u64)], request: &Request) {
-        let Some(date) = request.choices.date.filter(|_| !has(header, "other-day")) else { return };
+        let Some(date) = request.day.filter(|_| !has(header, "other-day")) else { return };
         let rows =
             |fits: &dyn Fn(&str) -> bool| days.iter().filter(|(day, _)| fits(day)).map(|(_, rows)| rows).sum::<u64>();
         let is_usual = 2 * rows(&|day| days_in(day).any(|day| day == date)) > rows(&|_| true);
@@ -275,8 +275,8 @@ pub(crate) fn days_in(cell: &str) -> impl Iterator<Item = Date> {
 /// Whether a cell is a date too far from polling day of either round for anybody to have voted on it.
 fn is_other_day(cell: &str, request: &Request) -> bool {
     let is_near = |day: Date| {
-        let mut rounds = request.choices.date.into_iter().chain(request.hints.second_date);
+        let mut rounds = request.day.into_iter().chain(request.hints.second_date);
         rounds.any(|date| (-MAX_DAYS_EARLY..=MAX_DAYS_LATE).contains(&(day - date).get_days()))
     };
-    request.choices.date.is_some() && days_in(cell).next().is_some() && !days_in(cell).any(is_near)
+    request.day.is_some() && days_in(cell).next().is_some() && !days_in(cell).any(is_near)
 }

@@ -27,6 +27,9 @@ const MAX_QUESTIONS: usize = 3;
 #[derive(Clone, Default)]
 pub(crate) struct Ledger {
     questions: Vec<DraftError>,
+    /// The questions about names that are not on the ballot paper, by name. All are asked at once.
+    unlisted: Vec<(String, DraftError)>,
+    has_guessed_roles: bool,
     warnings: Vec<Message>,
     remarks: Vec<Message>,
     lines: Vec<Message>,
@@ -39,6 +42,18 @@ impl Ledger {
     pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Message>) {
         let readings = crate::ballots::lines(ways);
         self.questions.push(DraftError::Unclear { file: file.to_owned(), question, readings });
+    }
+
+    /// Records a question about a name that is not on the ballot paper. One answer holds wherever it stands.
+    pub(crate) fn ask_about_name(&mut self, name: &str, file: String, question: Message, readings: Message) {
+        if self.unlisted.iter().all(|(known, _)| known != name) {
+            self.unlisted.push((name.to_owned(), DraftError::Unclear { file, question, readings }));
+        }
+    }
+
+    /// Fails if a name is not on the ballot paper.
+    pub(crate) fn ensure_all_listed(&self) -> Result<(), DraftError> {
+        all_at_once(self.unlisted.iter().map(|(_, question)| question))
     }
 
     /// Records a warning. It appears in the result, so it must not name a voter or a local folder.
@@ -65,6 +80,7 @@ impl Ledger {
     /// documented for that role.
     pub(crate) fn role(&mut self, columns: &[usize], header: &str, role: Role) {
         if documented(header) != Some(role) {
+            self.has_guessed_roles = true;
             let (position, role) = (range(columns), role.option());
             self.guess(say!(
                 "--column {role}={position}    “{}” is no documented header of this role",
@@ -77,20 +93,28 @@ impl Ledger {
     /// `file`.
     pub(crate) fn ensure_settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
         let open = || self.guesses.iter().chain(&self.warnings).chain(&self.lines).cloned();
-        match self.questions.first() {
-            Some(DraftError::Unclear { file, question, readings }) => {
-                let more = self.questions.iter().skip(1).take(MAX_QUESTIONS - 1).map(ToMessage::to_message);
-                let readings = joined([readings.clone()].into_iter().chain(more), "\n");
-                Err(DraftError::Unclear { file: file.clone(), question: question.clone(), readings })
-            }
-            Some(question) => Err(question.clone()),
-            None if is_strict && open().next().is_some() => Err(DraftError::Unclear {
+        all_at_once(
+            self.unlisted.iter().map(|(_, question)| question).chain(self.questions.iter().take(MAX_QUESTIONS)),
+        )?;
+        if is_strict && open().next().is_some() {
+            return Err(DraftError::Unclear {
                 file: file.to_owned(),
                 question: say!("--strict allows no guess and no loose end. Settle each of these:"),
                 readings: crate::ballots::lines(open()),
-            }),
-            None => Ok(()),
+            });
         }
+        Ok(())
+    }
+
+    /// The table `[[reading]]`: whether a role was guessed, and whether the ballot paper `is_given`, unless the contests
+    /// say so.
+    pub(crate) fn reading_toml(&self, is_given: Option<bool>) -> String {
+        let columns = if self.has_guessed_roles { "guessed" } else { "stated" };
+        let paper = is_given.map(|is| format!("ballot_paper = \"{}\"\n", if is { "given" } else { "as-found" }));
+        format!(
+            "\n[[reading]]  # what the result says that it rests on\ncolumns = \"{columns}\"\n{}",
+            paper.unwrap_or_default()
+        )
     }
 
     /// The warnings as `[[warning]]` tables, to append to `election.toml`.
@@ -106,6 +130,15 @@ impl Ledger {
     pub(crate) fn lines(&self) -> impl Iterator<Item = Message> {
         self.lines.iter().cloned()
     }
+}
+
+/// Fails with these questions, one below the other, if there are any.
+fn all_at_once<'q>(mut questions: impl Iterator<Item = &'q DraftError>) -> Result<(), DraftError> {
+    let Some(mut first) = questions.next().cloned() else { return Ok(()) };
+    if let DraftError::Unclear { readings, .. } = &mut first {
+        *readings = joined([readings.clone()].into_iter().chain(questions.map(ToMessage::to_message)), "\n");
+    }
+    Err(first)
 }
 
 /// Formats the most frequent values with their row counts, such as `“a” (12), empty (3)`.

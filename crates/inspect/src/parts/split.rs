@@ -60,7 +60,7 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     let hints = request.hints;
     let mut first = Part { paths: request.paths.to_vec(), ..Part::default() };
     // Files named by other options may also lie among the input files; exclude them.
-    let named = files::expand(&hints.second_round).unwrap_or_default().into_iter().chain(hints.tables());
+    let named = files::expand(&hints.second_round).unwrap_or_default().into_iter().chain(request.side_tables());
     let named: Vec<InputPath> = named.filter_map(|path| path.canonicalize().ok()).collect();
     let is_named = |path: &InputPath| path.canonicalize().is_ok_and(|path| named.contains(&path));
     let (others, own): (Vec<_>, Vec<_>) =
@@ -130,10 +130,12 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
 /// like national ones.
 pub(super) fn vote_choices(choices: &DraftChoices) -> (DraftChoices, DraftChoices) {
     let is_local = choices.kind == DraftKind::Maslikhat;
-    let lists = match () {
-        () if is_local && choices.tells(&[Role::Constituency]) => DraftKind::Maslikhat,
-        () if choices.date.is_some_and(Edition::has_kurultai) => DraftKind::KurultaiList,
-        () => DraftKind::MajilisList,
+    let lists = if is_local && choices.tells(&[Role::Constituency]) {
+        DraftKind::Maslikhat
+    } else if is_local && choices.date.is_some_and(Edition::has_kurultai) {
+        DraftKind::KurultaiList
+    } else {
+        DraftKind::MajilisList
     };
     let candidates = if is_local { DraftKind::Maslikhat } else { DraftKind::MajilisConstituency };
     (DraftChoices { kind: candidates, seats: None, ..choices.clone() }, DraftChoices { kind: lists, ..choices.clone() })

@@ -13,6 +13,7 @@ use saylau_reading::invariants::Misfit;
 use saylau_reading::words::Account;
 use saylau_reading::{Contest, Reading};
 use saylau_statement::Meaning;
+use saylau_statement::Vote;
 use saylau_tally::message::{Message, say};
 
 use super::rows::Rows;
@@ -151,7 +152,14 @@ impl<'t> Stated<'t> {
             None if !rows.repeated.contains(&row) => None,
             // Several rows may share a label that is nobody's name.
             None if !is_wide && is_write_in(&choices[keys.names.of[row] as usize].text) => None,
-            None => (!matches!(rows.lines.get(&row), Some(Some(_)))).then_some(Aside::Again),
+            None if self.statement.vote() == Vote::Open && matches!(rows.lines.get(&row), Some(Some(_))) => None,
+            None => rows
+                .lines
+                .get(&row)
+                .copied()
+                .flatten()
+                .is_none_or(|line| line == Account::Invalid)
+                .then_some(Aside::Again),
         };
         let damaged = (0..table.rows()).filter_map(|row| Some((row, damage(row)?)));
         let damaged = damaged.chain(self.short_rows(&votes).into_iter().map(|row| (row, Aside::Cells)));
@@ -235,6 +243,10 @@ fn misfit(facts: &Facts, totals: &[Fact]) -> Option<Misfit> {
             totals.iter().map(|total| total.figure).filter(|figure| *figure != made).fold(0, u64::saturating_add);
         let (total, _) = totals.iter().zip(&blocks).rfind(|(total, block)| ![made, **block].contains(&total.figure))?;
         let choice = facts.choices[total.choice as usize].text.clone();
-        (subtotals == 0 || !subtotals.is_multiple_of(made)).then_some(Misfit { choice, said: total.figure, made })
+        (total.figure > made || subtotals == 0 || !subtotals.is_multiple_of(made)).then_some(Misfit {
+            choice,
+            said: total.figure,
+            made,
+        })
     })
 }

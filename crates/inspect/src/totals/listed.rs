@@ -4,16 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;
-use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
 
 use super::names::{exclude_option, may_be_same_name};
 use super::papers::Paper;
 use super::said::{invalid_option, same_option};
 use crate::TallyError;
+use crate::ballots::lines;
 use crate::ballots::lists::{Candidate, List, Withdrawal};
 use crate::draft::options::role;
 use crate::ledger::Ledger;
+use crate::near::meant_by;
 use crate::plan::Request;
 use crate::shown::sanitized;
 
@@ -88,7 +89,7 @@ pub(super) fn spellings(
 
 fn ask_about_unlisted(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &mut Ledger) {
     let (name, names) = (paper.names[at], || listed.iter().map(|one| one.name.as_str()));
-    let same = match names().find(|other| may_be_same_name(name, other)).or_else(|| nearest(name, names())) {
+    let same = match meant_by(name, names()) {
         Some(meant) => say!("{}    another spelling of this name", same_option(name, meant)),
         None => say!("{}    another spelling of NAME", same_option(name, "NAME")),
     };
@@ -96,5 +97,5 @@ fn ask_about_unlisted(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &
     let ways = [same, say!("{}    a spoilt ballot", invalid_option(name))].into_iter().chain(out);
     let question =
         say!("What is “{name}”? It has {} {0|vote|votes}, and is not in the list of candidates.", paper.votes[at]);
-    ledger.ask(&paper.file(), sanitized(&question), ways.map(|way| sanitized(&way)));
+    ledger.ask_about_name(name, paper.file(), sanitized(&question), lines(ways.map(|way| sanitized(&way))));
 }

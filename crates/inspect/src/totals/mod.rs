@@ -11,6 +11,7 @@ pub(crate) mod joined;
 mod listed;
 mod names;
 mod papers;
+pub(crate) mod percentages;
 mod places;
 pub(crate) mod said;
 pub(crate) mod sheets;
@@ -77,6 +78,9 @@ pub(crate) fn check(
         columns::check(taken, &papers, request, &mut ledger);
         if request.choices.decides() && request.choices.has_one_vote() {
             sums::check_totals(taken, &mut ledger);
+            if let Some(warning) = percentages::missing_votes(taken) {
+                ledger.remark(warning);
+            }
         }
         if request.choices.decides() {
             sums::check_places(taken, &mut ledger);
@@ -90,6 +94,7 @@ pub(crate) fn check(
     for paper in &papers {
         places::check(paper, request, &mut ledger);
         sums::check_candidates(paper, request, &mut ledger);
+        sums::check_column_numbers(paper, &mut ledger);
         files::check_for_runoff(paper, &request.choices, &mut ledger);
     }
     Ok(TotalsCheck { again, ledger, listed })

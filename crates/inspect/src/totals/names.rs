@@ -19,6 +19,7 @@ use crate::describe::words::{answer, has};
 use crate::draft::options::{AGAINST_ALL, role, visible};
 use crate::ledger::Ledger;
 use crate::near::Sketch;
+use crate::near::{differ_by_label, folded_words};
 use crate::plan::Request;
 use crate::shown::{column_word, joined, sanitized};
 use crate::told::RowFilter;
@@ -116,21 +117,13 @@ pub(super) fn for_and_against(papers: &[Paper], request: &Request) -> Result<BTr
         .collect())
 }
 
-fn folded_words(name: &str) -> BTreeSet<String> {
-    name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
-}
-
 /// Whether two names may be the same person: they have the same words in another order, or one has fewer words,
 /// initials, a truncated end or a typo.
 pub(crate) fn may_be_same_name(one: &str, other: &str) -> bool {
     let (mine, theirs) = (folded_words(one), folded_words(other));
     let only = |ones: &BTreeSet<String>, others| ones.difference(others).cloned().collect::<Vec<String>>();
     let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
-    // Differing numbers or initials are there to distinguish two candidates.
-    let tells = |words: &[String]| {
-        !words.is_empty() && words.iter().all(|word| word.chars().count() < 2 || word.contains(char::is_numeric))
-    };
-    if tells(&only_mine) && tells(&only_theirs) {
+    if differ_by_label(one, other) {
         return false;
     }
     let begin =

@@ -14,6 +14,7 @@ use saylau_tally::message::{Message, say};
 use super::names::is_said;
 use super::papers::{Paper, PlaceResult, sum};
 use super::said::same_option;
+use crate::accounts::row_sum;
 use crate::ledger::Ledger;
 use crate::plan::Request;
 use crate::shown::{column_word, joined, option, sanitized};
@@ -57,7 +58,15 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
 /// Whether the place's table states a number of ballots, against which the engine checks the votes.
 fn has_ballots(place: &PlaceResult) -> bool {
     let is_sum = |account| matches!(account, words::Account::Ballots | words::Account::Valid | words::Account::Total);
-    [Account::InBoxes, Account::Valid].iter().any(|account| place.taken.accounts.contains_key(account))
+    let PlaceResult { taken, row, .. } = place;
+    let figure = |account| row_sum(taken.table, taken.accounts.get(&account)?, *row);
+    // Unless invalid ballots are stated, the engine takes whatever the votes leave for them.
+    let leaves_no_room = |ballots: u64| {
+        figure(Account::Invalid).is_some()
+            || ballots.saturating_sub(sum([place.votes(), place.invalid])) < MIN_EXPECTED_VOTES
+    };
+    figure(Account::Valid).is_some()
+        || figure(Account::InBoxes).is_some_and(leaves_no_room)
         || place
             .taken
             .reading

@@ -2,6 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use saylau_reading::column::Figure;
+use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{is_name, norm};
 use saylau_statement::{Basis, Meaning, Role, says_total};
@@ -19,7 +20,7 @@ use crate::shown::{column_word, option, sanitized};
 use crate::taken::TableReading;
 use crate::told::RowFilter;
 
-/// Warns of a candidate who has the votes of all others in every place, or more, as a total under an unknown word would.
+/// Warns of a candidate who has the votes of all others in every place, or more, as an unknown total would.
 pub(super) fn check_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let is_sum = |name: &usize| {
         let own = |place: &PlaceResult| sum(place.figures.iter().filter(|one| one.name == *name).map(|one| one.votes));
@@ -32,7 +33,8 @@ pub(super) fn check_candidates(paper: &Paper, request: &Request, ledger: &mut Le
     let is_stated = paper.places[0].taken.open.statement.is_some();
     let Some(at) = leader.filter(|at| is_stated && has_rivals && !is_said(paper.names[*at], request)) else { return };
     let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
-    if is_sum(&at) {
+    // In a single place that is just half of the votes, and a total would stand last.
+    if is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
         ledger.remark(sanitized(&say!(
             "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
         )));
@@ -123,5 +125,32 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
         ledger.remark(sanitized(&say!(
             "“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}"
         )));
+    }
+}
+
+/// Warns if the row that is taken for the numbers of the columns would change the outcome as station 1.
+pub(super) fn check_column_numbers(paper: &Paper, ledger: &mut Ledger) {
+    let taken = paper.places[0].taken;
+    let (table, stations) = (taken.table, &taken.table.columns[0]);
+    let Some(line) = table.head_line.map(|head| head + 1).filter(|line| table.others.contains(&(*line, Class::Header)))
+    else {
+        return;
+    };
+    if !taken.is_wide()
+        || taken.station != [0]
+        || stations.kind != Kind::Figure
+        || stations.texts.iter().any(|text| &**text == "1")
+    {
+        return;
+    }
+    let position = |name: &&str| {
+        (1..).zip(&table.columns).find(|(_, column)| column.name == *name).map_or(0, |(position, _)| position)
+    };
+    let votes: Vec<u64> =
+        paper.names.iter().zip(&paper.votes).map(|(name, votes)| sum([*votes, position(name)])).collect();
+    if paper.changes_outcome(&votes, paper.invalid()) {
+        ledger.remark(say!(
+            "line {line} is taken for the numbers of the columns; if it is station 1, move it below another station"
+        ));
     }
 }

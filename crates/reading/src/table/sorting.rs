@@ -173,7 +173,7 @@ impl<'g> RowClassifier<'g> {
             head.push(body[next]);
             next += 1;
         }
-        if !head.is_empty() && next + 1 < body.len() && self.numbers_columns(body[next], body[next + 1]) {
+        if !head.is_empty() && next + 1 < body.len() && self.numbers_columns(body[next], &body[next + 1..]) {
             self.others.push((self.grid.line(body[next]), Class::Header));
             next += 1;
         }
@@ -195,15 +195,16 @@ impl<'g> RowClassifier<'g> {
         filled().count() > 1 && filled().all(above) && 2 * self.filled[next] as usize > self.width
     }
 
-    /// Whether a row below the header only numbers the columns: 1, 2, 3 and so on. If the `next` row begins with 2,
-    /// it is station 1.
-    fn numbers_columns(&self, row: usize, next: usize) -> bool {
+    /// Whether a row below the header only numbers the columns: 1, 2, 3 and so on. It is station 1 if the rows `below`
+    /// lack that one, and have another with a single digit.
+    fn numbers_columns(&self, row: usize, below: &[usize]) -> bool {
+        let lowest = || below.iter().filter_map(|row| self.grid.stores[0].text(*row).parse::<u8>().ok()).min();
         let cells = self.grid.row(row, self.width).into_iter().filter(|cell| !cell.is_empty());
         let cells: Vec<&str> = cells.collect();
         cells.len() >= MIN_NUMBERED_COLUMNS
-            && self.grid.stores[0].text(next) != "2"
             && ratio(cells.len(), self.width) > HALF
             && cells.iter().zip(1_usize..).all(|(cell, number)| *cell == number.to_string())
+            && !matches!(lowest(), Some(2..=9))
     }
 
     /// Whether the first of `rows` is a header row, given the header rows `above` it.

@@ -97,7 +97,7 @@ impl ContestPart<'_> {
     fn office(&self) -> Option<&'static str> {
         Some(match self.contest.kind {
             ContestKind::President => "office-president",
-            ContestKind::MajilisList if Edition::has_kurultai(self.record.election.date) => "office-kurultai",
+            ContestKind::MajilisList if Edition::has_kurultai(self.record.edition.in_force_from) => "office-kurultai",
             ContestKind::MajilisList | ContestKind::MajilisConstituency => "office-majilis",
             ContestKind::Senate => "office-senate",
             ContestKind::Maslikhat { .. } => "office-maslikhat",

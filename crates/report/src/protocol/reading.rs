@@ -2,7 +2,6 @@
 
 use saylau_record::record::Record;
 use saylau_tally::finding::Code;
-use saylau_words::wording::capital;
 use saylau_words::{Values, Words};
 
 use super::blocks::{Block, Column, Section};
@@ -14,13 +13,13 @@ const LAW_IN_PART: [Code; 2] = [Code::LawNotAvailable, Code::RuleNotAvailable];
 
 pub(super) fn section(record: &Record, words: &Words) -> Section {
     let inputs = InputsView::of(record, words);
-    let mut blocks = Vec::new();
+    let mut blocks = vec![Block::text(inputs.basis)];
     if !inputs.assumed.is_empty() {
         blocks.push(Block::heading(words.plain("section-assumed")));
         let of_law = |(code, _): &(&str, String)| LAW_IN_PART.iter().any(|other| other.name() == *code);
         let (law, files): (Vec<_>, Vec<_>) = assumed::by_code(record, words).into_iter().partition(of_law);
         blocks.extend(files.iter().map(|(_, line)| Block::text(without_advice(line))));
-        blocks.extend(assumed::complete(record, words).map(|clause| Block::text(capital(&clause) + ".")));
+
         blocks.extend((!law.is_empty()).then(|| Block::text(words.plain("protocol-law-in-part"))));
     }
     let found = inputs.counts.into_iter().map(|row| [row.heading, row.said]);

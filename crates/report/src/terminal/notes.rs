@@ -19,14 +19,7 @@ const FLAGS: usize = 10;
 /// The notes, without those that `headline` has said; with `all`, every doubt of the law.
 pub(super) fn lines(record: &Record, headline: &[String], all: bool, words: &Words) -> Vec<String> {
     let mut assumed = assumed::by_code(record, words);
-    let mut take = |code: Code| assumed.extract_if(.., |(other, _)| code.name() == *other).count() > 0;
-    let (paper, law_in_part) = (take(Code::BallotPaperAssumed), take(Code::LawNotAvailable));
-    let stations = assumed::complete(record, words);
-    let usual = paper.then(|| words.plain("text-assumed-paper")).into_iter().chain(stations);
-    let usual = usual.reduce(|first, last| {
-        words.say("text-assumed-both", &Values::default().text("first", first).text("last", last))
-    });
-    let usual = usual.map(|text| words.say("sentence", &Values::default().text("text", text)));
+    let law_in_part = assumed.extract_if(.., |(code, _)| *code == Code::LawNotAvailable.name()).count() > 0;
     let others =
         assumed.into_iter().map(|(_, line)| line).filter(|line| !headline.iter().any(|said| line.ends_with(said)));
     let others: Vec<String> = others.map(|line| format!("  {line}")).collect();
@@ -39,10 +32,8 @@ pub(super) fn lines(record: &Record, headline: &[String], all: bool, words: &Wor
             words.say("text-more-doubts", &Values::default().number("more", more as u64, words))
         ));
     }
-    if usual.is_some() || !others.is_empty() {
-        let first = words.say("text-assumed", &Values::default().text("assumed", usual.unwrap_or_default()));
-        lines.push(first.trim_end().to_owned());
-    }
+    lines.push(assumed::basis(record, words));
+    lines.extend((!others.is_empty()).then(|| words.plain("text-assumed")));
     lines.extend(others);
     let counts = record.findings.counts.iter();
     let notes =

@@ -3,18 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_record::record::{ALWAYS_LISTED, Record};
-use saylau_tally::count::ContestSums;
 use saylau_tally::election::Contest;
+use saylau_tally::finding::LaterCode;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::visible;
 use saylau_tally::text::{Id, Language};
-use saylau_words::wording::capital;
 use saylau_words::{Values, Words};
 
 use crate::findings_csv;
-use crate::view::places;
-use crate::view::{status, titles};
+use crate::view::titles;
 
 /// Findings that may be many, of which the first few are told beside the assumptions.
 const FIRST_FEW: [Code; 4] =
@@ -30,34 +28,32 @@ const NO_INVALID: &str = "no invalid ballots, so none are counted";
 
 /// Whether a finding of this code is told in full wherever a result is shown, and needs no place in a list of findings.
 pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
-    severity == Severity::Note && ALWAYS_LISTED.iter().any(|always| always.name() == code)
+    severity == Severity::Note
+        && (code == LaterCode::RestsOn.name() || ALWAYS_LISTED.iter().any(|always| always.name() == code))
 }
 
 /// Whether all notes of a code, of which so many were `found`, stand among the assumptions.
 pub(crate) fn are_all_told(code: &str, found: u64) -> bool {
-    is_told(code, Severity::Note) || (FIRST_FEW.iter().any(|few| few.name() == code) && found <= FEW as u64)
+    is_told(code, Severity::Note)
+        || code == Code::VotesUnchecked.name()
+        || (FIRST_FEW.iter().any(|few| few.name() == code) && found <= FEW as u64)
+}
+
+/// What the result rests on, in one line: its columns, its ballot paper and its number of ballots.
+pub(crate) fn basis(record: &Record, words: &Words) -> String {
+    let find = |code: &str| record.findings.listed.iter().map(|listed| &listed.finding).find(|one| one.code == code);
+    if let Some(note) = find(LaterCode::RestsOn.name()) {
+        return findings_csv::message(note, None, words);
+    }
+    // An `election.toml` that was written by hand or by an earlier release does not say what was guessed.
+    let paper = if find(Code::BallotPaperAssumed.name()).is_some() { "as-found" } else { "described" };
+    let values = Values::default().text("columns", "described").text("ballot_paper", paper);
+    words.say("finding-rests-on", &values.text("ballots", "not-reconciled"))
 }
 
 /// A sentence for each assumption. One that holds of a single contest among several names it.
 pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
-    let stations =
-        complete(record, words).map(|said| words.say("sentence", &Values::default().text("text", capital(&said))));
-    by_code(record, words).into_iter().map(|(_, line)| line).chain(stations).collect()
-}
-
-/// That the rows pass for all there are because nobody states their number, as a clause. Of a form, or any other vote by
-/// a rule of its own that has no stations, there is nothing to say.
-pub(crate) fn complete(record: &Record, words: &Words) -> Option<String> {
-    let in_stations = |sums: &ContestSums| {
-        let stations = sums.constituencies.values().fold(0_u64, |all, count| all.saturating_add(count.stations));
-        (stations > sums.constituencies.len() as u64).then_some(stations)
-    };
-    let stations = record.sums.iter().filter_map(in_stations).max();
-    let stations =
-        stations.or((!record.is_all_custom()).then_some(0)).filter(|_| status::is_taken_for_complete(record))?;
-    let are_places = stations > 0 && !record.election.contests.iter().any(|one| places::are_stations(record, one));
-    let key = if are_places { "text-assumed-places" } else { "text-assumed-stations" };
-    Some(words.say(key, &Values::default().number("stations", stations, words)))
+    by_code(record, words).into_iter().map(|(_, line)| line).collect()
 }
 
 /// The assumptions that are findings, each with its code.
@@ -66,9 +62,9 @@ pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, St
     let of_code = |code: Code| {
         record.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
     };
-    // The day of a second round stands beside that round, and whether stations are stated shows in a record of any release.
-    let always =
-        ALWAYS_LISTED.into_iter().filter(|code| ![Code::SecondRoundDay, Code::StationsNotStated].contains(code));
+    // The day of a second round stands beside that round, and the basis covers the ballot paper and the stations.
+    let elsewhere = [Code::SecondRoundDay, Code::BallotPaperAssumed, Code::StationsNotStated];
+    let always = ALWAYS_LISTED.into_iter().filter(|code| !elsewhere.contains(code));
     let findings: Vec<&Finding> =
         FIRST_FEW.into_iter().flat_map(|code| of_code(code).take(FEW)).chain(always.flat_map(of_code)).collect();
     let said: Vec<String> =

@@ -140,7 +140,7 @@ impl ContestView {
         Some(Self {
             anchor,
             id: contest.id.to_string(),
-            kind: Some(titles::kind(&record.election, contest, words)).filter(|kind| !title.starts_with(kind)),
+            kind: Some(titles::kind(record, contest, words)).filter(|kind| !title.starts_with(kind)),
             title,
             day: rounds::day(record, contest, words),
             tally,

@@ -67,12 +67,12 @@ impl LeftOut {
             missing: self.named.clone(),
             regions: Vec::new(),
         };
-        let turns = |edition| {
+        let turns = |edition: &Edition| {
             certainty(&record.election, &record.sums, &record.results, &[expected], edition)
                 .iter()
                 .any(|of| !of.certain)
         };
-        Edition::named(&record.edition.name).is_some_and(turns)
+        record.edition.law().as_deref().is_some_and(turns)
     }
 
     fn line(&self, words: &Words) -> String {

@@ -18,6 +18,8 @@ use saylau_words::{Values, Words};
 pub(crate) struct InputsView {
     /// What nobody stated or confirmed.
     pub(crate) assumed: Vec<String>,
+    /// What the result rests on, in one line.
+    pub(crate) basis: String,
     pub(crate) counts: Vec<FindingRow>,
     /// Said where no finding is to be listed.
     pub(crate) none: String,
@@ -98,6 +100,7 @@ impl InputsView {
         Self {
             none: words.plain(if is_clean { "findings-none" } else { "findings-no-warnings" }),
             assumed,
+            basis: assumed::basis(record, words),
             acceptances: acceptances(record, words),
             decisions: record.decisions.iter().map(|decision| decided(&record.election, decision, words)).collect(),
             parameters: parameters(record, words),
@@ -125,6 +128,7 @@ impl InputsView {
         let set_aside = Values::default().number("rows", rows, words);
         Self {
             assumed: Vec::new(),
+            basis: String::new(),
             counts: counts(findings, words),
             none: words.plain("findings-none"),
             listed: listed_rows(findings, election, words),

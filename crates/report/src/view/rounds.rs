@@ -38,7 +38,9 @@ pub(crate) fn day_of(record: &Record, second: &Contest) -> Option<Date> {
 /// The day of a contest that is one of two rounds.
 pub(crate) fn day(record: &Record, contest: &Contest, words: &Words) -> Option<String> {
     let day = match contest.round {
-        Round::First => second_of(&record.election, contest).map(|_| record.election.date),
+        Round::First => {
+            second_of(&record.election, contest).and_then(|second| day_of(record, second)).map(|_| record.election.date)
+        }
         Round::Second { .. } => day_of(record, contest),
     };
     day.map(|day| numbers::date(day, words.language()))

@@ -73,8 +73,8 @@ pub struct RaceLine {
 pub fn races(record: &Record, findings: &[Finding], language: Language) -> Vec<Race> {
     let words = &Words::of(language);
     let expected: Vec<Expected> = record.election.contests.iter().map(|one| expected(record, one, findings)).collect();
-    let certain = |edition| certainty(&record.election, &record.sums, &record.results, &expected, edition);
-    let certain = Edition::named(&record.edition.name).map(certain).unwrap_or_default();
+    let certain = |edition: &Edition| certainty(&record.election, &record.sums, &record.results, &expected, edition);
+    let certain = record.edition.law().as_deref().map(certain).unwrap_or_default();
     let several = record.results.iter().map(|result| result.determinations.len()).sum::<usize>() > 1;
     let mut races = Vec::new();
     for (_, contest, result) in rounds::in_order(record) {

@@ -57,11 +57,6 @@ fn stated(record: &Record) -> Option<u64> {
     record.election.contests.iter().map(stated).collect::<Option<Vec<u64>>>()?.into_iter().max()
 }
 
-/// Whether the count passes for complete only because nobody says how many stations there are.
-pub(crate) fn is_taken_for_complete(record: &Record) -> bool {
-    stated(record).is_none() && !lacks_stations(record)
-}
-
 /// Which stations are counted, and that all of them are in; nothing where that is not known.
 pub(crate) fn stations(record: &Record, words: &Words) -> Option<String> {
     let part = record.election.part.as_ref();

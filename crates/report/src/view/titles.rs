@@ -2,6 +2,7 @@
 //!
 //! Where nobody gave a title, a record has the identifier in its place. Readers get what is elected instead.
 
+use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Determination;
@@ -88,8 +89,13 @@ fn kind_key(election: &Election, contest: &Contest) -> Option<&'static str> {
 }
 
 /// What a contest decides: by the law, or by its own rule.
-pub(crate) fn kind(election: &Election, contest: &Contest, words: &Words) -> String {
+pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String {
+    let election = &record.election;
     match &contest.kind {
+        ContestKind::MajilisList if Edition::has_kurultai(record.edition.in_force_from) => {
+            words.plain("kind-kurultai-list")
+        }
+        ContestKind::MajilisList => words.plain("kind-majilis-list"),
         ContestKind::Custom(rule) => wording::capital(&wording::rule(rule, words)),
         _ => kind_key(election, contest).map(|key| words.plain(key)).unwrap_or_default(),
     }

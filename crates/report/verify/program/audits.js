@@ -23,10 +23,12 @@ function comparisonsOf(contest, place, { outcome, steps }, parameters) {
     return weigh([[i, sign * d]], -sign * n, orEqual(kind, met));
   };
   const contenders = [...options.keys()].filter(i => ["contender", "write-in"].includes(options[i].role));
-  const quorums = steps.filter(s => /^(sitting-)?quorum-(reached|missed)$/.test(s.key)).map(({ comparison: { whole, bar, met } }) => {
+  const quorums = steps.filter(s => /^(sitting-)?quorum-(reached|missed)$/.test(s.key)).map(({ comparison: { whole, bar, met } }, nth) => {
     const { kind, n, d } = readBar(bar), sign = met ? 1n : -1n, one = weigh([], sign * d, orEqual(kind, met) - sign * n * BigInt(whole));
     // The Senate's is missed only where those with an invalid ballot would not make it either.
     if (contest.kind === "senate" && !met) one.weights.fill(-d);
+    // An election's own quorum comes before any base, and counts every ballot.
+    else if (nth === 0 && steps[0].key.startsWith("quorum-")) one.weights.fill(sign * d);
     return one;
   });
   if (outcome.kind === "not-valid") return quorums;

@@ -672,8 +672,22 @@ function ruleOf(contest, parameters) {
     const regions = share !== "none" && amends !== false && (c => regionsOfReferendum(c, readBar({ not_less_than: share }), amends));
     return { first: c => question(c, base(c, "ballots", referendumLaw("31")), { citation, bar: moreThanHalf, quorum: moreThanHalf, regions }) };
   }
-  if (kind.custom) return customRule(kind.custom);
+  if (kind.custom) return withQuorum(customRule(kind.custom), get("own-quorum"));
   return null;
+}
+
+/** A rule that decides only if enough voters cast a ballot, valid or not. `written` is `> 1/2` or `>= 2/3`. */
+function withQuorum(rule, written) {
+  if (!written) return rule;
+  const [sign, share] = written.split(" "), bar = readBar({ [sign === ">" ? "more_than" : "not_less_than"]: share });
+  const ifQuorate = decide => (c, first) => {
+    if (first && first.outcome.kind !== "runoff") return decide(c, first);
+    const voters = entitled(c, CUSTOM, first), found = ballotsInBoxes(c);
+    // Several votes a voter do not say how many ballots there are.
+    const cast = found?.stated ?? ((c.contest.votes_each ?? 1) === 1 || c.stations === 0 ? found?.summed : undefined);
+    return quorum(c, CUSTOM, cast ?? c.missing(CUSTOM, "in_boxes"), voters, bar) ? decide(c, first) : { kind: "not-valid" };
+  };
+  return { first: ifQuorate(rule.first), second: rule.second && ifQuorate(rule.second) };
 }
 
 /** A rule written out in the election's own file, for elections of any country. */

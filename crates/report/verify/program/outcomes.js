@@ -5,7 +5,9 @@ function checkEdition({ record }) {
   const known = EDITIONS.find(e => e.name === edition.name);
   if (!known) fail("edition-unknown", "record.edition.name", EDITIONS.map(e => e.name).join(", "), edition.name);
   if (edition.in_force_from !== known.from) fail("edition-day", "record.edition.in_force_from", known.from, edition.in_force_from);
-  const wrong = firstDifference(known.parameters, edition.parameters, "record.edition.parameters");
+  const { key, value } = edition.parameters.at(-1) ?? {};
+  const own = key === "own-quorum" && /^>=? \d+\/[1-9]\d*$/.test(value) ? [{ citation: CUSTOM, from: known.from, key, source: "election.toml", sure: "text", value }] : [];
+  const wrong = firstDifference([...known.parameters, ...own], edition.parameters, "record.edition.parameters");
   if (wrong) fail("parameter", wrong.path, wrong.expected, wrong.found);
   const digest = sha256(utf8(canonical(edition.parameters)));
   if (digest !== edition.sha256) fail("edition-digest", "record.edition.sha256", digest, edition.sha256);

@@ -127,7 +127,8 @@ fn of_constituency(
         found.certain = question_is_certain(case, &ballot, determination, missing, edition);
         return Some(found);
     }
-    if matches!(case.contest.kind, ContestKind::Senate) {
+    // Before a quorum is certain, nobody's place is.
+    if matches!(case.contest.kind, ContestKind::Senate) || edition.own_quorum().is_some() {
         return None;
     }
     // The most further ballots that leave the outcome as it is; none where it is open now.

@@ -2,8 +2,10 @@
 //! by a procedure set locally (Art. 89(2)).
 
 use super::ballot::{Ballot, Course};
+use super::base::in_boxes;
 use super::base::{decide_on, determined, subjects};
 use super::edition::{Provision, SingleList};
+use super::entitled::entitled_since;
 use super::entitled::{entitled, figure_missing};
 use super::lists::Lists;
 use super::most_votes::{leading, most_votes};
@@ -11,6 +13,7 @@ use super::referendum::{adopted, enough};
 use super::replay::Replay;
 use super::rounds::{Before, DropOut, FirstRound, SecondRound, Then, first_round, second_round};
 use super::{Citation, Error, ranked};
+use crate::count::Account;
 use crate::election::Role;
 use crate::outcome::{Determination, Outcome};
 use crate::rules::{Base, Rule};
@@ -21,14 +24,43 @@ use crate::text::Id;
 ///
 /// Names written in are counted as one option. Where that option would win something, one of those names may, and the count does not say
 /// which: then who they are is asked for.
-pub(super) fn first(ballot: &Ballot, rule: &Rule, replay: &mut Replay) -> Result<Determination, Error> {
-    let determination = by_rule(ballot, rule, replay)?;
+pub(super) fn first(
+    ballot: &Ballot,
+    rule: &Rule,
+    quorum: Option<Bar>,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
+    let determination = if_quorate(ballot, None, quorum, || by_rule(ballot, rule, replay))?;
     let written_in: Vec<Id> = ballot.with_role(Role::WriteIn).map(|place| ballot.id(place)).collect();
     if !subjects(&determination.outcome).iter().any(|option| written_in.contains(option)) {
         return Ok(determination);
     }
     let mut course = Course::default();
     let outcome = figure_missing("written_in", &Citation::custom(), &mut course);
+    Ok(determined(ballot, outcome, course))
+}
+
+/// Decides the vote if enough voters cast a ballot, valid or not. A runoff has the voters of its `first` round unless
+/// it states others.
+fn if_quorate(
+    ballot: &Ballot,
+    first: Option<&Ballot>,
+    quorum: Option<Bar>,
+    decide: impl FnOnce() -> Result<Determination, Error>,
+) -> Result<Determination, Error> {
+    let Some(quorum) = quorum else { return decide() };
+    let (citation, mut course) = (Citation::custom(), Course::default());
+    let outcome = match (entitled_since(ballot, first, &citation, &mut course), in_boxes(ballot, &citation)?) {
+        (Err(open), _) => open,
+        (_, None) => figure_missing(Account::InBoxes.name(), &citation, &mut course),
+        (Ok(entitled), Some(cast)) if enough(cast, entitled, quorum, &citation, &mut course) => {
+            let mut determination = decide()?;
+            determination.steps.splice(..0, course.steps);
+            determination.flags.splice(..0, course.flags);
+            return Ok(determination);
+        }
+        _ => Outcome::NotValid,
+    };
     Ok(determined(ballot, outcome, course))
 }
 
@@ -103,8 +135,15 @@ fn question(
 }
 
 /// Decides a second round; equal votes are a question, as no law says what follows.
-pub(super) fn second(ballot: &Ballot, before: Option<&Before>, replay: &mut Replay) -> Result<Determination, Error> {
+pub(super) fn second(
+    ballot: &Ballot,
+    before: Option<&Before>,
+    quorum: Option<Bar>,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
     let rule =
         SecondRound { elects: Citation::custom(), drop_out: DropOut::NextByVotes(Citation::custom()), repeats: None };
-    second_round(ballot, before, &rule, replay)
+    let is_called = before.is_none_or(|before| matches!(before.determination.outcome, Outcome::Runoff { .. }));
+    let first = before.map(|before| &before.ballot);
+    if_quorate(ballot, first, quorum.filter(|_| is_called), || second_round(ballot, before, &rule, replay))
 }

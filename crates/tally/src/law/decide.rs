@@ -198,7 +198,7 @@ fn not_by_first_preferences(ballot: &Ballot) -> Determination {
 
 fn first_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Replay) -> Result<Determination, Error> {
     match &ballot.contest.kind {
-        ContestKind::Custom(rule) => return custom::first(ballot, rule, replay),
+        ContestKind::Custom(rule) => return custom::first(ballot, rule, edition.own_quorum(), replay),
         ContestKind::Referendum { .. } => ballot.must_be_a_question()?,
         _ => ballot.must_have_contenders()?,
     }
@@ -232,7 +232,7 @@ fn first_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Rep
             };
             referendum::decide(ballot, &regions, edition, replay)
         }
-        ContestKind::Custom(rule) => custom::first(ballot, rule, replay),
+        ContestKind::Custom(rule) => custom::first(ballot, rule, edition.own_quorum(), replay),
     }
 }
 
@@ -246,7 +246,7 @@ fn second_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Re
         ContestKind::MajilisConstituency => majilis::second(ballot, before, edition, replay),
         ContestKind::Senate => senate::second(ballot, before, edition, replay),
         ContestKind::Maslikhat { .. } => maslikhat::second(ballot, before, edition, replay),
-        _ => custom::second(ballot, before, replay),
+        _ => custom::second(ballot, before, edition.own_quorum(), replay),
     }?;
     let pair = determination.steps.iter().find(|step| step.key == "second-round-pair");
     if let (None, Some(step)) = (before, pair.or(determination.steps.last())) {

@@ -165,6 +165,9 @@ impl<'a> Steps<'a> {
             if college && !met {
                 // It is missed only where those with an invalid ballot would not make it either.
                 comparison.weights.fill(-below);
+            } else if self.first() == Some(step) {
+                // An election's own quorum comes before any base, and counts every ballot.
+                comparison.weights.fill(sign * below);
             }
             let entitled = above.checked_mul(i128::from(whole))?.checked_mul(sign)?;
             comparison.constant = comparison.constant.checked_sub(entitled)?;

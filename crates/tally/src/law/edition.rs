@@ -4,6 +4,7 @@
 //! code. An edition is the time between two days on which any of them changed. An election is decided by the edition in force
 //! on its day, unless another is named.
 
+use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use jiff::civil::Date;
@@ -229,6 +230,10 @@ const FILES: [&str; 6] = [
 static EDITIONS: LazyLock<Result<Vec<Edition>, DataError>> = LazyLock::new(|| read(&FILES));
 
 impl Edition {
+    /// The key of the parameter that [`Edition::with_quorum`] adds.
+    #[doc(hidden)]
+    pub const OWN_QUORUM: &str = "own-quorum";
+
     /// The edition in force on `date`; none before the first.
     pub fn on(date: Date) -> Option<&'static Self> {
         Self::all().iter().rev().find(|edition| edition.in_force_from <= date)
@@ -258,6 +263,29 @@ impl Edition {
     /// Whether the chamber elected on a day is the Kurultai, beside which there is no Senate; before July 2026 it is the Majilis.
     pub fn has_kurultai(day: Date) -> bool {
         Self::on(day).is_some_and(|edition| !edition.has_senate())
+    }
+
+    /// The same edition with the quorum that an election sets for its own rules, written as [`Bar::written`] does. It
+    /// is a parameter, so that a record holds it and whoever decides the election again applies it.
+    #[doc(hidden)]
+    pub fn with_quorum(&self, quorum: Option<&str>) -> Cow<'_, Self> {
+        let mut edition = Cow::Borrowed(self);
+        if let Some(quorum) = quorum.and_then(Bar::from_written) {
+            edition.to_mut().parameters.push(Parameter {
+                key: Self::OWN_QUORUM.to_owned(),
+                value: quorum.written(),
+                from: self.in_force_from,
+                citation: Citation::custom(),
+                sure: Evidence::Text,
+                source: "election.toml".to_owned(),
+            });
+        }
+        edition
+    }
+
+    /// The share of the voters who must cast a ballot under a rule of the election's own.
+    pub(super) fn own_quorum(&self) -> Option<Bar> {
+        Bar::from_written(&self.parameters.last().filter(|last| last.key == Self::OWN_QUORUM)?.value)
     }
 
     /// The first day it is in force.

@@ -118,12 +118,11 @@ fn decided(rule: &Value, ballot: &Ballot) -> Determination {
             let decide = |base, course: &mut _, replay: &mut _| first_round(ballot, base, &first, course, replay);
             base::decide_on(ballot, of, &citation, &mut replay, decide).unwrap()
         }
-        "most" => {
-            custom::first(ballot, &Rule::Plurality { seats: rule["seats"].as_u64().unwrap() }, &mut replay).unwrap()
-        }
+        "most" => custom::first(ballot, &Rule::Plurality { seats: rule["seats"].as_u64().unwrap() }, None, &mut replay)
+            .unwrap(),
         "question" => {
             let quorum = rule["entitled"].as_u64().map(|_| Bar::MAJORITY);
-            custom::first(ballot, &Rule::Question { quorum, bar: bar_of(rule).unwrap(), base: of }, &mut replay)
+            custom::first(ballot, &Rule::Question { quorum, bar: bar_of(rule).unwrap(), base: of }, None, &mut replay)
                 .unwrap()
         }
         _ => {

@@ -36,7 +36,9 @@ export const en = {
     key: "A member’s public key", corrections: "Corrections",
   },
   choose: "Choose…",
+  lawOfTheDay: "In force on that day",
   fields: {
+    law: "Edition of the law", quorum: "Quorum, % (optional)",
     kind: "Election", date: "Day of voting", rule: "Rule", seats: "Seats", threshold: "Threshold, % (optional)", method: "Method",
     "second-date": "Day of the runoff", voters: "Registered voters (optional)", present: "Electors present (optional)", title: "Title (optional)",
     "commission-name": "Name of the commission (optional)",

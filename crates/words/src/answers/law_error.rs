@@ -161,7 +161,7 @@ mod tests {
             let (contest, at) = (Id::nation(), last.referendum_rule().at.clone());
             let error = Error::KindUnknown { contest, kind, edition: "2026".to_owned(), at, missing: String::new() };
             for said in Language::ALL.map(|language| render_law_error(&error, "election.toml", language)) {
-                assert!(said.ends_with(&format!("--law {}", last.name())) && !said.contains("toml"), "{said}");
+                assert!(said.contains(&format!("--law {}", last.name())) && !said.contains("toml"), "{said}");
             }
         }
     }

@@ -16,7 +16,7 @@ use crate::ledger::days_in;
 pub(crate) struct Facts {
     pub withdrawal: Option<Withdrawal>,
     /// The day of the withdrawal, if the table gives one.
-    withdrew_on: Option<Date>,
+    pub withdrew_on: Option<Date>,
     /// The position in the order of registration, 1 for the earliest.
     pub registered: Option<u64>,
     /// The number of candidates on a party list.

@@ -42,6 +42,7 @@ impl LooseEnds<'_> {
             read.check_copies(&self.within[table], ledger);
 
             read.check_thousands_in_weights(ledger);
+            read.check_total_rows(self.request, ledger);
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
                 part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
@@ -72,6 +73,8 @@ impl LooseEnds<'_> {
                 .iter()
                 .filter(|read| read.files.form.is_some())
                 .flat_map(|read| read.files.rows.iter().flatten());
+            let statuses = self.all.iter().filter_map(|read| Some(&read.table.columns[read.roles.status.as_ref()?.0]));
+            let cells = cells.chain(statuses.flat_map(|column| &column.values).map(String::as_str));
             cells.map(visible).any(|value| value == cell) || rows.any(|value| value.contains(cell))
         };
         let hints = self.request.hints;

@@ -6,18 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
-use saylau_sheets::nearest::{distance, nearest};
+use saylau_sheets::nearest::distance;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::quoted_word;
 
 use super::{Meaning, NameResolver, PriorKnowledge};
 use crate::DraftKind;
 use crate::ballots::lists::Candidate;
-use crate::ballots::{BallotContext, Stop, joined, lines};
+use crate::ballots::{BallotContext, Stop, lines};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
 use crate::ledger::{Ledger, outcome_fingerprint};
 use crate::near::Sketch;
+use crate::near::differ_by_label;
+use crate::near::meant_by;
 
 /// The most doubtful values that are reported at once.
 const MOST_REPORTED: usize = 8;
@@ -39,6 +41,9 @@ const STRAY_BALLOTS: u64 = 2;
 
 /// How many times rarer than a similar name such a stray name must be, since small votes cannot show more.
 const STRAY_RARITY: u64 = 3;
+
+/// A name on a single ballot is odd beside one with this many.
+const LONE_RARITY: u64 = 10;
 
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.
 const WIDESPREAD_ONE_IN: usize = 4;
@@ -95,7 +100,7 @@ impl NameResolver<'_> {
                 } else {
                     say!("it is not in the list of candidates")
                 },
-                meant: nearest(name, listed.iter().map(|one| one.name.as_str())),
+                meant: meant_by(name, listed.iter().map(|one| one.name.as_str())),
                 may_stand: false,
                 is_slight: false,
             }),
@@ -124,12 +129,18 @@ impl NameResolver<'_> {
             slight.push(doubt);
             None
         });
-        let doubts: Vec<Doubt> = grave.take(MOST_REPORTED).collect();
+        let doubts: Vec<Doubt> = grave.take(if listed.is_some() { usize::MAX } else { MOST_REPORTED }).collect();
         slight.sort_by_key(|doubt| doubt.meant.is_none());
         for Doubt { name, why, .. } in slight.into_iter().take(MOST_REPORTED) {
             ledger.warn(counted_apart(name, &why));
         }
 
+        self.ask_about(&doubts, known, ledger)?;
+        // With a ballot paper, the other contests are searched for unknown names too.
+        if listed.is_some() { Ok(()) } else { Ok(ledger.ensure_all_listed()?) }
+    }
+
+    fn ask_about(&self, doubts: &[Doubt], known: &PriorKnowledge, ledger: &mut Ledger) -> Result<(), Stop> {
         let Some(first) = doubts.first() else { return Ok(()) };
         let file = self.first_location(first.name, known).unwrap_or_else(|| self.asking.file.clone());
         // Rows swallowed by a stray quote must be fixed in the file; no option may turn them into a name or a spoilt
@@ -140,18 +151,16 @@ impl NameResolver<'_> {
                 say!("If so, remove it from the file: no option can settle this. Otherwise put the name on one line.");
             return Err(BallotContext { file, ..self.asking.clone() }.ask(question, lines(vec![way])));
         }
-        let mut asked = doubts.iter().map(|Doubt { name, why, .. }| {
-            say!("What is “{name}”? It is on {} {0|ballot|ballots}, and {why}.", self.ballots(name))
-        });
-        let question = asked.next().unwrap_or_default();
-        let ways = doubts.iter().map(|doubt| self.ways(doubt));
-        let more = asked.map(Some).chain([None]);
-        let readings = ways.zip(more).map(|(ways, next)| joined([ways].into_iter().chain(next), "\n"));
-        Err(BallotContext { file, ..self.asking.clone() }.ask(question, joined(readings, "")))
+        let files = [file].into_iter().chain(std::iter::repeat(self.asking.file.clone()));
+        for (doubt @ Doubt { name, why, .. }, file) in doubts.iter().zip(files) {
+            let question = say!("What is “{name}”? It is on {} {0|ballot|ballots}, and {why}.", self.ballots(name));
+            ledger.ask_about_name(name, file, question, self.ways(doubt));
+        }
+        Ok(())
     }
 
     /// Warns of names on which the outcome depends although they may be no candidates: a catch-all such as `Other`,
-    /// and a name one edit away from a more frequent one.
+    /// a name one edit away from a more frequent one, and a name on a single ballot.
     pub(super) fn warn_of_deciding_names(&self, ledger: &mut Ledger) {
         let is_said = |name: &str| self.asking.hints.same.iter().any(|(_, said)| said == name);
         let mut papers: BTreeMap<&str, (Vec<&String>, Vec<u64>)> = BTreeMap::new();
@@ -163,6 +172,8 @@ impl NameResolver<'_> {
             }
         }
         let are_lists = self.asking.elects_lists() || self.contest.vote == super::Vote::List;
+        let looks_for_lone = self.asking.choices.decides() && self.contest.in_file.is_none() && !are_lists;
+        let mut doubts = BTreeMap::new();
         for (names, votes) in papers.values() {
             let all = votes.iter().fold(0, |sum: u64, votes| sum.saturating_add(*votes));
             let outcome =
@@ -175,26 +186,36 @@ impl NameResolver<'_> {
                 }
             }
             let sketches: Vec<Sketch> = names.iter().map(|name| Sketch::new(name)).collect();
+            let contending = votes.iter().max().map_or(0, |most| most / 2).max(LONE_RARITY);
             let pairs = (0..names.len()).flat_map(|rare| (0..names.len()).map(move |usual| (rare, usual)));
             for (rare, usual) in pairs.filter(|(rare, usual)| votes[*rare].saturating_mul(STRAY_RARITY) < votes[*usual])
             {
                 let (name, meant) = (names[rare], names[usual]);
-                if !sketches[rare].may_be(&sketches[usual])
-                    || name.chars().count() <= MEDIUM_NAME
-                    || has_digit(name)
-                    || is_said(name)
-                {
+                let is_slip = sketches[rare].may_be(&sketches[usual])
+                    && name.chars().count() >= SHORT_NAME
+                    && !has_digit(name)
+                    && is_one_slip(name, meant)
+                    && !differ_by_label(name, meant);
+                let is_lone = looks_for_lone && votes[rare] == 1 && votes[usual] >= contending && role(name).is_none();
+                if !(is_slip || is_lone) || is_said(name) {
                     continue;
                 }
-                let joined = || {
-                    let mut joined = votes.clone();
-                    (joined[rare], joined[usual]) = (0, votes[usual].saturating_add(votes[rare]));
-                    joined
-                };
-                if is_one_slip(name, meant) && outcome(&joined()) != outcome(votes) {
-                    ledger.warn(counted_apart(name, &say!("it is nearly “{meant}”")));
+                let mut joined = votes.clone();
+                (joined[rare], joined[usual]) = (0, votes[usual].saturating_add(votes[rare]));
+                if outcome(&joined) != outcome(votes) {
+                    let why = if is_slip {
+                        say!("it is nearly “{meant}”")
+                    } else {
+                        say!("it is on a single ballot, which could change the outcome")
+                    };
+                    if is_slip || !doubts.contains_key(name) {
+                        doubts.insert(name, why);
+                    }
                 }
             }
+        }
+        for (name, why) in doubts {
+            ledger.warn(counted_apart(name, &why));
         }
     }
 
@@ -297,11 +318,7 @@ impl NameResolver<'_> {
                 ones.iter().filter(|word| !others.contains(word)).cloned().collect::<Vec<_>>()
             };
             let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
-            // Differing numbers or initials are deliberate, and tell two candidates apart.
-            let tells = |words: &[String]| {
-                !words.is_empty() && words.iter().all(|word| word.chars().count() < 2 || has_digit(word))
-            };
-            if tells(&only_mine) && tells(&only_theirs) {
+            if differ_by_label(name, other) {
                 return false;
             }
             // `Ash A.` beside `Ash Ann`.

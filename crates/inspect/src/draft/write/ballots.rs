@@ -144,9 +144,7 @@ impl Writer {
     fn contest_of_ballots(&mut self, contest: &Contest, found: &Ballots, choices: &DraftChoices, hints: &Hints) {
         let kind = match (choices.kind, contest.vote) {
             (DraftKind::Majilis, Vote::Candidate) => "majilis-constituency",
-            (DraftKind::Majilis, _) if choices.date.is_some_and(saylau_tally::law::Edition::has_kurultai) => {
-                "kurultai-list"
-            }
+
             (DraftKind::Majilis, _) => "majilis-list",
             (DraftKind::Maslikhat, Vote::List) => "maslikhat-list",
             (kind, _) => kind.name(),

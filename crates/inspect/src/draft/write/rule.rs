@@ -4,6 +4,7 @@ use super::super::seats;
 use super::Writer;
 use crate::DraftChoices;
 use crate::draft::{DraftRule, Open};
+use crate::law::threshold_toml;
 use saylau_statement::compile::text;
 use saylau_tally::message::say;
 
@@ -86,13 +87,5 @@ impl Writer {
             }
             _ => {}
         }
-    }
-}
-
-/// Formats a threshold as TOML: `more_than` if it starts with `>`, else `not_less_than`.
-fn threshold_toml(bar: &str) -> String {
-    match bar.trim().strip_prefix('>') {
-        Some(bar) => format!("{{ more_than = {} }}", text(bar.trim())),
-        None => format!("{{ not_less_than = {} }}", text(bar.trim())),
     }
 }

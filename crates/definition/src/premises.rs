@@ -1,0 +1,112 @@
+//! What a result rests on besides its files: the law that was named, how the files came to be read, and the control
+//! figures.
+
+use saylau_sheets::error::Error;
+use saylau_tally::election::Election;
+use saylau_tally::law::Edition;
+use saylau_tally::message::say;
+use saylau_tally::share::Bar;
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::format::{BarFormat, ElectionFormat};
+use crate::values::OneOrMany;
+use crate::{ElectionFile, rule};
+
+/// What `[law]`, `[[reading]]` and `[[expect]]` say.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Premises {
+    /// The edition that decides instead of the one in force on the day of voting.
+    pub edition: Option<&'static Edition>,
+    /// The share of the voters who must cast a ballot in a custom contest.
+    pub quorum: Option<Bar>,
+    /// Whether the role of any column was guessed; `None` if the file does not say.
+    pub has_guessed_columns: Option<bool>,
+    /// Whether any ballot paper was taken from the votes; `None` if the file does not say.
+    pub has_found_paper: Option<bool>,
+    /// The figures that the count must have.
+    pub controls: Vec<ControlFigures>,
+}
+
+/// One `[[expect]]`: what the stations of a place add up to.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ControlFigures {
+    contest: OneOrMany<String>,
+    /// The positions of the contests that are added up.
+    #[serde(skip)]
+    pub contests: Vec<usize>,
+    /// Only this region.
+    pub region: Option<String>,
+    /// Only this constituency.
+    pub constituency: Option<String>,
+    /// Only the stations whose identifier is this, or ends in it after a `/`.
+    pub station: Option<String>,
+    /// The ballots cast, valid or not.
+    pub ballots: Option<u64>,
+    /// The invalid ballots.
+    pub invalid: Option<u64>,
+    /// The number of stations.
+    pub stations: Option<u64>,
+}
+
+impl ControlFigures {
+    /// Whether it names no place.
+    pub fn is_of_all_places(&self) -> bool {
+        self.region.is_none() && self.constituency.is_none() && self.station.is_none()
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct LawFormat {
+    pub edition: Option<Spanned<String>>,
+    quorum: Option<Spanned<BarFormat>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ReadingFormat {
+    columns: Columns,
+    ballot_paper: Option<BallotPaper>,
+}
+
+#[derive(Clone, Copy, PartialEq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Columns {
+    Stated,
+    Guessed,
+}
+
+#[derive(Clone, Copy, PartialEq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum BallotPaper {
+    Given,
+    AsFound,
+}
+
+pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Election) -> Result<Premises, Error> {
+    let edition = |name: &Spanned<String>| {
+        Edition::named(name.get_ref()).ok_or_else(|| {
+            let known = Edition::all().iter().map(Edition::name).collect::<Vec<_>>().join(", ");
+            file.complain(name.span(), say!("there is no such edition of the law")).help(say!("write one of: {known}"))
+        })
+    };
+    let control = |written: &Spanned<ControlFigures>| {
+        let figures = written.get_ref();
+        if figures.ballots.or(figures.invalid).or(figures.stations).is_none() {
+            return Err(file.complain(written.span(), say!("this table needs `ballots`, `invalid` or `stations`")));
+        }
+        let contests = figures.contest.0.iter().map(|name| file.contest(name, election)).collect::<Result<_, _>>()?;
+        Ok(ControlFigures { contests, ..figures.clone() })
+    };
+    let readings = || format.reading.iter();
+    Ok(Premises {
+        edition: format.law.edition.as_ref().map(edition).transpose()?,
+        quorum: format.law.quorum.as_ref().map(|quorum| rule::read_bar(file, quorum)).transpose()?,
+        has_guessed_columns: readings().map(|reading| reading.columns == Columns::Guessed).max(),
+        has_found_paper: readings().filter_map(|reading| Some(reading.ballot_paper? == BallotPaper::AsFound)).max(),
+        controls: format.expect.iter().map(control).collect::<Result<_, _>>()?,
+    })
+}

@@ -1,0 +1,81 @@
+//! The note that says what a result rests on. It also takes the law that `election.toml` names to whoever decides.
+
+use std::borrow::Cow;
+
+use saylau_definition::{Assumption, Premises};
+use saylau_tally::count::ContestCount;
+use saylau_tally::election::Election;
+use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
+use saylau_tally::law::Edition;
+use saylau_tally::outcome::Value;
+use saylau_tally::share::Bar;
+
+use crate::Loaded;
+use crate::doubts::controls::{self, Reconciled};
+use crate::scope::Scope;
+
+/// Checks the control figures, and adds the note.
+pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount], findings: &mut Vec<Finding>) {
+    let (differences, reconciled) = controls::check(&scope.file.premises().controls, election, counts);
+    findings.retain(|finding| reconciled != Reconciled::All || finding.code != Code::VotesUnchecked);
+    findings.extend(differences.into_iter().chain(finding(scope, reconciled)));
+}
+
+/// The note; `None` if `election.toml` says nothing of all this, so that a stored election keeps its findings.
+fn finding(scope: &Scope, reconciled: Reconciled) -> Option<Finding> {
+    let Premises { edition, quorum, has_guessed_columns, has_found_paper, controls, .. } = scope.file.premises();
+    if edition.is_none() && quorum.is_none() && has_guessed_columns.is_none() && controls.is_empty() {
+        return None;
+    }
+    let contests = || scope.settings.contests.iter();
+    let is_assumed = contests().any(|contest| contest.assumed.contains(&Assumption::BallotPaper));
+    let is_found = has_found_paper.unwrap_or_else(|| contests().any(|contest| contest.options_as_found));
+    let columns = has_guessed_columns.map_or("described", |is_guessed| if is_guessed { "guessed" } else { "stated" });
+    let ballots = match reconciled {
+        Reconciled::None => "not-reconciled",
+        Reconciled::Some => "partly-reconciled",
+        Reconciled::All => "reconciled",
+    };
+    let quorum = quorum.map(Bar::written);
+    let values = [
+        ("columns", Some(columns)),
+        ("ballot_paper", Some(if is_assumed || is_found { "as-found" } else { "given" })),
+        ("ballots", Some(ballots)),
+        ("edition", edition.map(Edition::name)),
+        ("quorum", quorum.as_deref()),
+    ];
+    let values = values.into_iter().filter_map(|(key, text)| Some((key.to_owned(), Value::Text(text?.to_owned()))));
+    Some(Finding { values: values.collect(), ..LaterCode::RestsOn.finding(Severity::Note) })
+}
+
+impl Scope<'_> {
+    /// The edition that `election.toml` names, or else that of the day of voting.
+    pub(crate) fn edition(&self) -> Option<&'static Edition> {
+        self.file.premises().edition.or_else(|| Edition::on(self.settings.election.date))
+    }
+}
+
+impl Loaded {
+    /// The edition that `election.toml` names.
+    #[doc(hidden)]
+    pub fn named_edition(&self) -> Option<&'static Edition> {
+        Edition::named(self.premise("edition")?)
+    }
+
+    /// An edition with the quorum that `election.toml` sets.
+    #[doc(hidden)]
+    pub fn law<'e>(&self, edition: &'e Edition) -> Cow<'e, Edition> {
+        edition.with_quorum(self.quorum())
+    }
+
+    /// That quorum, such as `> 1/2`.
+    #[doc(hidden)]
+    pub fn quorum(&self) -> Option<&str> {
+        self.premise("quorum")
+    }
+
+    fn premise(&self, key: &str) -> Option<&str> {
+        let note = self.findings.iter().find(|finding| finding.code == LaterCode::RestsOn.name())?;
+        if let Value::Text(text) = note.values.get(key)? { Some(text) } else { None }
+    }
+}

@@ -1,0 +1,69 @@
+//! The ballot paper, given or as found, and what a result says of it.
+
+use super::{Election, LISTS, PRESIDENT};
+
+/// Numbered ballots, so many of each choice.
+pub(super) fn ballots(votes: &[(&str, usize)]) -> String {
+    let choices = votes.iter().flat_map(|(name, ballots)| std::iter::repeat_n(name, *ballots));
+    let rows: Vec<String> = choices.zip(1..).map(|(name, number)| format!("{number},{name}\n")).collect();
+    format!("ballot,choice\n{}", rows.concat())
+}
+
+#[test]
+fn names_can_be_typed_and_against_all_need_not_be() {
+    let votes = [("Ash", 6), ("Elm", 3), ("Against all", 2), ("against all", 1)];
+    let election = Election::of(&["--kind=president", "--date=2022-11-20"], &ballots(&votes));
+    assert_eq!(election.votes(&["--candidates=Ash, Elm,Oak", "--strict"]), "Against all 3, Ash 6, Elm 3, Oak 0");
+    election.asks(&["--candidates=names.csv"], "names.csv");
+    let election = Election::of(&PRESIDENT, "candidate;votes\nAsh, A.;60\nElm, E.;30\n");
+    assert_eq!(election.votes(&["--candidates=Ash, A.; Elm, E."]), "Ash, A. 60, Elm, E. 30");
+    election.asks(&["--candidates=Ash,Elm"], "Ash, A.=Ash");
+}
+
+#[test]
+fn all_unknown_names_are_asked_about_at_once() {
+    let names = ["Ash", "Elm", "Box", "Fir", "Ivy", "Oak", "Rue", "Yew", "Pine", "Teak", "Lime", "Palm"];
+    let totals: Vec<String> = names.iter().zip(20..).map(|(name, votes)| format!("{name},{votes}\n")).collect();
+    for table in [ballots(&names.map(|name| (name, 5))), format!("candidate,votes\n{}", totals.concat())] {
+        let asked = Election::of(&PRESIDENT, &table).asks(&["--candidates=Ash,Elm"], "not in the list");
+        assert_eq!(asked.matches("What is").count(), 10, "{asked}");
+    }
+}
+
+#[test]
+fn a_result_says_everywhere_what_it_rests_on() {
+    let plain = ballots(&[("Ash", 16), ("Elm", 13)]);
+    let all = "columns stated, ballot paper given, ballots reconciled";
+    let none = "columns guessed, ballot paper as found, ballots not reconciled";
+    for (table, options, basis) in [
+        (&*plain, " --candidates=Ash,Elm --expect=ballots=29", all),
+        ("station,Ash,Elm\n1,7,8\n2,9,5\n", " --candidates=Ash,Elm --expect=ballots=29", all),
+        (&plain.replace("ballot,choice", "No,Voted for"), "", none),
+        ("Nominee,Votes received\nAsh,16\nElm,13\n", "", none),
+    ] {
+        let election = Election::of(&[], table);
+        election.says(&format!("certify a.csv --kind=president --date=2005-12-04 --out=r{options}"), basis);
+        election.says("protocol r --lang=en --out=protocol.html", "protocol.html");
+        for file in ["protocol.html", "r/report.html", "r/findings.csv"] {
+            assert!(std::fs::read_to_string(election.folder.path().join(file)).unwrap().contains(basis), "{file}");
+        }
+    }
+}
+
+#[test]
+fn a_name_that_decides_has_a_warning_unless_it_is_one_of_a_series() {
+    for (stray, why) in [("Mraia", "nearly “Maria”"), ("Masha", "on a single ballot")] {
+        Election::of(&PRESIDENT, &ballots(&[("Maria", 20), ("Timur", 19), (stray, 1)])).finds(&[], why);
+    }
+    let lists = Election::of(&LISTS, &ballots(&[("Group A", 60), ("Group B", 30), ("Group C", 10)]));
+    assert_eq!(lists.votes(&[]), "Group A 60, Group B 30, Group C 10");
+}
+
+#[test]
+fn a_status_that_is_called_invalid_is_not_said_to_change_nothing() {
+    let election = Election::of(&PRESIDENT, "ballot,choice,flag\n1,Ash,F7\n2,Elm,\n3,Ash,\n4,Elm,\n5,Elm,\n");
+    assert_eq!(
+        election.votes(&["--column=status=flag", "--invalid=F7", "--strict", "--candidates=Ash,Elm"]),
+        "Ash 1, Elm 3"
+    );
+}
