@@ -1,6 +1,7 @@
 //! From files of ballots to a certified result, with nothing but the command line.
 
 mod as_saved;
+mod chambers;
 mod commission;
 mod folders;
 mod made_up;

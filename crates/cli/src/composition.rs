@@ -8,7 +8,7 @@ use saylau_parliament::composition::{
     Affiliations, Composition, Region, appealed, majilis, registration_suspended, senate_of_elections,
 };
 use saylau_proceedings::read_affiliations;
-use saylau_tally::election::{Contest, ContestKind, Round};
+use saylau_tally::election::{BallotOption, Contest, ContestKind, Round};
 use saylau_tally::message::say;
 use saylau_tally::outcome::{Determination, Step};
 use saylau_tally::text::{Id, Text};
@@ -37,7 +37,7 @@ pub(crate) struct Arguments {
     /// The edition of the law, instead of the one in force on the day
     #[arg(long, value_name = "EDITION")]
     law: Option<String>,
-    /// The parties of those elected in constituencies: a CSV file with the columns constituency, option, party
+    /// The parties of those elected in constituencies, instead of those that the election gives: a CSV file with the columns constituency, option, party
     #[arg(long, value_name = "FILE")]
     parties: Option<PathBuf>,
     /// How many senators of each region remain in office
@@ -86,7 +86,7 @@ fn put_together(arguments: &Arguments, decided: &Decided) -> Result<(Chamber, Co
         (true, false) => {
             let affiliations = match &arguments.parties {
                 Some(path) => read_affiliations(path)?,
-                None => Affiliations::new(),
+                None => affiliations(decided),
             };
             (Chamber::Majilis, majilis(edition, &constituencies, lists, &affiliations)?)
         }
@@ -167,10 +167,29 @@ fn regions(decided: &Decided, sitting: u64) -> Vec<Region> {
     all
 }
 
+/// Every line of the ballot papers of one kind of contest, with its constituency.
+fn options(decided: &Decided, kind: ContestKind) -> impl Iterator<Item = (&Id, &BallotOption)> {
+    let contests = decided.election().contests.iter().filter(move |contest| contest.kind == kind);
+    let papers = contests.flat_map(|contest| &contest.constituencies);
+    papers.flat_map(|paper| paper.options.iter().map(|option| (&paper.id, option)))
+}
+
+/// The parties that the election gives its candidates. One with a list goes by that list, so that their seats add up.
+fn affiliations(decided: &Decided) -> Affiliations {
+    let lists = options(decided, ContestKind::MajilisList);
+    let lists: BTreeMap<&Id, &Id> = lists.filter_map(|(_, list)| Some((list.party.as_ref()?, &list.id))).collect();
+    let affiliation = |(constituency, candidate): (&Id, &BallotOption)| {
+        let party = candidate.party.as_ref()?;
+        Some(((constituency.clone(), candidate.id.clone()), lists.get(party).copied().unwrap_or(party).clone()))
+    };
+    options(decided, ContestKind::MajilisConstituency).filter_map(affiliation).collect()
+}
+
 fn party_names(decided: &Decided) -> BTreeMap<Id, Text> {
-    let lists = decided.election().contests.iter().filter(|contest| contest.kind == ContestKind::MajilisList);
-    let options = lists.flat_map(|contest| &contest.constituencies).flat_map(|constituency| &constituency.options);
-    options.map(|option| (option.id.clone(), option.name.clone())).collect()
+    let parties = decided.election().parties.iter().map(|party| (party.id.clone(), party.name.clone()));
+    parties
+        .chain(options(decided, ContestKind::MajilisList).map(|(_, list)| (list.id.clone(), list.name.clone())))
+        .collect()
 }
 
 /// The parties are a list, because those without one have no name to be a key.

@@ -3,6 +3,7 @@
 
 mod sitting;
 mod split;
+mod terms;
 
 use std::collections::BTreeMap;
 
@@ -85,7 +86,7 @@ impl PartReader<'_> {
         let choices = &request.choices;
         let has_two_votes = choices.kind == DraftKind::Majilis || choices.has_local_lists(request.law());
         if !has_two_votes {
-            return self.read(part, choices, hints);
+            return self.read_by_terms(part, choices, hints, false);
         }
         // The files may still be ballots, unless that was already tried with both rounds together.
         if (choices.kind == DraftKind::Maslikhat || !request.hints.second_round.is_empty())
@@ -110,7 +111,7 @@ impl PartReader<'_> {
         let Some(choices) = election.choices_of_runoff()? else { return Ok(()) };
         let hints =
             &Hints { second_round: Vec::new(), second_date: None, is_runoff: true, ..self.request.hints.clone() };
-        let second = self.read(&part, &choices, hints)?;
+        let second = self.read_by_terms(&part, &choices, hints, election.has_terms())?;
         election.enter_runoff(second)
     }
 

@@ -11,6 +11,7 @@ mod impossible;
 mod joined;
 pub(crate) mod roll;
 mod runoff;
+mod terms;
 mod text;
 mod voters;
 
@@ -86,6 +87,7 @@ impl<'r> Election<'r> {
         election.enter_acceptances()?;
         election.enter_decisions()?;
         election.check_impossible_counts()?;
+        election.check_one_vote_a_sitting()?;
         election.finished()
     }
 

@@ -20,17 +20,17 @@ use crate::told::RowFilter;
 use crate::{DraftChoices, DraftError, DraftKind, DraftRule, InspectOptions, Role, TallyError, files};
 
 /// Opens the tables of one file without applying the user's column options or filters.
-fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
+pub(super) fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
     let look = InspectOptions { described: true, ..request.look };
     Ok(open::open(std::slice::from_ref(path), &look, &DraftChoices::default(), true)?.tables)
 }
 
-fn values(column: &Column) -> impl Iterator<Item = &str> {
+pub(super) fn values(column: &Column) -> impl Iterator<Item = &str> {
     crate::totals::values(column).into_iter().map(|(value, _)| value)
 }
 
 /// Splits `part` in two: the rows that have one of `cells` in `column`, and all other rows.
-fn split_by_cells(part: &Part, column: &Column, cells: &[&str]) -> [Part; 2] {
+pub(super) fn split_by_cells(part: &Part, column: &Column, cells: &[&str]) -> [Part; 2] {
     let position = format!("{0}-{0}", column.at + 1);
     [RowFilter::only, RowFilter::skip].map(|filter| {
         let filters = cells.iter().map(|cell| filter(&position, cell).unsaid());

@@ -96,7 +96,10 @@ pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
     let findings = record.findings.listed.iter().map(|listed| &listed.finding);
     let conditions = findings.filter(|finding| finding.code == Code::ReadingAssumed).filter(is_condition);
     let said = |finding| findings_csv::message(finding, Some(&record.election), words);
-    not_covered(record).chain(conditions.take(FEW)).map(said).collect()
+    let mut lines: Vec<String> = not_covered(record).chain(conditions.take(FEW)).map(said).collect();
+    // Both seats of the Senate cover the same regions.
+    lines.dedup();
+    lines
 }
 
 /// The findings that the files have only some of the constituencies of the law.
@@ -112,8 +115,11 @@ pub(crate) fn has_flags(record: &Record) -> bool {
 
 /// Whether some stations of a contest state no invalid ballots, and are taken to have none.
 pub(crate) fn lacks_invalid(record: &Record, contest: &Contest) -> bool {
-    let findings = record.findings.listed.iter().map(|listed| &listed.finding);
-    let assumed = findings.filter(|one| one.code == Code::ReadingAssumed && one.contest.as_ref() == Some(&contest.id));
-    let mut texts = assumed.filter_map(|finding| finding.values.get(Language::English.code()));
-    texts.any(|text| matches!(text, Value::Text(text) if text.contains(NO_INVALID)))
+    record.findings.listed.iter().any(|listed| says_no_invalid(&listed.finding, &contest.id))
+}
+
+pub(crate) fn says_no_invalid(finding: &Finding, contest: &Id) -> bool {
+    finding.code == Code::ReadingAssumed
+        && finding.contest.as_ref() == Some(contest)
+        && matches!(finding.values.get(Language::English.code()), Some(Value::Text(text)) if text.contains(NO_INVALID))
 }

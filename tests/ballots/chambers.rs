@@ -1,0 +1,65 @@
+//! Whose seats they are: the parties of deputies, and the two senators of a region.
+
+use super::{Desk, numbered};
+
+const SENATE: &str = "certify a.csv --kind senate --date 2022-08-24 --out out";
+const BOTH: &str = "Six-year term: Ash is elected. Three-year term: Elm is elected.";
+
+fn sitting(header: &str, long: &str, short: &str) -> String {
+    format!(
+        "region,{header},electors,present,Ash,Elm,Fir\nAbai,{long},150,140,100,25,10\nAbai,{short},150,140,10,105,20\n"
+    )
+}
+
+#[test]
+fn the_composition_has_the_parties_of_the_election_with_a_list_or_without() {
+    let desk = Desk::new();
+    desk.save("a.csv", "constituency,candidate,votes\n1,Ash,300\n1,Elm,190\n2,Oak,280\n2,Yew,230\n")
+        .save("lists.csv", "party,votes\nUnity,600\nLabour,400\n")
+        .save(
+            "c.csv",
+            "name,constituency,party\nUnity,,Unity\nLabour,,Labour\nAsh,1,Unity\nElm,1,Labour\nOak,2,Lakes\nYew,2,\n",
+        );
+    desk.said("certify a.csv lists.csv --kind majilis --date 2023-03-19 --candidates c.csv --out out");
+    let text = desk.run("composition out-election", &[]).stdout;
+    // 60% of the 69 seats of the lists are 41.
+    for (party, seats) in [("Unity", "42"), ("Labour", "28"), ("Lakes", "1")] {
+        assert!(text.lines().any(|line| line.contains(party) && line.split(' ').any(|word| word == seats)), "{text}");
+    }
+}
+
+#[test]
+fn each_term_elects_its_own_senator() {
+    let ballots = [("Abai,6,Ash", 100), ("Abai,6,Elm", 35), ("Abai,3,Ash", 30), ("Abai,3,Elm", 105)];
+    for (table, more) in [
+        (sitting("seat", "6 years", "3 years"), ""),
+        (sitting("срок полномочий", "6", "3"), ""),
+        (sitting("мандат", "алты жыл", "үш жыл"), ""),
+        (numbered("ballot,region,term,choice", &ballots), " --voters 150 --present 140"),
+    ] {
+        let desk = Desk::new();
+        let said = desk.save("a.csv", table).said(&format!("{SENATE}{more}"));
+        assert!(said.contains(BOTH) && said.matches("only 1 of 20 regions").count() == 1, "{said}");
+        desk.said("verify out --inputs out-election");
+    }
+}
+
+#[test]
+fn a_runoff_belongs_to_its_term() {
+    let desk = Desk::new();
+    desk.save("a.csv", sitting("term", "6", "3").replace("10,105,20", "20,60,55")).said(SENATE);
+    desk.save("b.csv", "region,term,electors,present,Elm,Fir\nAbai,3,150,140,60,75\n");
+    let said = desk.said("certify out-election --second-round b.csv --second-date 2022-08-24 --out out");
+    assert!(said.contains("Ash is elected") && said.contains("Fir is elected"), "{said}");
+}
+
+#[test]
+fn two_counts_by_the_same_electors_are_added_up_only_on_request() {
+    let desk = Desk::new();
+    desk.save("a.csv", sitting("term", "long", "short").replacen("150", "149", 1));
+    assert!(desk.run(SENATE, &[]).stderr.contains("never added up"));
+    let run = desk.save("a.csv", sitting("hall", "North", "South")).run(SENATE, &[]);
+    assert!(run.code == Some(2) && run.stderr.contains("never added up"), "{}{}", run.stdout, run.stderr);
+    assert!(run.stderr.contains("--column station=hall"), "{}", run.stderr);
+    assert!(desk.said(&format!("{SENATE} --column station=hall")).contains("280 of 300"));
+}
