@@ -5,6 +5,7 @@ mod chambers;
 mod commission;
 mod folders;
 mod made_up;
+mod observers;
 mod plain_words;
 mod protocol;
 mod questions;

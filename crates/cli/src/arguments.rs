@@ -81,7 +81,7 @@ pub(crate) enum Command {
     Page(page::Arguments),
     /// Export a result as tidy tables and in the Common Data Format of NIST
     Export(export::Arguments),
-    /// Show what differs between two results of one election
+    /// Compare a result with another, or with an observer's table
     Diff(diff::Arguments),
     /// Write a small election to try the program with
     Example(example::Arguments),

@@ -1,28 +1,65 @@
-//! `saylau diff`: what differs between two results of one election.
+//! `saylau diff`: what differs between two results of one election, or between a result and an observer's table.
 
 use std::io::{self, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use saylau_report::{compare, render_comparison};
+use saylau_ingest::grouped::Digests;
+use saylau_inspect::Purpose;
+use saylau_job::Election;
+use saylau_record::record::record_at;
+use saylau_report::{Observation, compare, render_comparison, render_observation};
+use saylau_sheets::alike::fold;
+use saylau_tally::election::ContestKind;
+use saylau_tally::message::say;
+use saylau_tally::text::Id;
+use saylau_words::Words;
 
 use crate::arguments::Lang;
+use crate::drafting::{WithOptions, of_files};
 use crate::exit::{Exit, Failure};
+use crate::inspect::{Opening, Told};
 use crate::messages::readable_json;
+use crate::messages::{MessageFormat, say_rows};
+use crate::tally::say_what_was_read;
 
 const EXAMPLE: &str = "\
 Example:
   saylau diff provisional final
   saylau diff provisional final --json
+  saylau diff result observed.csv
 
-Shows the outcomes, sums and stations that differ, and the findings that are gone or new. The exit code is 0 if they match, 1 if not. To check either result, use `saylau verify`.";
+Shows the outcomes, sums and stations that differ, and the findings that are gone or new. The exit code is 0 if they match, 1 if not. To check either result, use `saylau verify`.
+
+An observer's files are compared on the stations and figures that the result has too. You are told how many agree, \
+each difference, and whether your figures would change the outcome.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The folder of the first result
     first: PathBuf,
-    /// The folder of the second result
-    second: PathBuf,
+    /// The folder of the second result, or an observer's files
+    #[arg(required = true)]
+    second: Vec<PathBuf>,
+    /// Compare the files only with this contest of the result, such as one of two rounds
+    #[arg(long, value_name = "CONTEST")]
+    against: Option<Id>,
+    #[command(flatten)]
+    told: Told,
+    #[command(flatten)]
+    opening: Opening,
+    /// Answer a question about the files with the number of one of the readings listed
+    #[arg(long, value_name = "N")]
+    reading: Option<usize>,
+    /// Read only the rows with this value in a column
+    #[arg(long, value_name = "COLUMN=VALUE")]
+    only: Vec<String>,
+    /// Leave out the rows with this value in a column
+    #[arg(long, value_name = "COLUMN=VALUE")]
+    skip: Vec<String>,
+    /// Another spelling of a name in the files
+    #[arg(long, value_name = "SPELLING=NAME")]
+    same: Vec<String>,
     /// Print JSON instead of text: all that differs, with every station and finding
     #[arg(long)]
     json: bool,
@@ -31,8 +68,26 @@ pub(crate) struct Arguments {
     lang: Lang,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let comparison = compare(&arguments.first, &arguments.second)?;
+pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
+    let files = of_files(&arguments.second, &arguments.told, &arguments.opening, None, arguments.reading)
+        .with("only", &arguments.only)
+        .with("skip", &arguments.skip)
+        .with("same", &arguments.same);
+    match &arguments.second[..] {
+        [second] if second.is_dir() || (!second.exists() && second.extension().is_none()) => {
+            if second.is_dir() && (files.is_said() || arguments.against.is_some()) {
+                return Err(
+                    say!("these options are for an observer’s files; leave them out to compare two results").into()
+                );
+            }
+            of_results(arguments, second)
+        }
+        _ => of_observer(arguments, files, format),
+    }
+}
+
+fn of_results(arguments: &Arguments, second: &Path) -> Result<Exit, Failure> {
+    let comparison = compare(&arguments.first, second)?;
     let text = if arguments.json {
         readable_json(&comparison)?
     } else {
@@ -40,4 +95,42 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     };
     io::stdout().write_all(text.as_bytes())?;
     Ok(if comparison.equal { Exit::Done } else { Exit::Differs })
+}
+
+fn of_observer(arguments: &Arguments, files: Election, format: MessageFormat) -> Result<Exit, Failure> {
+    let (result, against, language) = (&arguments.first, arguments.against.as_ref(), arguments.lang.into());
+    let election = record_at(result)?.election;
+    if let Some(id) = against.filter(|id| election.contest(id).is_none()) {
+        let known: Vec<&str> = election.contests.iter().map(|contest| contest.id.as_str()).collect();
+        return Err(say!("--against: the result has no contest `{id}`; it has {}", known.join(", ")).into());
+    }
+    let is_referendum = election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
+    let files = if is_referendum { files.option("kind", "referendum").option("date", election.date) } else { files };
+    // Some stations decide nothing, so the questions that guard an outcome are not asked.
+    let mut plan = files.plan(Purpose::Sums, Digests::Unseen)?.plan;
+    let loaded = plan.sums()?;
+    match format {
+        MessageFormat::Text => say_what_was_read(&plan, &loaded, false, &Words::of(language))?,
+        MessageFormat::Json => say_rows(&loaded.findings, &loaded.set_aside, language, format)?,
+    }
+    let observation = Observation::of(result, against, (&loaded.election, &loaded.counts, &loaded.findings), fold)?;
+    let text = if arguments.json {
+        let mut object = serde_json::to_value(&observation).map_err(io::Error::from)?;
+        object["rows_set_aside"] = loaded.set_aside.len().into();
+        readable_json(&object)?
+    } else {
+        render_observation(&observation, language)
+    };
+    io::stdout().write_all(text.as_bytes())?;
+    if observation.is_empty() {
+        return Err(say!(
+            "no station could be compared; name the stations and the candidates as {} does",
+            result.join("results.csv").display()
+        )
+        .into());
+    }
+    if observation.agrees() && !loaded.set_aside.is_empty() {
+        return Err(say!("some rows could not be read and were not compared; correct them and run this again").into());
+    }
+    Ok(if observation.agrees() { Exit::Done } else { Exit::Differs })
 }

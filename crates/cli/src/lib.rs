@@ -185,7 +185,7 @@ fn dispatch(mut arguments: Arguments, typed: &[OsString]) -> Result<Exit, Failur
         Command::Inspect(arguments) => inspect::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),
         Command::Verify(verify) => verify::run(&verify, arguments.message_format),
-        Command::Diff(arguments) => diff::run(&arguments),
+        Command::Diff(diff) => diff::run(&diff, arguments.message_format),
         Command::Prove(arguments) => prove::run(&arguments),
         Command::Export(arguments) => export::run(&arguments),
         Command::Protocol(arguments) => protocol::run(&arguments),

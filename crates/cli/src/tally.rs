@@ -146,7 +146,7 @@ fn shown(text: &str) -> String {
 
 /// What was read and assumed, and what is doubtful; on the error stream, so that a pipe gets the figures alone. What was assumed for a result that
 /// is `decided` is said with it.
-fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words) -> io::Result<()> {
+pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words) -> io::Result<()> {
     let mut err = io::stderr().lock();
     let Loaded { sources, findings, set_aside, election, .. } = loaded;
     let mut paths = BTreeSet::new();

@@ -160,16 +160,16 @@ pub fn compare(first: &Path, second: &Path) -> Result<Comparison, Error> {
 }
 
 /// One result as far as it is compared.
-struct Read {
-    record: Record,
-    sha256: String,
+pub(crate) struct Read {
+    pub(crate) record: Record,
+    pub(crate) sha256: String,
     signatures: Signatures,
-    counts: Vec<ContestCount>,
+    pub(crate) counts: Vec<ContestCount>,
     findings: Vec<ComparedFinding>,
 }
 
 impl Read {
-    fn at(folder: &Path) -> Result<Self, Error> {
+    pub(crate) fn at(folder: &Path) -> Result<Self, Error> {
         let record = record_at(folder)?;
         let read = |name: &str| result_file(&folder.join(name));
         let damaged = |name: &str, reason: String| Error::Damaged { path: folder.join(name), reason };

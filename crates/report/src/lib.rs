@@ -27,6 +27,7 @@ mod documents;
 mod export;
 mod findings_csv;
 mod html;
+mod observed;
 #[cfg(feature = "pdf")]
 mod pdf;
 mod protocol;
@@ -48,6 +49,8 @@ pub use comparison::{
 pub use documents::{Documents, write};
 pub use export::{export, rctab_summaries};
 pub use html::audit_slips;
+#[doc(hidden)]
+pub use observed::Observation;
 #[cfg(feature = "pdf")]
 pub use pdf::protocol_pdf;
 pub use protocol::protocol_page;
@@ -57,6 +60,8 @@ pub use terminal::audit::{render_audit, render_audit_plan, render_audit_stations
 pub use terminal::comparison::render_comparison;
 pub use terminal::eligibility::{Examined, eligibility_csv, render_eligibility};
 pub use terminal::messages::{FindingMessage, OpenQuestion, finding_messages, open_questions};
+#[doc(hidden)]
+pub use terminal::observed::render_observation;
 pub use terminal::proof::{proof_page, render_disproved, render_proved};
 #[doc(hidden)]
 pub use terminal::refusal::Refusal;

@@ -5,7 +5,9 @@ use std::fmt::Write as _;
 use saylau_tally::correction::Corrected;
 use saylau_tally::text::{Id, Language, visible};
 
-use crate::comparison::{ComparedContest, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Held};
+use crate::comparison::{
+    ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Held,
+};
 use crate::view::corrections::place_in;
 use crate::view::titles;
 use crate::view::{standing, status};
@@ -15,7 +17,7 @@ use saylau_words::wording::Names;
 use saylau_words::{Values, Words};
 
 /// How many stations of a contest, or findings, are said one by one.
-const IN_FULL: usize = 20;
+pub(super) const IN_FULL: usize = 20;
 
 /// What differs between two results, in words.
 pub fn render_comparison(comparison: &Comparison, language: Language) -> String {
@@ -100,24 +102,29 @@ fn put_contest(text: &mut String, comparison: &Comparison, contest: &ComparedCon
 
 fn figures(text: &mut String, comparison: &Comparison, contest: &ComparedContest, of: &ComparedFigures, words: &Words) {
     let names = Names::of(&comparison.records[1].election, &contest.contest, &of.constituency, words);
+    for figure in &of.figures {
+        let _ = writeln!(text, "{}", figure_line(figure, &names, words));
+    }
+}
+
+pub(super) fn figure_line(figure: &ComparedFigure, names: &Names, words: &Words) -> String {
     let say = |figure: Option<u64>| {
         let none = || words.plain("correction-not-reported");
         figure.map_or_else(none, |figure| numbers::whole(figure, words.language()))
     };
-    for figure in &of.figures {
-        let name = match &figure.figure {
-            Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
-            Corrected::Option(id) => names.option(id),
-        };
-        let moved = match (figure.first, figure.second) {
-            (Some(first), Some(second)) if second > first => {
-                format!(" (+{})", numbers::whole(second - first, words.language()))
-            }
-            (Some(first), Some(second)) => format!(" (−{})", numbers::whole(first - second, words.language())),
-            _ => String::new(),
-        };
-        let _ = writeln!(text, "    {name}: {} → {}{moved}", say(figure.first), say(figure.second));
-    }
+
+    let name = match &figure.figure {
+        Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
+        Corrected::Option(id) => names.option(id),
+    };
+    let moved = match (figure.first, figure.second) {
+        (Some(first), Some(second)) if second > first => {
+            format!(" (+{})", numbers::whole(second - first, words.language()))
+        }
+        (Some(first), Some(second)) => format!(" (−{})", numbers::whole(first - second, words.language())),
+        _ => String::new(),
+    };
+    format!("    {name}: {} → {}{moved}", say(figure.first), say(figure.second))
 }
 
 fn findings(text: &mut String, key: &str, findings: &[ComparedFinding], words: &Words) {

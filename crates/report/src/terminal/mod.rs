@@ -6,6 +6,7 @@ mod constituencies;
 pub(crate) mod eligibility;
 pub(crate) mod messages;
 mod notes;
+pub(crate) mod observed;
 pub(crate) mod proof;
 pub(crate) mod refusal;
 pub(crate) mod signatures;

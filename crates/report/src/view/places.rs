@@ -34,6 +34,10 @@ fn has_a_row_for_each_region(mapping: &Mapping) -> bool {
 
 fn names_stations(mapping: &Mapping) -> bool {
     let columns = mapping.columns.get(&Meaning::Station).into_iter().flatten();
-    let mut headers = columns.filter_map(|column| column.header.as_deref()).map(str::to_lowercase);
-    headers.any(|header| HEADERS.iter().any(|word| header.contains(word)))
+    columns.filter_map(|column| column.header.as_deref()).any(says_station)
+}
+
+pub(crate) fn says_station(text: &str) -> bool {
+    let text = text.to_lowercase();
+    HEADERS.iter().any(|word| text.contains(word))
 }

@@ -1,0 +1,133 @@
+//! An observer's table beside a result.
+
+use serde_json::{Value, json};
+
+use super::Desk;
+
+const PRESIDENT: &str = "--kind president --date 2005-12-04";
+const THREE: &str = "station,invalid,Ash,Elm\n1,4,300,280\n2,7,250,260\n3,2,410,390\n";
+
+fn certified(table: &str, options: &str) -> Desk {
+    let desk = Desk::new();
+    desk.save("a.csv", table).said(&format!("certify a.csv {options} --out out"));
+    desk
+}
+
+#[track_caller]
+fn diff(desk: &Desk, table: &str, more: &[&str], code: i32) -> Value {
+    let run = desk.save("seen.csv", table).run("diff out seen.csv --json", more);
+    assert_eq!(run.code, Some(code), "{}{}", run.stdout, run.stderr);
+    serde_json::from_str(&run.stdout).expect(&run.stderr)
+}
+
+#[test]
+fn thirty_of_ten_thousand_stations_with_one_other_figure_give_one_difference() {
+    // Both regions number their stations from 1.
+    let station = |at: usize| (["Akmola", "Aktobe"][at / 5000], at % 5000 + 1, 500 + at * 7 % 211, 300 + at * 13 % 199);
+    let rows = (0..10_000)
+        .map(station)
+        .map(|(region, number, ash, elm)| format!("{region},{number},1500,{},{ash},{elm}\n", number % 9));
+    let desk = certified(
+        &("region,station,on_list,invalid,Ash,Elm\n".to_owned() + &rows.collect::<Vec<_>>().concat()),
+        PRESIDENT,
+    );
+    let seen = |more: usize| {
+        let row = |at: usize| {
+            let (region, number, ash, elm) = station(at * 333);
+            format!("{region};{number:04};{};{ash}\n", elm + if at == 20 { more } else { 0 })
+        };
+        "область;участок;ELM;Ash\n".to_owned() + &(0..30).map(row).collect::<Vec<_>>().concat()
+    };
+    let found = diff(&desk, &seen(40), &[], 1);
+    assert_eq!([&found["stations_compared"], &found["stations_agreeing"], &found["figures_compared"]], [30, 29, 60]);
+    let elm = station(6660).3;
+    let one = json!({
+        "contest": "contest", "constituency": "nation", "station": "Aktobe/1661",
+        "figure": { "option": "Elm" }, "result": elm, "observed": elm + 40,
+    });
+    assert_eq!((&found["differences"], &found["changes_outcome"]), (&json!([one]), &json!(false)));
+    assert_eq!(diff(&desk, &seen(0), &[], 0)["equal"], true);
+    assert_eq!(diff(&desk, "station,Ash,Elm\n1,500,300\n2,507,313\n", &[], 2)["ambiguous_stations"], json!(["1", "2"]));
+}
+
+#[test]
+fn another_winner_is_told_and_so_is_all_that_was_not_compared() {
+    let desk = certified(THREE, PRESIDENT);
+    let found = diff(&desk, "station,Ash,Elm,Oak\n1,260,320,3\n9,100,120,5\n", &[], 1);
+    assert_eq!((&found["unknown_stations"], &found["unknown_names"]), (&json!(["9"]), &json!(["Oak"])));
+    let text = desk.run("diff out seen.csv", &[]).stdout;
+    for said in
+        ["Ash: 300 → 260 (−40)", "- Ash is elected.\n  + Elm is elected.", "Not compared (1): 9.", "votes of Oak"]
+    {
+        assert!(text.contains(said), "{said}\n{text}");
+    }
+}
+
+#[test]
+fn one_protocol_is_enough_and_one_that_does_not_add_up_is_compared_too() {
+    let desk = certified(THREE, PRESIDENT);
+    assert_eq!(diff(&desk, "station,candidate,votes\n2,Elm,260\n2,Ash,250\n", &[], 0)["figures_compared"], 2);
+    let found = diff(&desk, "station,in_boxes,invalid,Ash,Elm\n2,517,9,250,260\n", &[], 1);
+    assert_eq!(found["differences"][0]["figure"], json!({ "account": "invalid" }));
+}
+
+#[test]
+fn the_names_tell_the_round_and_another_first_round_calls_another_runoff() {
+    let desk = Desk::new();
+    desk.save("a.csv", "station,invalid,Ash,Elm,Fir\n1,4,300,280,270\n2,7,250,260,240\n")
+        .save("b.csv", "station,invalid,Ash,Elm\n1,3,450,400\n2,5,390,370\n");
+    desk.said(&format!("certify a.csv {PRESIDENT} --second-round b.csv --second-date 2005-12-18 --out out"));
+    diff(&desk, &desk.read("b.csv"), &[], 0);
+    let swapped = diff(&desk, "station,Ash,Elm\n1,280,300\n2,250,260\n", &["--against", "contest"], 1);
+    assert_eq!(swapped["changes_outcome"], false);
+    let other = diff(&desk, "station,Ash,Elm,Fir\n1,300,250,300\n2,250,260,240\n", &[], 1);
+    assert_eq!(other["outcomes"][0]["observed"]["between"], json!(["Ash", "Fir"]));
+}
+
+#[test]
+fn a_lot_falls_with_its_tie() {
+    let table = "station,Ash,Elm\n1,30,20\n2,25,35\n";
+    let desk = certified(table, "--rule plurality --seats 1 --date 2024-06-09 --lot Elm");
+    assert_eq!(diff(&desk, &table.replace("30", "31"), &[], 1)["changes_outcome"], true);
+    assert_eq!(diff(&desk, &table.replace("30", "29"), &[], 1)["changes_outcome"], false);
+}
+
+#[test]
+fn each_constituency_is_compared_with_its_own() {
+    let table = "constituency,station,candidate,votes\n1,1,Ash,30\n1,1,Elm,19\n1,2,Ash,33\n1,2,Elm,21\n\
+                 2,1,Oak,28\n2,1,Yew,23\n2,2,Oak,17\n2,2,Yew,16\n";
+    let desk = certified(table, "--kind majilis-constituency --date 2023-03-19");
+    let found = diff(&desk, &table.replace("23", "43"), &[], 1);
+    assert_eq!((&found["stations_agreeing"], &found["outcomes"][0]["constituency"]), (&json!(3), &json!("2")));
+}
+
+#[test]
+fn every_copy_of_a_protocol_is_compared_or_fails_the_command() {
+    let desk = certified(THREE, PRESIDENT);
+    let twice = "station,observer,Ash,Elm\nУИК №1,Kim,260,320\nУИК №1,Lee,300,280\nУИК №2,Kim,250,260\n";
+    assert_eq!(diff(&desk, twice, &[], 1)["changes_outcome"], true);
+    assert_eq!(diff(&desk, &THREE.replace("250", "2x0"), &[], 2)["rows_set_aside"], 1);
+}
+
+#[test]
+fn answers_match_in_any_language_and_against_all_alone_matches_no_ballot_paper() {
+    let table = "region,on_list,invalid,yes,no\nAkmola,900,4,500,180\nAktobe,800,7,450,160\nAtyrau,700,2,410,90\n";
+    let desk = certified(table, "--kind referendum --date 2004-09-19");
+    assert_eq!(diff(&desk, "область,за,против\nAkmola,500,180\nAtyrau,410,90\n", &[], 0)["figures_compared"], 4);
+    let table = THREE.replace("invalid", "Against all");
+    diff(&certified(&table, PRESIDENT), &table.replace("Ash,Elm", "Oak,Yew"), &[], 2);
+}
+
+#[test]
+fn candidates_who_go_by_their_parties_are_not_taken_for_the_lists() {
+    let (desk, folder) = (Desk::new(), crate::program::fixtures().join("history/parliament-2004"));
+    assert_eq!(desk.run("certify --out out", &[folder.to_str().unwrap()]).code, Some(0));
+    for contest in ["constituencies", "lists"] {
+        let table = std::fs::read_to_string(folder.join(format!("{contest}.csv"))).unwrap();
+        assert_eq!(diff(&desk, &table, &[], 0)["contests"], json!([contest]));
+    }
+    // The same parties stand in both rounds, so nothing tells which is meant.
+    let runoff = std::fs::read_to_string(folder.join("constituencies-2.csv")).unwrap();
+    assert_eq!(diff(&desk, &runoff, &[], 2)["differences"], json!([]));
+    diff(&desk, &runoff, &["--against", "constituencies-2"], 0);
+}
