@@ -18,7 +18,7 @@ impl Desk {
     }
 
     #[track_caller]
-    fn ends(&self, code: i32, line: &str) -> String {
+    pub(super) fn ends(&self, code: i32, line: &str) -> String {
         let run = self.run(line, &[]);
         assert_eq!(run.code, Some(code), "{line}\n{}{}", run.stdout, run.stderr);
         run.stderr

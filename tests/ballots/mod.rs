@@ -4,6 +4,7 @@ mod as_saved;
 mod chambers;
 mod commission;
 mod folders;
+mod going_on;
 mod made_up;
 mod observers;
 mod plain_words;

@@ -14,6 +14,8 @@ mod changing;
 #[cfg(unix)]
 mod hindered;
 #[cfg(unix)]
+mod history;
+#[cfg(unix)]
 mod killed;
 #[cfg(unix)]
 mod work;

@@ -6,10 +6,10 @@ use std::path::Path;
 use saylau_job::Question;
 use saylau_record::record::Record;
 use saylau_report::shell_word;
-use saylau_tally::election::{Contest, Round};
 use saylau_tally::law::ContestResult;
 use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::Outcome;
+use saylau_tally::text::Id;
 
 /// A command as it was typed.
 pub(crate) fn typed(words: &[OsString]) -> String {
@@ -19,14 +19,15 @@ pub(crate) fn typed(words: &[OsString]) -> String {
 /// What to add to a `command` once the second round is held, where the result calls one.
 pub(crate) fn after_the_runoff(record: &Record, command: &str) -> Option<Message> {
     let contests = &record.election.contests;
-    let has_second = |first: &Contest| {
-        contests.iter().any(|other| matches!(&other.round, Round::Second { follows, .. } if *follows == first.id))
+    let is_held = |first: &Id, place: &Id| {
+        contests.iter().any(|other| other.first_round() == Some(first) && other.constituency(place).is_some())
     };
-    let calls =
-        |result: &ContestResult| result.determinations.iter().any(|one| matches!(one.outcome, Outcome::Runoff { .. }));
+    let waits = |result: &ContestResult| {
+        let mut called = result.determinations.iter().filter(|one| matches!(one.outcome, Outcome::Runoff { .. }));
+        called.any(|one| !is_held(&result.contest, &one.constituency))
+    };
     let command = format!("saylau {command} --second-round FILE --second-date DAY");
-    let mut all = contests.iter().zip(&record.results);
-    all.any(|(contest, result)| calls(result) && !has_second(contest)).then(|| say!("After the runoff: {command}"))
+    record.results.iter().any(waits).then(|| say!("After the runoff: {command}"))
 }
 
 /// How a `command` goes on that leaves these questions open.

@@ -23,7 +23,7 @@ pub(crate) struct Ballots {
     /// 2 if the files are of a runoff whose first round is not at hand
     #[arg(long, value_name = "N", value_parser = ["1", "2"], hide_possible_values = true, conflicts_with_all = ["second_round", "second_date"])]
     round: Option<String>,
-    /// Who withdrew before the runoff, so that the next by votes took the place
+    /// Who withdrew before the runoff, so that the next by votes took the place; of namesakes, CONSTITUENCY=NAME
     #[arg(long, value_name = "NAME")]
     withdrawn: Vec<String>,
     /// How many may vote: one number, or a table by station, constituency or region, or with a row for each voter. For the Senate it may say who was present

@@ -30,7 +30,7 @@ pub(crate) struct Decisions {
     /// Who took them; by default the commission of the election
     #[arg(long, value_name = "NAME", requires = "decided", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     decided_by: Option<String>,
-    /// A table of corrected figures, with the columns date, author, reason, contest, station, figure, old and new
+    /// A table of corrected figures, with the columns date, author, reason, station, figure, old and new, and contest if there are several
     #[arg(long, value_name = "FILE")]
     corrections: Option<PathBuf>,
 }

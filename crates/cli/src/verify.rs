@@ -28,7 +28,7 @@ use crate::output::quiet;
 use crate::progress::Progress;
 use crate::vote::DecidedVote;
 use saylau_ingest::Options;
-use saylau_job::recount;
+use saylau_job::{GoneOn, recount};
 use saylau_sheets::input::InputPath;
 
 const EXAMPLE: &str = "\
@@ -108,7 +108,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
         return Err(say!("{shown} is the folder of an election and not a result; `{command}` writes one").into());
     }
     let checked = if is_vote(result) { vote(result, arguments)? } else { election(result, arguments)? };
-    let (mut verification, failure) = checked;
+    let (mut verification, failure, gone_on) = checked;
     if let Some(known) = &known {
         verification.hold_against(known);
     }
@@ -121,7 +121,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     if arguments.require_certified {
         verification.require_certified();
     }
-    say(&verification, arguments, "")?;
+    say(&verification, arguments, &gone_on.text(arguments.lang.into()), &gone_on.0)?;
     if let Some(failure) = failure {
         // Inputs that cannot be read are not the inputs of this result.
         if format == MessageFormat::Text {
@@ -151,16 +151,16 @@ fn audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<
     }
     let audit = audit.filter(|_| verification.passed());
     let found = audit.map(|(record, audit)| format!("\n{}", render_audit(&record, &audit, arguments.lang.into())));
-    say(&verification, arguments, &found.unwrap_or_default())?;
+    say(&verification, arguments, &found.unwrap_or_default(), &[])?;
     Ok(if verification.passed() { Exit::Done } else { Exit::Differs })
 }
 
 /// Says what was found, and then `after`; where the person asked for quiet, the exit code is the answer.
-fn say(verification: &Verification, arguments: &Arguments, after: &str) -> io::Result<()> {
+fn say(verification: &Verification, arguments: &Arguments, after: &str, changed_since: &[String]) -> io::Result<()> {
     let mut out = io::stdout().lock();
     let not_read = arguments.result.as_deref().map(left_behind).unwrap_or_default();
     if arguments.json {
-        return writeln!(out, "{}", as_json(verification, &not_read));
+        return writeln!(out, "{}", as_json(verification, &not_read, changed_since));
     }
     if quiet() {
         return Ok(());
@@ -173,7 +173,7 @@ fn say(verification: &Verification, arguments: &Arguments, after: &str) -> io::R
     Ok(())
 }
 
-fn as_json(verification: &Verification, not_read: &[String]) -> Value {
+fn as_json(verification: &Verification, not_read: &[String], changed_since: &[String]) -> Value {
     let check = |check: &Check| {
         let difference = check
             .difference
@@ -192,6 +192,7 @@ fn as_json(verification: &Verification, not_read: &[String]) -> Value {
         "record_sha256": verification.record_sha256,
         "checks": verification.checks.iter().map(check).collect::<Vec<_>>(),
         "not_read": not_read,
+        "changed_since": changed_since,
     })
 }
 
@@ -292,13 +293,13 @@ fn read(path: &Path) -> Result<Vec<u8>, Failure> {
 }
 
 /// The checks, and why the inputs could not be read where that is so.
-type Checked = (Verification, Option<Failure>);
+type Checked = (Verification, Option<Failure>, GoneOn);
 
 fn vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
     let (decided, failure) = apart(arguments.inputs.as_deref().map(DecidedVote::of_folder));
     // Whether it is provisional is the record's own statement, and what it allows is checked apart.
     let vote = decided.as_ref().map(|decided| decided.vote(false));
-    Ok((verify_vote(result, vote.as_ref())?, failure))
+    Ok((verify_vote(result, vote.as_ref())?, failure, GoneOn::default()))
 }
 
 fn election(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {

@@ -371,12 +371,7 @@ fn is_question(kind: &ContestKind) -> bool {
 fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Error> {
     let number = format.round.as_ref().map_or(1, |round| *round.get_ref());
     match (number, &format.follows) {
-        (1, None) => match format.dropped_out.first() {
-            Some(first) => {
-                Err(file.complain(first.option.span(), say!("only a second round has somebody dropped out")))
-            }
-            None => Ok(Round::First),
-        },
+        (1, None) => Ok(Round::First),
         (2, Some(follows)) => Ok(Round::Second {
             follows: file.id(follows)?,
             dropped_out: format.dropped_out.iter().map(|out| read_dropped_out(file, out)).collect::<Result<_, _>>()?,
@@ -416,7 +411,7 @@ fn second_day(file: &ElectionFile, format: &ContestFormat, election: &ElectionFo
     Ok(Some(second))
 }
 
-fn read_dropped_out(file: &ElectionFile, format: &DroppedOutFormat) -> Result<DroppedOut, Error> {
+pub(super) fn read_dropped_out(file: &ElectionFile, format: &DroppedOutFormat) -> Result<DroppedOut, Error> {
     Ok(DroppedOut { constituency: file.id(&format.constituency)?, option: file.id(&format.option)? })
 }
 

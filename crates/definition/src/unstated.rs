@@ -3,10 +3,12 @@
 use std::ops::Range;
 
 use saylau_sheets::error::Error;
+use saylau_tally::election::DroppedOut;
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
 
 use super::ElectionFile;
+use super::contests::read_dropped_out;
 use super::format::{ContestFormat, KindFormat};
 
 /// What one contest says of figures that its files do not state.
@@ -18,11 +20,16 @@ pub struct Unstated {
     pub invalid_is_zero: bool,
     /// Constituencies with the electors present at their sitting, and where that stands in the file.
     pub present: Vec<(Id, u64, Range<usize>)>,
+    /// Of a first round: who withdrew after it, and where that stands in the file.
+    pub dropped_out: Vec<(DroppedOut, Range<usize>)>,
 }
 
 pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<Unstated, Error> {
     let invalid_is_zero = contest.unstated_invalid.is_some() || file.premises().quorum.is_some();
-    let mut unstated = Unstated { invalid_is_zero, present: Vec::new() };
+    let mut unstated = Unstated { invalid_is_zero, present: Vec::new(), dropped_out: Vec::new() };
+    for out in contest.dropped_out.iter().filter(|_| contest.follows.is_none()) {
+        unstated.dropped_out.push((read_dropped_out(file, out)?, out.option.span()));
+    }
     for constituency in &contest.constituency {
         let Some(written) = &constituency.present else { continue };
         let present = *written.get_ref();

@@ -5,13 +5,16 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_ingest::{Options, load};
-use saylau_inspect::Beginning;
+use saylau_ingest::{Options, load, load_files};
+use saylau_inspect::{Beginning, lapse_warning};
+use saylau_job::keep_before;
 use saylau_record::put_files::put_files;
-use saylau_tally::count::Account;
+use saylau_sheets::folder::Folder;
+use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, Election};
+use saylau_tally::law::{Edition, standing_decisions};
 use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::outcome::DecisionKind;
+use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Language};
 
 use crate::evening::{Definition, Evening, Figures, SheetId, Station};
@@ -149,24 +152,43 @@ fn protocols(contest: &Id) -> String {
 /// Writes what is counted, accepted and corrected. Files that are as they should be are left alone.
 pub fn write(folder: &Path, evening: &Evening) -> Result<(), FolderError> {
     let Some(definition) = evening.definition() else { return Ok(()) };
-    let mut files: Vec<(PathBuf, String)> = Vec::new();
-    for contest in &definition.election.contests {
-        files.push((folder.join(protocols(&contest.id)), table(contest, definition, evening)));
-    }
-    files.push((folder.join("corrections.csv"), corrections(definition, evening)));
+    let contests = definition.election.contests.iter();
+    let mut files: Vec<_> =
+        contests.map(|contest| (protocols(&contest.id), table(contest, definition, evening))).collect();
+    files.push(("corrections.csv".to_owned(), corrections(definition, evening)));
     if !(evening.struck().is_empty() && evening.enlisted().is_empty()) {
-        files.push((folder.join("stations.csv"), register(&folder.join("stations.csv"), definition, evening)?));
+        files.push(("stations.csv".to_owned(), register(&folder.join("stations.csv"), definition, evening)?));
     }
+    put_changed(folder, &files, evening)?;
     let path = folder.join(ELECTION);
-    let toml = fs::read_to_string(&path).map_err(|source| FolderError::Read { path: path.clone(), source })?;
-    files.push((path, with_acceptances(&toml, evening)));
-    for (path, content) in files {
-        if fs::read(&path).is_ok_and(|there| there == content.as_bytes()) {
-            continue;
-        }
-        put_files(&[(&path, content.as_bytes())])?;
+    let toml = fs::read_to_string(&path).map_err(|source| FolderError::Read { path, source })?;
+    let standing = standing(folder, &toml, evening);
+    let toml = with_acceptances(&toml, evening, standing.as_deref().unwrap_or(evening.decisions()));
+    put_changed(folder, &[(ELECTION.to_owned(), toml)], evening)
+}
+
+/// Replaces the files that differ. Once there is a result, the folder's history keeps what they were.
+fn put_changed(folder: &Path, files: &[(String, String)], evening: &Evening) -> Result<(), FolderError> {
+    let mut changed: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
+    changed.retain(|(name, text)| !fs::read(folder.join(name)).is_ok_and(|there| there == text.as_bytes()));
+    if !changed.is_empty() && !evening.records().is_empty() {
+        keep_before(folder, &changed).map_err(|error| FolderError::Unfit(error.message().clone()))?;
     }
-    Ok(())
+    Ok(changed.iter().try_for_each(|(name, text)| put_files(&[(&folder.join(name), text.as_bytes())]))?)
+}
+
+/// The decisions whose questions the tables in the folder ask; nothing where those cannot be counted.
+fn standing(folder: &Path, toml: &str, evening: &Evening) -> Option<Vec<RecordedDecision>> {
+    let decisions = evening.decisions();
+    if decisions.is_empty() {
+        return Some(Vec::new());
+    }
+    let names = Folder::open(folder).ok()?.matching("**").ok()?;
+    let files: Vec<_> = names.into_iter().map(|name| (folder.join(&name), name)).collect();
+    let loaded = load_files(&with_acceptances(toml, evening, &[]), &files, &Options::default()).ok()?;
+    let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
+    let edition = loaded.named_edition().or(Edition::on(loaded.election.date)).or(Edition::all().first())?;
+    Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), edition))
 }
 
 /// The register with the stations that came onto it during the evening, and without those that were taken off. What else stands in it stays.
@@ -243,7 +265,8 @@ fn corrections(definition: &Definition, evening: &Evening) -> String {
 }
 
 /// The election's file with what the commission accepts at its end, and the result that the next one replaces at its beginning.
-fn with_acceptances(toml: &str, evening: &Evening) -> String {
+/// A decision that is not `standing` becomes a warning.
+fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]) -> String {
     // Editors of Windows begin a file with a byte order mark, which may stand nowhere else.
     let toml = toml.trim_start_matches('\u{feff}');
     let (above, rest) = toml.split_once(FROM).unwrap_or((toml, ""));
@@ -266,6 +289,10 @@ fn with_acceptances(toml: &str, evening: &Evening) -> String {
         let _ = writeln!(text, "author = {}\ndate = {}\nreason = {}", quoted(author), accepted.date, quoted(reason));
     }
     for decision in evening.decisions() {
+        if !standing.contains(decision) {
+            text.extend(evening.definition().map(|definition| lapse_warning(decision, &definition.election)));
+            continue;
+        }
         let list = |ids: &[Id]| ids.iter().map(|id| quoted(id.as_str())).collect::<Vec<_>>().join(", ");
         let by = match decision.by {
             DecisionKind::Lot => "lot",

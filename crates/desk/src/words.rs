@@ -167,6 +167,7 @@ impl Words {
             Refusal::InTheWay => "no-in-the-way",
             Refusal::NobodyChosen => "no-nobody-chosen",
             Refusal::Certified => "no-certified",
+            Refusal::Decided => "no-decided",
             Refusal::NotCorrected => "no-not-corrected",
             Refusal::Changed => "no-changed",
             Refusal::Key => "no-key",

@@ -1,50 +1,119 @@
 //! Two candidates have equal votes, and the commission draws a lot.
 
 use std::fs;
+use std::path::Path;
+
+use saylau_ingest::Options;
+use saylau_record::record::record_at;
+use saylau_report::Unverified;
+use saylau_sheets::input::InputPath;
 
 use crate::Desk;
+use crate::browser::Browser;
 
-#[test]
-fn a_question_of_the_law_is_answered_at_the_desk() {
-    let folder = tempfile::tempdir().unwrap();
-    let desk = Desk::start(folder.path(), "0");
+/// A closed evening with a tie in the first of two constituencies; the chair and the secretary.
+fn tied(desk: &Desk) -> [Browser; 2] {
     let mut chair = desk.browser(&desk.code);
-    let fields = [
-        ("title", "Maslikhat"),
-        ("date", "2026-12-20"),
-        ("kind1", "maslikhat"),
-        ("ballot1", "1; A\n1; B"),
-        ("stations", "1; School; 100; 1"),
-        ("chair", "Aigul"),
-        ("secretary", "Bolat"),
-        ("typists", "Elena"),
-        ("checked", "yes"),
-    ];
-    assert_eq!(chair.post("/begin", &fields).status, 303);
+    let fields = |deputy| {
+        [
+            ("title", "Maslikhat"),
+            ("date", "2026-12-20"),
+            ("kind1", "maslikhat"),
+            ("ballot1", "1; A\n1; B\n2; C\n2; D"),
+            ("stations", "1; School; 100; 1\n2; Club; 100; 2"),
+            ("commission", "Aigul\nDana\nBolat"),
+            ("deputy", deputy),
+            ("chair", "Aigul"),
+            ("secretary", "Bolat"),
+            ("typists", "Elena"),
+            ("checked", "yes"),
+        ]
+    };
+    assert_eq!(chair.post("/begin", &fields("Elena")).status, 422, "the deputy is no member");
+    assert_eq!(chair.post("/begin", &fields("Dana")).status, 303);
     let slips = chair.post("/slips", &[]).body;
     let second = slips.split("class=\"code\">").nth(2).unwrap().split('<').next().unwrap();
     let mut secretary = desk.browser(second);
-    let sheet = [("station", "1"), ("contest", "maslikhat")];
-    assert_eq!(chair.post("/receive", &sheet).status, 303);
-    for reader in [&mut chair, &mut secretary] {
-        let accounts = [
-            ("line on_list", "100"),
-            ("line received", "100"),
-            ("line issued", "60"),
-            ("line unused", "40"),
-            ("line in_boxes", "60"),
-            ("line invalid", "0"),
-        ];
-        let typed = [&sheet[..], &accounts, &[("paper", "1"), ("line A", "30"), ("line B", "30")]].concat();
-        assert_eq!(reader.post("/type", &typed).status, 303);
+    let accounts = [
+        ("line on_list", "100"),
+        ("line received", "100"),
+        ("line issued", "60"),
+        ("line unused", "40"),
+        ("line in_boxes", "60"),
+        ("line invalid", "0"),
+    ];
+    for (station, votes) in [("1", [("line A", "30"), ("line B", "30")]), ("2", [("line C", "40"), ("line D", "20")])] {
+        let sheet = [("station", station), ("contest", "maslikhat")];
+        assert_eq!(chair.post("/receive", &sheet).status, 303);
+        for reader in [&mut chair, &mut secretary] {
+            assert_eq!(reader.post("/type", &[&sheet[..], &accounts, &[("paper", "1")], &votes].concat()).status, 303);
+        }
     }
     assert_eq!(chair.post("/close", &[("slip", &desk.code)]).status, 303);
+    [chair, secretary]
+}
+
+fn correct(chair: &mut Browser, secretary: &mut Browser, station: &str, lines: [(&str, &str); 2]) {
+    for (line, new) in lines {
+        let (page, fields) = (
+            secretary.get(&format!("/correct?station={station}")),
+            [("line", line), ("new", new), ("reason", "recount")],
+        );
+        let asked = secretary.send(&page, "/correct", &fields);
+        assert!(asked.status == 303 || secretary.send(&asked, "/correct", &fields).status == 303);
+        let page = chair.get("/correct");
+        assert_eq!(chair.send(&page, "/confirm", &[]).status, 303);
+    }
+}
+
+#[track_caller]
+fn certify(chair: &mut Browser) {
+    let page = chair.get("/close");
+    assert_eq!(chair.send(&page, "/certify", &[]).status, 303);
+}
+
+#[track_caller]
+fn proves(folder: &Path, results: usize) {
+    for number in 1..=results {
+        let result = Unverified::at(&folder.join(format!("result-{number}"))).unwrap();
+        let (checks, error, _) =
+            saylau_job::recount(&result, Some(&InputPath::on_disk(folder)), &Options::default()).unwrap();
+        assert!(checks.passed() && error.is_none(), "{number}: {:?} {error:?}", checks.first_failure());
+    }
+}
+
+#[test]
+fn a_lot_is_drawn_at_the_desk_and_stands_while_its_tie_stands() {
+    let scratch = tempfile::tempdir().unwrap();
+    let (folder, desk) = (scratch.path(), Desk::start(scratch.path(), "0"));
+    let [mut chair, mut secretary] = tied(&desk);
     let asked = chair.post("/certify", &[]);
-    assert!(asked.status == 422 && asked.body.contains("(1 of A, B)"), "{}", asked.body);
+    let top = asked.body.split("<table").next().unwrap();
+    assert!(asked.status == 422 && top.contains("constituency 1</h2>") && top.contains("(1 of A, B)"), "{top}");
     assert_eq!(chair.send(&asked, "/decide", &[("by", "lot")]).status, 422, "nobody was chosen");
-    assert_eq!(chair.send(&asked, "/decide", &[("by", "lot"), ("chosen", "B")]).status, 303);
-    let done = chair.post("/certify", &[]);
-    assert_eq!(done.status, 303, "{}", done.body);
-    let toml = fs::read_to_string(folder.path().join("election.toml")).unwrap();
-    assert!(toml.contains("chosen = [\"B\"]\nby = \"lot\"\nauthor = \"Aigul\""), "{toml}");
+    assert_eq!(chair.send(&asked, "/decide", &[("by", "lot"), ("chosen", "A"), ("chosen", "B")]).status, 422);
+    assert_eq!(chair.send(&asked, "/decide", &[("by", "lot"), ("chosen", "A")]).status, 303);
+    let mistaken = chair.get("/close");
+    assert_eq!(chair.send(&mistaken, "/decide", &[("by", "lot"), ("chosen", "B")]).status, 303);
+    let stale = chair.get("/close");
+    certify(&mut chair);
+    let toml = fs::read_to_string(folder.join("election.toml")).unwrap();
+    assert!(
+        toml.contains("chosen = [\"B\"]\nby = \"lot\"\nauthor = \"Aigul\"") && toml.contains("\"deputy\""),
+        "{toml}"
+    );
+
+    correct(&mut chair, &mut secretary, "2", [("C", "39"), ("D", "21")]);
+    proves(folder, 1);
+    assert!(chair.send(&stale, "/decide", &[("by", "lot"), ("chosen", "A")]).body.contains("part of a result"));
+    certify(&mut chair);
+    let record = |number: usize| record_at(&folder.join(format!("result-{number}"))).unwrap();
+    assert_eq!(record(2).decisions, record(1).decisions);
+
+    correct(&mut chair, &mut secretary, "1", [("A", "31"), ("B", "29")]);
+    assert!(chair.get("/close").body.contains("which fell to B, no longer holds"));
+    certify(&mut chair);
+    assert_eq!((record(3).decisions, record(3).replaces), (Vec::new(), record(2).sha256().ok()));
+    assert!(fs::read_to_string(folder.join("result-3/findings.csv")).unwrap().contains("no longer holds"));
+    proves(folder, 3);
 }

@@ -9,7 +9,7 @@ use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::election::BallotOption;
 use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Language};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry};
 use crate::scope::Scope;
@@ -172,7 +172,7 @@ fn unknown(column: usize, what: &Message, name: &str, known: Vec<&str>) -> Inval
     }
 }
 
-/// Finds the one counted station with this name; an empty `constituency` matches any.
+/// Finds the one counted station with this name; an empty `station` or `constituency` matches any.
 fn find_station<'a>(
     entries: &'a mut [StationEntry],
     station: &str,
@@ -180,7 +180,7 @@ fn find_station<'a>(
 ) -> Result<&'a mut StationEntry, InvalidCorrection> {
     let fits = |entry: &StationEntry| {
         let in_constituency = constituency.is_empty() || entry.count.constituency.as_str() == constituency;
-        entry.count.station.as_str() == station && in_constituency
+        (station.is_empty() || entry.count.station.as_str() == station) && in_constituency
     };
     match entries.iter().filter(|entry| fits(entry)).count() {
         1 => {}
@@ -193,6 +193,9 @@ fn find_station<'a>(
                 8,
                 say!("no station `{station}` is counted in constituency `{constituency}`"),
             ));
+        }
+        _ if station.is_empty() => {
+            return Err(InvalidCorrection::at(4, say!("the {} is missing", COLUMNS[4])).help(say!("name the station in the column `station`; for the total of a constituency, add the column `constituency`")));
         }
         _ => {
             return Err(InvalidCorrection::at(4, say!("several constituencies have a station `{station}`"))
@@ -222,10 +225,19 @@ fn parse_figure_name(name: &str, options: &[BallotOption]) -> Result<Corrected, 
     }
     let option = |id: &str| options.iter().find(|option| option.id.as_str() == id).map(|option| option.id.clone());
     let of_account = name.strip_suffix(" (option)").filter(|id| Account::from_name(id).is_some());
-    option(name).or_else(|| option(of_account?)).map(Corrected::Option).ok_or_else(|| {
-        let options = options.iter().map(|option| option.id.as_str());
-        unknown(5, &say!("option or account"), name, options.chain(Account::ALL.map(Account::name)).collect())
-    })
+    option(name).or_else(|| option(of_account?)).or_else(|| called(name, options)).map(Corrected::Option).ok_or_else(
+        || {
+            let options = options.iter().map(|option| option.id.as_str());
+            unknown(5, &say!("option or account"), name, options.chain(Account::ALL.map(Account::name)).collect())
+        },
+    )
+}
+
+/// The one option that has this name in any language.
+fn called(name: &str, options: &[BallotOption]) -> Option<Id> {
+    let mut named =
+        options.iter().filter(|option| Language::ALL.iter().any(|language| option.name.get(*language) == name));
+    named.next().filter(|_| named.next().is_none()).map(|option| option.id.clone())
 }
 
 fn figure_cell(column: usize, cell: &str, figure: &Corrected) -> Result<Option<u64>, InvalidCorrection> {

@@ -39,6 +39,7 @@ mod register;
 pub mod scope;
 mod texts;
 mod unstated;
+mod withdrawals;
 
 pub use described::fitting;
 #[doc(hidden)]

@@ -22,7 +22,7 @@ use saylau_tally::text::{Id, Text};
 use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
 use crate::described::Described;
 use crate::doubts::{
-    alike, assumed, cells, checks, completeness, copies, expected, impossible, invalid, lines, skipped, uncounted,
+    alike, assumed, cells, checks, completeness, copies, days, expected, impossible, invalid, lines, skipped, uncounted,
 };
 use crate::grouped::{Digests, DraftHints, Grouped};
 use crate::inputs::{Inputs, RowCounts};
@@ -31,7 +31,7 @@ use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
-use crate::{below, corrections, described, register, unstated};
+use crate::{below, corrections, described, register, unstated, withdrawals};
 use saylau_ballots::Scanner;
 use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -247,9 +247,6 @@ fn run_pipeline(
     let selected: Vec<Option<Vec<bool>>> = readings.iter().map(|reading| reading.selected.clone()).collect();
     let ranked = ranked(&scope, &inputs, &readings);
     let by_first = || ranked.iter().copied().filter(|at| settings.election.contests[*at].ranked_reading().is_none());
-    findings.extend(
-        by_first().map(|at| Finding::new(Code::FirstPreferences, Severity::Warning).about(scope.contest_id(at))),
-    );
     findings.extend(skipped::findings(&inputs, &readings));
     let unused = unused::merge_across_files(&scope, &inputs, &readings);
     findings.extend(selection::findings(&inputs, &readings));
@@ -271,8 +268,11 @@ fn run_pipeline(
 
     let counts = counts(&scope, &mut assembled);
     let mut election = complete_election(&scope, &counts);
+    findings.extend(withdrawals::carry_over(file, &mut election)?);
+    findings.extend(days::findings(&settings, corrections.as_deref().unwrap_or_default()));
     let rankings = assembled.rankings.finish(&scope, &ranked);
     for contest in by_first() {
+        findings.push(Finding::new(Code::FirstPreferences, Severity::Warning).about(scope.contest_id(contest)));
         election.contests[contest].ranked = !scope.settings.contests[contest].first_preferences;
     }
     let (incomplete, alike) = rayon::join(

@@ -81,6 +81,8 @@ pub struct Signatories {
     pub commission: String,
     /// The name of the member who is its secretary.
     pub secretary: String,
+    /// The name of the member who is its deputy chair.
+    pub deputy: String,
 }
 
 /// The header of the register column that puts every station into the single constituency of a maslikhat's list vote.
@@ -154,17 +156,23 @@ impl Beginning {
         self.contests.iter().enumerate().map(name).collect()
     }
 
+    /// The position of the member of this name, who is not the chairperson.
+    #[doc(hidden)]
+    pub fn member_called(&self, name: &str) -> Option<usize> {
+        let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphabetic(), "");
+        (1..self.commission.len()).find(|at| !name.is_empty() && letters(&self.commission[*at].name) == letters(name))
+    }
+
     fn write_commission(&self, signatories: &Signatories, toml: &mut String) {
         if self.commission.is_empty() {
             return;
         }
         // The first member listed is the chairperson.
-        let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphabetic(), "");
-        let is_secretary = |at: &usize| letters(&self.commission[*at].name) == letters(&signatories.secretary);
-        let secretary = (1..self.commission.len()).find(is_secretary).filter(|_| !signatories.secretary.is_empty());
+        let (secretary, deputy) = (self.member_called(&signatories.secretary), self.member_called(&signatories.deputy));
         let roles = (0..).map(|at| match at {
             0 => Role::Chairperson,
             _ if Some(at) == secretary => Role::Secretary,
+            _ if Some(at) == deputy => Role::Deputy,
             _ => Role::Member,
         });
         let member =

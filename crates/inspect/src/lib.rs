@@ -64,7 +64,7 @@ mod typed_lists;
 use saylau_tally::finding::ReadAs;
 
 #[doc(hidden)]
-pub use self::amend::{Controls, Decisions};
+pub use self::amend::{Controls, Decisions, lapse_warning};
 #[doc(hidden)]
 pub use self::ballots::{Hints, Voters};
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};

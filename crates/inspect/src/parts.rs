@@ -63,15 +63,16 @@ pub(crate) fn plan_request(request: &Request) -> Result<Plan, TallyError> {
 
 /// Loads the election stored in `folder` and applies the request's amendments.
 pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan, TallyError> {
-    let (loaded, path) = (load_folder(folder, &request.options)?, folder.join("election.toml"));
+    let (loaded, path) = (load_folder(folder, &request.options), folder.join("election.toml"));
     let toml = path.read_to_string().map_err(|error| cannot_read(&path.display().to_string(), &error))?;
     let named = |file: InputPath| {
         Some((file.to_path_buf(), file.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/")))
     };
     let files =
         files::expand(&[folder.to_owned()])?.into_iter().filter(|file| *file != path).filter_map(named).collect();
-    let request = &Request { edition: request.edition.or(loaded.named_edition()), ..request.clone() };
-    let mut plan = Plan::new(Draft { toml, files, ..Draft::default() }, Ok(loaded));
+    let request =
+        &Request { edition: request.edition.or_else(|| loaded.as_ref().ok()?.named_edition()), ..request.clone() };
+    let mut plan = Plan::new(Draft { toml, files, ..Draft::default() }, loaded);
     plan.is_stored = true;
     let paths = request.hints.second_round.clone();
     let second = (!paths.is_empty()).then(|| Part { paths, ..Part::default() });

@@ -1,51 +1,99 @@
-//! An election's folder to which a runoff, a decision or a table is added. It changes together with the result, or not at all.
+//! Brings an election's folder on disk up to date with a result.
+//!
+//! The folder changes first: its history, then new files, `election.toml` last. So it proves the old result at every
+//! moment, and the new one before that exists.
 
 use std::fs;
+use std::io::ErrorKind;
 use std::path::Path;
 
-use saylau_record::staging::{self, Staging};
+use saylau_record::digest::sha256;
+use saylau_record::error::Error as RecordError;
+use saylau_record::put_files::put_files;
+use saylau_record::record::Record;
+use saylau_record::staging::{self, Staging, parent};
 use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
 
-use crate::drafted_folder::{Stamps, changed};
-use crate::election_folder::{Copies, NewParents, TOML, fill};
-use crate::paths::{cannot, exists};
-use crate::{Error, Planned};
+use crate::counted::Origin;
+use crate::drafted_folder::changed;
+use crate::election_folder::{Copies, are_the_same};
+use crate::folder_change::FolderChange;
+use crate::history::{HISTORY, History, STATES};
+use crate::paths::exists;
+use crate::{Counted, Error};
 
-/// Writes what is new into the folder at `place`, `election.toml` last, once `write` has written the result. The copies are made before, for that is what can fail.
-///
-/// `before` is how the folder and the new files were before they were counted.
+/// Whether certifying a folder into `out`, with nothing added, goes into its history. A folder that Saylau never wrote
+/// to may be somebody else's, and is only read unless the result is kept with it.
+pub(crate) fn is_kept(folder: &InputPath, out: &Path) -> bool {
+    let is_near = || {
+        let out = std::path::absolute(out).ok()?.ancestors().find_map(|above| above.canonicalize().ok())?;
+        Some(out.starts_with(parent(&folder.canonicalize().ok()?)))
+    };
+    folder.is_on_disk() && (folder.join(HISTORY).is_dir() || is_near() == Some(true))
+}
+
+/// Changes the folder at `place`, and has `write` write the result with this `record`. Where that fails, all is undone.
 pub(crate) fn keep_with<T>(
     place: &Path,
-    planned: &Planned,
-    before: &Stamps,
+    counted: &Counted,
+    record: &Record,
     write: impl FnOnce() -> Result<T, Error>,
 ) -> Result<T, Error> {
-    let toml = place.join(TOML);
+    let added =
+        if let Origin::Continued(_, planned, before) = &counted.origin { Some((planned, before)) } else { None };
     let _held = staging::hold(place).map_err(|error| staging::overtaken(place, error))?;
-    let is_there = |from: &InputPath, name: &str| {
-        from.is_on_disk() && fs::canonicalize(&**from).ok() == place.join(name).canonicalize().ok()
+    let staging = match Staging::of(&place.join(HISTORY)) {
+        Err(error) if added.is_none() && is_read_only(&error) => return write(),
+        staging => staging?,
     };
-    let new: Vec<_> = planned.inputs().into_iter().filter(|(from, name)| !is_there(from, name)).collect();
-    // A longer table of corrections takes the place of the shorter one. No other file is replaced.
-    let is_kept = |(from, name): &&(InputPath, String)| {
-        fs::read(place.join(name)).is_ok_and(|old| !from.read().is_ok_and(|new| new.starts_with(old.trim_ascii_end())))
-    };
-    if let Some((_, name)) = new.iter().find(is_kept) {
+    let history = counted.history_after(History::of(&InputPath::on_disk(place))?)?;
+    let mut new = lacking(place, added.map(|(planned, _)| planned.files()).unwrap_or_default());
+    let amended: Vec<&str> = counted.amended().collect();
+    if let Some((_, name)) = new.iter().find(|(_, name)| !amended.contains(&name.as_str()) && place.join(name).exists())
+    {
         return Err(exists(&place.join(name)));
     }
-    let staging = Staging::of(&toml)?;
-    let fresh = staging.join("folder");
-    fill(&fresh, &Copies::of(planned, new.clone()), &[(TOML, &planned.plan.draft.toml)])?;
-    if let Some(file) = before.first_changed() {
-        return Err(changed(file));
-    }
+    new.splice(..0, lacking(place, history.files()));
+    let copies = Copies::new(new, added.is_some_and(|(planned, _)| planned.plan.names_voters));
+    let check = || added.and_then(|(_, before)| before.first_changed()).map_or(Ok(()), |file| Err(changed(file)));
+    let change = FolderChange::make(staging, place, &copies, check)?;
     let written = write()?;
-    for name in new.iter().map(|(_, name)| name.as_str()).chain([TOML]) {
-        let to = place.join(name);
-        let _parents = NewParents::of(&to)?;
-        fs::rename(fresh.join(name), &to).map_err(|error| cannot(&say!("write"), &to, &error))?;
-    }
-    staging::sync_folder(place).map_err(|error| cannot(&say!("write"), place, &error))?;
+    change.keep();
+    note_result(place, history, record);
     Ok(written)
+}
+
+/// Comes after the result, so that no later one names a result that never was. If it fails, the result is whole all the
+/// same, and is found where it lies beside the folder.
+pub(crate) fn note_result(place: &Path, mut history: History, record: &Record) {
+    history.add_result(record);
+    let (path, list) = (place.join(HISTORY).join(STATES), history.list());
+    if fs::read(&path).is_ok_and(|there| there != list) {
+        let _ = put_files(&[(&path, &list)]);
+    }
+}
+
+/// Keeps the state of a folder, whose files of these names the caller is about to replace with these texts.
+pub fn keep_before(place: &Path, texts: &[(&str, &str)]) -> Result<(), Error> {
+    let (folder, staging) = (InputPath::on_disk(place), Staging::of(&place.join(HISTORY))?);
+    let _held = staging::hold(place).map_err(|error| staging::overtaken(place, error))?;
+    let mut history = History::of(&folder)?;
+    history.keep(&folder, texts.iter().map(|(name, _)| *name))?;
+    history.add(texts.iter().map(|(name, text)| ((*name).to_owned(), sha256(text.as_bytes()))).collect());
+    FolderChange::make(staging, place, &Copies::new(lacking(place, history.files()), false), || Ok(()))
+        .map(FolderChange::keep)
+}
+
+/// The files that the folder does not have under their names.
+fn lacking(place: &Path, mut files: Vec<(InputPath, String)>) -> Vec<(InputPath, String)> {
+    files.retain(|(from, name)| {
+        let to = place.join(name);
+        !((from.is_on_disk() && **from == *to) || are_the_same(from, &to))
+    });
+    files
+}
+
+fn is_read_only(error: &RecordError) -> bool {
+    let RecordError::Write { source, .. } = error else { return false };
+    matches!(source.kind(), ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem)
 }

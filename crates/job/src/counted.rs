@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::Purpose;
 use saylau_record::certification::Certification;
@@ -11,9 +12,10 @@ use saylau_tally::message::say;
 use crate::default_out::{is_free_for_draft, is_free_for_folder};
 use crate::drafted_folder::{DraftedFolder, Stamps, place_beside, result_of};
 use crate::election_folder::TOML;
+use crate::history::{History, is_amended};
 use crate::paths::{result_beside, without_endings};
 use crate::planned::Given;
-use crate::{Decided, Election, Error, Planned, Reading, guards};
+use crate::{Decided, Election, Error, Planned, Reading, guards, replaced};
 
 /// An election with its count, and what the law makes of it.
 pub struct Counted {
@@ -43,11 +45,7 @@ impl Election {
         let given = self.given()?;
         let (decided, reading, origin) = match given.folder()? {
             Some(folder) if given.is_said() => given.of_continued(folder)?,
-            Some(folder) => {
-                let decided = Decided::of_folder(folder, given.edition, &given.options())?;
-                let reading = Reading::of_stored(&decided.loaded);
-                (decided, reading, Origin::Stored(folder.clone()))
-            }
+            Some(folder) => given.of_stored(folder)?,
             None => given.of_files()?,
         };
         let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small);
@@ -87,12 +85,32 @@ impl Given<'_> {
         }
     }
 
+    fn of_stored(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
+        let decided = Decided::of_folder(folder, self.edition, &self.options())?;
+        // Somebody may have added lines to the folder's own table of corrections.
+        if !self.settings.is_provisional && replaced::in_folder(folder, &decided.loaded, false)?.is_some() {
+            return self.of_continued(folder);
+        }
+        let reading = Reading::of_stored(&decided.loaded);
+        Ok((decided, reading, Origin::Stored(folder.clone())))
+    }
+
+    /// Takes the count of a plan, in which the result is named that `replaced` finds for it.
+    fn take_count(
+        &self,
+        planned: &mut Planned,
+        replaced: impl FnOnce(&Loaded) -> Result<Option<String>, Error>,
+    ) -> Result<Loaded, Error> {
+        let loaded = planned.plan.take_count()?;
+        replaced(&loaded)?.map_or(Ok(loaded), |record| self.replacing(planned, &record))
+    }
+
     fn of_continued(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
         let before = Stamps::of_inputs(self);
         let mut planned = self.continued(folder)?;
         guards::has_every_day(&planned.plan)?;
         let reading = Reading::of(&planned.plan);
-        let loaded = planned.plan.take_count().map_err(Error::from);
+        let loaded = self.take_count(&mut planned, |loaded| replaced::in_folder(folder, loaded, true));
         let origin = if folder.is_on_disk() { Origin::Continued } else { Origin::Drafted };
         match loaded.and_then(|loaded| Decided::of_loaded(folder, loaded, self.edition)) {
             Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), planned, before))),
@@ -114,7 +132,7 @@ impl Given<'_> {
         guards::has_voters_for_its_quorum(self, &planned.plan)?;
         guards::is_complete(&planned.plan.draft)?;
         let reading = Reading::of(&planned.plan);
-        let loaded = planned.plan.take_count().map_err(Error::from);
+        let loaded = self.take_count(&mut planned, |loaded| Ok(replaced::beside_files(&self.files[0], loaded)));
         // There is no folder yet that an error could point into.
         match loaded.and_then(|loaded| Decided::of_loaded(Path::new(""), loaded, self.edition)) {
             Ok(decided) => Ok((decided, reading, Origin::Drafted(self.files[0].to_path_buf(), planned, before))),
@@ -162,11 +180,40 @@ impl Counted {
     /// Writes the folder of a drafted election that gets no result in `out`, so that a person can go on in it. Gives the folder.
     pub fn keep_undecided(&self, out: &Path) -> Result<PathBuf, Error> {
         match &self.origin {
-            Origin::Drafted(_, planned, before) => {
-                DraftedFolder::new(planned, &self.decided.loaded, before, out)?.keep_undecided()
-            }
+            Origin::Drafted(_, planned, before) => DraftedFolder::new(planned, self, before, out)?.keep_undecided(),
             _ => self.folder(out),
         }
+    }
+
+    /// The folder that it was read from, on disk or not.
+    pub(crate) fn stored(&self) -> Option<InputPath> {
+        match &self.origin {
+            Origin::Stored(folder) => Some(folder.clone()),
+            Origin::Continued(path, planned, _) | Origin::Drafted(path, planned, _) => {
+                Some(planned.store.at(path)).filter(|path| path.join(TOML).is_file())
+            }
+        }
+    }
+
+    /// The names of the files that adding to an election may replace.
+    pub(crate) fn amended(&self) -> impl Iterator<Item = &str> {
+        self.decided.loaded.sources.iter().filter(|source| is_amended(source)).map(|source| source.path.as_str())
+    }
+
+    /// A history with the state in which the folder was found, and the one that was counted.
+    pub(crate) fn history_after(&self, mut history: History) -> Result<History, Error> {
+        let loaded = &self.decided.loaded;
+        match &self.origin {
+            Origin::Stored(folder) => history.add_counted(loaded, |name| Some(folder.join(name))),
+            Origin::Continued(_, planned, _) | Origin::Drafted(_, planned, _) => {
+                if let Some(folder) = self.stored() {
+                    history.keep(&folder, self.amended())?;
+                }
+                let files = planned.files();
+                history.add_counted(loaded, |name| Some(files.iter().find(|(_, own)| own == name)?.0.clone()));
+            }
+        }
+        Ok(history)
     }
 
     /// An error that sends nobody to an `election.toml` that is not there.

@@ -3,7 +3,7 @@
 //! It is made out of sight, and takes its place only when nothing can refuse any more. A hidden file in it
 //! lists what was written. So a later run knows whether anybody has worked in it, and replaces it only where nobody has.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
@@ -12,22 +12,21 @@ use crate::planned::{Given, Planned};
 use saylau_ingest::Loaded;
 use saylau_record::digest;
 use saylau_record::left_behind::is_left_behind;
-use saylau_record::record::record_at;
+use saylau_record::record::{Record, record_at};
 use saylau_record::staging::{self, Staging};
 use saylau_report::shell_word;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::Error;
-use crate::election_folder::{Copies, NewParents, TOML, fill};
+use crate::election_folder::{Copies, NewParents, TOML, fill, link_or_copy};
+use crate::history::{Digests, HISTORY, History};
 use crate::paths::cannot;
 use crate::paths::{nameless, result_beside};
+use crate::replaced::results_near;
+use crate::{Counted, Error, continued_folder};
 
 /// The hidden file: the name of the result in a comment, then the digests as `sha256sum` lists them.
 const LIST: &str = ".saylau-draft";
-
-/// The digests of the files in a folder, by their names in it.
-type Digests = BTreeMap<String, String>;
 
 /// The length of files and the time of their last change, by their paths.
 #[derive(PartialEq, Eq)]
@@ -63,7 +62,13 @@ fn files_below(folder: &Path) -> Vec<PathBuf> {
     let below = |entry: fs::DirEntry| {
         if entry.file_type().is_ok_and(|kind| kind.is_dir()) { files_below(&entry.path()) } else { vec![entry.path()] }
     };
-    entries.flatten().filter(|entry| !is_left_behind(entry)).flat_map(below).collect()
+    // Runs change the history and clear away what a killed one left, and that is nobody's work.
+    let is_own = |name: &str| name == HISTORY || name.starts_with(staging::PREFIX);
+    entries
+        .flatten()
+        .filter(|entry| !is_left_behind(entry) && !is_own(&entry.file_name().to_string_lossy()))
+        .flat_map(below)
+        .collect()
 }
 
 /// What stands where the folder is to be.
@@ -82,6 +87,9 @@ pub(crate) struct DraftedFolder {
     there: There,
     digests: Digests,
     originals: Vec<PathBuf>,
+    history: History,
+    /// The digests of files of the former draft that are kept only while a result needs them.
+    lent: Vec<String>,
     staging: Option<Staging>,
     /// Last, for they are empty only when the staging is gone.
     _parents: NewParents,
@@ -89,25 +97,43 @@ pub(crate) struct DraftedFolder {
 
 impl DraftedFolder {
     /// Copies the files of a plan for the result in `out`. `before` is how they were before they were counted.
-    pub(crate) fn new(planned: &Planned, loaded: &Loaded, before: &Stamps, out: &Path) -> Result<Self, Error> {
+    pub(crate) fn new(planned: &Planned, counted: &Counted, before: &Stamps, out: &Path) -> Result<Self, Error> {
         let (place, inputs, toml) = (place_beside(out)?, planned.inputs(), &planned.plan.draft.toml);
-        let digests = digests_of(&inputs, toml, loaded)?;
+        let digests = digests_of(&inputs, toml, &counted.decided.loaded)?;
         let on_disk = inputs.iter().filter(|(from, _)| from.is_on_disk());
         let originals: Vec<PathBuf> = on_disk.map(|(from, _)| from.to_path_buf()).collect();
         let there = look(&place, &digests, &originals, out)?;
         let parents = NewParents::of(&place)?;
-        let mut folder =
-            Self { place, out: out.to_owned(), there, digests, originals, staging: None, _parents: parents };
+        let (history, lent) = Default::default();
+        let mut folder = Self {
+            place,
+            out: out.to_owned(),
+            there,
+            digests,
+            originals,
+            history,
+            lent,
+            staging: None,
+            _parents: parents,
+        };
         if matches!(folder.there, There::TheSame) {
             return Ok(folder);
         }
         let fresh = folder.staging.insert(Staging::of(&folder.place)?).join("folder");
         let result = out.file_name().unwrap_or_default().to_string_lossy().replace('\n', " ");
+        folder.history = History::of(&counted.stored().unwrap_or_else(|| InputPath::on_disk(&folder.place)))?;
+        if let There::Untouched(former, _) = &folder.there
+            && !former.get(TOML).is_some_and(|toml| folder.history.knows(TOML, toml))
+        {
+            folder.history.add(former.clone());
+        }
+        folder.history = counted.history_after(folder.history)?;
         fill(
             &fresh,
-            &Copies::of(planned, inputs),
+            &Copies::of(planned, [inputs, folder.history.files()].concat()),
             &[(TOML, toml), (LIST, &format!("# {result}\n{}", listed(&folder.digests)))],
         )?;
+        folder.lend_former(&fresh)?;
         let is_changed = |file: &&PathBuf| before.0.get(*file).is_some_and(|was| stamp(file) != Some(*was));
         if let Some(file) = folder.originals.iter().find(is_changed) {
             return Err(changed(file));
@@ -115,10 +141,52 @@ impl DraftedFolder {
         Ok(folder)
     }
 
+    /// Puts what the former draft has otherwise into the history of the `fresh` one, which then proves both results.
+    fn lend_former(&mut self, fresh: &Path) -> Result<(), Error> {
+        let There::Untouched(former, _) = &self.there else { return Ok(()) };
+        for (name, digest) in former.iter().filter(|(name, digest)| self.digests.get(*name) != Some(digest)) {
+            let (from, to) = (self.place.join(name), fresh.join(HISTORY).join(digest));
+            if !to.exists() {
+                link_or_copy(&from, &to).map_err(|error| cannot(&say!("copy"), &from, &error))?;
+                self.lent.push(digest.clone());
+            }
+        }
+        staging::sync_folder(&fresh.join(HISTORY)).map_err(|error| cannot(&say!("write"), fresh, &error))
+    }
+
+    /// Deletes the lent files that no result beside the folder needs any more.
+    fn drop_lent(&self) {
+        if self.lent.is_empty() {
+            return;
+        }
+        let results = results_near(&InputPath::on_disk(&self.place));
+        let needed: BTreeSet<_> = results.iter().flat_map(|one| &one.record.sources).map(|one| &one.sha256).collect();
+        for digest in self.lent.iter().filter(|digest| !needed.contains(digest)) {
+            let _ = fs::remove_file(self.place.join(HISTORY).join(digest));
+        }
+    }
+
+    /// Keeps the folder, and has `write` write the result with this `record`.
+    pub(crate) fn keep_result<T>(
+        mut self,
+        counted: &Counted,
+        record: &Record,
+        write: impl FnOnce() -> Result<T, Error>,
+    ) -> Result<T, Error> {
+        if matches!(self.there, There::TheSame) {
+            return continued_folder::keep_with(&self.place, counted, record, write);
+        }
+        let history = std::mem::take(&mut self.history);
+        self.keep_with(|| write().inspect(|_| continued_folder::note_result(&self.place, history, record)))
+    }
+
     /// Gives the folder its place together with the result, which `write` writes: where that refuses, all stays as it was.
-    pub(crate) fn keep_with<T>(self, write: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
+    fn keep_with<T>(&self, write: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
         let (Some(staging), place) = (&self.staging, &self.place) else { return write() };
         let fresh = staging.join("folder");
+        // On Unix a lock moves with its folder, so the new one needs its own.
+        let _held =
+            cfg!(unix).then(|| staging::hold(&fresh)).transpose().map_err(|error| staging::failed(place, error))?;
         match &self.there {
             There::TheSame => write(),
             There::Nothing => {
@@ -140,8 +208,9 @@ impl DraftedFolder {
                 if Stamps::of([place]) != *stamps {
                     return Err(worked_in(place, &self.out));
                 }
-                let written = write()?;
                 staging::put(&fresh, place, true)?;
+                let written = write().inspect_err(|_| drop(staging::put(&fresh, place, true)))?;
+                self.drop_lent();
                 Ok(written)
             }
         }
@@ -150,6 +219,10 @@ impl DraftedFolder {
     /// Keeps the folder of an election that has no result, and gives its place: another one where the folder there proves a result that stays.
     pub(crate) fn keep_undecided(mut self) -> Result<PathBuf, Error> {
         if matches!(&self.there, There::Untouched(digests, _) if is_made_of(&self.out, digests)) {
+            // The history stays with the result.
+            if let Some(history) = self.staging.as_ref().map(|staging| staging.join("folder").join(HISTORY)) {
+                fs::remove_dir_all(&history).map_err(|error| cannot(&say!("write"), &history, &error))?;
+            }
             self.place.set_file_name(format!("{}-undecided", name_of(&self.out)?));
             self.there = look(&self.place, &self.digests, &self.originals, &self.out)?;
             if matches!(&self.there, There::Untouched(digests, _) if is_made_of(&result_beside(&self.place), digests)) {

@@ -10,6 +10,7 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 use tempfile::TempPath;
 
+use crate::history::HISTORY;
 use crate::paths::{cannot, exists};
 use crate::{Error, Planned};
 
@@ -24,6 +25,14 @@ pub(crate) struct Copies {
 }
 
 impl Copies {
+    pub(crate) fn new(files: Vec<(InputPath, String)>, are_private: bool) -> Self {
+        Self { files, are_private }
+    }
+
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        self.files.iter().map(|(_, name)| name.as_str())
+    }
+
     pub(crate) fn of(planned: &Planned, files: Vec<(InputPath, String)>) -> Self {
         Self { files, are_private: planned.plan.names_voters }
     }
@@ -67,7 +76,7 @@ fn to_copy(out: &Path, planned: &mut Planned) -> Result<Vec<(InputPath, String)>
 }
 
 /// Whether two files hold the same bytes.
-fn are_the_same(one: &InputPath, other: &Path) -> bool {
+pub(crate) fn are_the_same(one: &InputPath, other: &Path) -> bool {
     let same = || -> io::Result<bool> {
         if one.length() != Some(other.metadata()?.len()) {
             return Ok(false);
@@ -95,7 +104,7 @@ fn put_copies(out: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<Vec
     let staging = Staging::of(if is_new { out } else { &toml })?;
     let fresh = staging.join("folder");
     fill(&fresh, copied, texts)?;
-    let names = copied.files.iter().map(|(_, name)| &**name).chain(texts.iter().map(|(name, _)| *name));
+    let names = copied.names().chain(texts.iter().map(|(name, _)| *name));
     let others: Vec<&str> = names.filter(|name| *name != TOML).collect();
     if is_new {
         staging.put("folder", out)?;
@@ -104,6 +113,8 @@ fn put_copies(out: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<Vec
         others.iter().chain([&TOML]).try_for_each(|name| placed.put(&fresh.join(name), &out.join(name)))?;
         placed.files.clear();
     }
+    // With it, the folder keeps its states wherever its results go. It is whole without it.
+    let _ = fs::create_dir(out.join(HISTORY));
     Ok(iter::once(toml).chain(others.iter().map(|name| out.join(name))).collect())
 }
 
@@ -149,6 +160,12 @@ fn copy(mut from: impl Read, mode: u32, to: &Path) -> io::Result<()> {
     // Linux clones the file where the disk can. A hard link would be as cheap everywhere, but changes with the original.
     io::copy(&mut from, &mut file)?;
     file.sync_all()
+}
+
+/// Gives a second name to a file that is about to lose its own. Not every disk has links.
+pub(crate) fn link_or_copy(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(parent(to))?;
+    fs::hard_link(from, to).or_else(|_| copy(File::open(from)?, mode(&from.metadata()?), to))
 }
 
 /// The folders that were made for something to lie in. Those that are still empty when this is dropped are taken away again.

@@ -11,13 +11,16 @@ mod counted;
 mod decided;
 mod default_out;
 mod drafted_folder;
+mod earlier_state;
 mod election;
 #[doc(hidden)]
 pub mod election_folder;
 mod error;
 mod finding;
+mod folder_change;
 #[doc(hidden)]
 pub mod guards;
+mod history;
 mod input;
 mod of_options;
 mod open_question;
@@ -27,6 +30,7 @@ pub mod paths;
 mod planned;
 mod question;
 mod reading;
+mod replaced;
 mod result;
 mod settings;
 mod texts;
@@ -34,12 +38,16 @@ mod typed_paper;
 mod verify;
 
 #[doc(hidden)]
+pub use self::continued_folder::keep_before;
+#[doc(hidden)]
 pub use self::counted::Counted;
 #[doc(hidden)]
 pub use self::decided::{Decided, edition_named};
 pub use self::election::Election;
 pub use self::error::Error;
 pub use self::finding::Finding;
+#[doc(hidden)]
+pub use self::history::HISTORY;
 pub use self::input::{Files, Input};
 pub use self::outcome::{BallotPaper, Outcome};
 #[doc(hidden)]
@@ -50,5 +58,5 @@ pub use self::result::ElectionResult;
 #[doc(hidden)]
 pub use self::result::Written;
 #[doc(hidden)]
-pub use self::verify::recount;
+pub use self::verify::{GoneOn, recount};
 pub use self::verify::{Verification, verify, verify_with_inputs};

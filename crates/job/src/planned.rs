@@ -1,7 +1,7 @@
 //! An election with its inputs in their store, and the plan by which they are read and counted.
 
-use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
+use saylau_ingest::{Loaded, Options};
 use saylau_inspect::Controls;
 use saylau_inspect::law_toml;
 use saylau_inspect::{
@@ -14,6 +14,7 @@ use saylau_tally::message::{ToMessage, say};
 
 use crate::election::Holds;
 use crate::election_folder::TOML;
+use crate::history::in_memory;
 use crate::settings::Settings;
 use crate::typed_paper;
 use crate::{Election, Error, edition_named, guards, input};
@@ -29,6 +30,11 @@ impl Planned {
     /// The files of the election's folder but `election.toml`, each with its name there.
     pub(crate) fn inputs(&self) -> Vec<(InputPath, String)> {
         self.plan.inputs(&self.store)
+    }
+
+    /// The same with `election.toml`, which comes last.
+    pub(crate) fn files(&self) -> Vec<(InputPath, String)> {
+        self.inputs().into_iter().chain([in_memory(TOML, self.plan.draft.toml.clone().into_bytes())]).collect()
     }
 }
 
@@ -176,6 +182,12 @@ impl Given<'_> {
             return Err(say!("the election has no votes; give it a file of ballots or totals").into());
         }
         self.planned(purpose, digests, plan).map_err(Error::without_its_draft)
+    }
+
+    /// Has a plan name the result that it replaces, and gives its new count.
+    pub(crate) fn replacing(&self, planned: &mut Planned, record: &str) -> Result<Loaded, Error> {
+        let request = Request::new(&self.files, &self.look(), &self.settings.choices, &self.options());
+        Ok(planned.plan.replace_result(record, &request)?)
     }
 
     /// Adds what is said to the election in a folder, and counts it.

@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 use saylau_record::disclosure::Disclosed;
 use saylau_report::{Documents, SignWith, Signed, ToSign, who_won};
 use saylau_sheets::folder::{Folder, cannot_read};
-use saylau_sheets::input::{InputPath, Store};
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 use saylau_tally::text::Language;
 use saylau_words::Words;
 
 use crate::counted::Origin;
 use crate::drafted_folder::DraftedFolder;
-use crate::election_folder::TOML;
+use crate::history::History;
 use crate::{Counted, Error, Files, Finding, Outcome, Reading, continued_folder};
 
 /// A certified result, or a provisional one where that was asked for.
@@ -91,15 +91,16 @@ impl ElectionResult {
     /// The same files unread, each with its name in the folder.
     #[doc(hidden)]
     pub fn election_paths(&self) -> Result<Vec<(InputPath, String)>, Error> {
-        Ok(match &self.counted.origin {
-            Origin::Continued(_, planned, _) | Origin::Drafted(_, planned, _) => {
-                let toml = Store::new([], false).with(Path::new(TOML), planned.plan.draft.toml.clone().into_bytes());
-                planned.inputs().into_iter().chain([(toml.at(TOML), TOML.to_owned())]).collect()
-            }
+        let files = match &self.counted.origin {
+            Origin::Continued(_, planned, _) | Origin::Drafted(_, planned, _) => planned.files(),
             Origin::Stored(folder) => {
                 Folder::at(folder)?.matching("**")?.into_iter().map(|name| (folder.join(&name), name)).collect()
             }
-        })
+        };
+        let earlier = self.counted.stored().as_ref().map(History::of).transpose()?;
+        let mut history = self.counted.history_after(earlier.unwrap_or_default())?;
+        history.add_result(self.documents.record());
+        Ok([files, history.files()].concat())
     }
 
     /// Writes the result into a folder, whole or not at all, as `saylau certify --out` does.
@@ -123,12 +124,16 @@ impl ElectionResult {
         let to_sign = to_sign.transpose().map_err(|error| refused(error.into()))?;
         let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
         let signatures = signatures.transpose().map_err(|error| refused(error.into()))?;
-        let write = || Ok(documents.write(out)?);
+        documents.may_write(out)?;
+        let (record, write) = (documents.record(), || Ok(documents.write(out)?));
         let written = match &counted.origin {
             Origin::Drafted(_, planned, before) => {
-                DraftedFolder::new(planned, &counted.decided.loaded, before, out)?.keep_with(write)
+                DraftedFolder::new(planned, counted, before, out)?.keep_result(counted, record, write)
             }
-            Origin::Continued(folder, planned, before) => continued_folder::keep_with(folder, planned, before, write),
+            Origin::Continued(folder, ..) => continued_folder::keep_with(folder, counted, record, write),
+            Origin::Stored(folder) if continued_folder::is_kept(folder, out) => {
+                continued_folder::keep_with(folder, counted, record, write)
+            }
             Origin::Stored(_) => write(),
         }?;
         let signed = to_sign.zip(signatures).map(|(to_sign, made)| to_sign.attach(made, &[])).transpose()?;

@@ -199,4 +199,10 @@ saylau_tally::message::texts! {
     "--quorum takes a percentage or a fraction: write 50 or 1/2 for half, or {share}% if that is meant"
         "--quorum пайызбен не бөлшекпен беріледі: жартысы үшін 50 не 1/2, ал дәл сол керек болса, {share}% деп жазыңыз"
         "--quorum задаётся в процентах или дробью: для половины напишите 50 или 1/2, либо {share}%, если нужно именно это"
+    "{path}:{line}: the list of the folder's states is damaged; restore it from a copy, or delete it and certify the folder again"
+        "{path}:{line}: қалта күйлерінің тізімі бүлінген; оны көшірмеден қалпына келтіріңіз немесе жойып, қалта бойынша қорытындыны қайта шығарыңыз"
+        "{path}:{line}: список состояний папки повреждён; восстановите его из копии или удалите и заново подведите итоги по папке"
+    "This result was checked against an earlier state of the folder, so there may be a later result. Added or changed since: {names}"
+        "Бұл нәтиже қалтаның бұрынғы күйімен салыстырылды, сондықтан кейінгі нәтиже болуы мүмкін. Содан бері қосылған немесе өзгерген: {names}"
+        "Этот результат сверен с прежним состоянием папки, поэтому может существовать более поздний. С тех пор добавлены или изменены: {names}"
 }

@@ -73,11 +73,15 @@ impl Corrections {
         let edition = edition.ok_or_else(|| refuse("there is no such edition of the law".to_owned()))?;
         let effect = law::effect(election, after, corrections, decisions, edition)
             .map_err(|misfit| refuse(misfit.to_string()))?;
+        Ok(Self::with(corrections, effect))
+    }
+
+    pub(crate) fn with(corrections: &[Correction], effect: law::Effect) -> Self {
         let made = corrections.iter().cloned().zip(effect.changed);
-        Ok(Self {
+        Self {
             before: Before { sums: effect.sums, results: effect.results },
             made: made.map(|(correction, changed)| MadeCorrection { correction, changed }).collect(),
-        })
+        }
     }
 }
 

@@ -99,10 +99,18 @@ pub(crate) fn explain(record: &mut Record) {
     (record.closeness, record.certainty) = record.nearness(edition);
     if let Some(held) = &mut record.corrections {
         let made: Vec<_> = held.made.iter().map(|made| made.correction.clone()).collect();
-        let anew = Corrections::by(&made, &record.election, &record.sums, &record.decisions, Some(edition));
-        if let (Some(results), Some(anew)) = (&mut held.before.results, anew.ok().and_then(|anew| anew.before.results))
-        {
-            explained(results, anew);
+        let effects = [law::former_effect, law::effect].map(|effect| {
+            effect(&record.election, &record.sums, &made, &record.decisions, edition)
+                .map(|effect| Corrections::with(&made, effect))
+        });
+        let [Ok(former), Ok(anew)] = effects else { return };
+        for known in [&former, &anew] {
+            if let (Some(results), Some(known)) = (&mut held.before.results, &known.before.results) {
+                explained(results, known.clone());
+            }
+            if held == known {
+                held.clone_from(&anew);
+            }
         }
     }
 }

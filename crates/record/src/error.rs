@@ -65,7 +65,7 @@ pub enum Error {
         reason: Message,
     },
     /// A signed result would have been replaced.
-    #[error("{} is a signed result: nothing was written; name another folder, and write `replaces = \"{sha256}\"` at the top of election.toml, so that nobody takes one for the other", path.display())]
+    #[error("{} is a signed result: nothing was written; name another folder with --out. A runoff or --corrections needs nothing more; if you changed the files, write `replaces = \"{sha256}\"` at the top of election.toml", path.display())]
     Signed {
         /// The folder that was to be replaced.
         path: PathBuf,

@@ -14,10 +14,13 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 use crate::error::Error;
-use crate::windows::{lock_file_of, rename};
+use crate::windows::lock_file_of;
+#[doc(hidden)]
+pub use crate::windows::rename;
 
 /// How the names of such folders begin.
-const PREFIX: &str = ".saylau-new-";
+#[doc(hidden)]
+pub const PREFIX: &str = ".saylau-new-";
 
 /// A folder beside the target, gone with all that is still in it when this is dropped.
 #[derive(Debug)]
@@ -227,6 +230,8 @@ pub(crate) fn replace(fresh: &Path, out: &Path) -> Result<(), Error> {
         }
         return Err(error);
     }
+    // The new one has its place, whatever becomes of the old one.
+    let _ = rename(&moved, fresh);
     Ok(())
 }
 

@@ -64,9 +64,6 @@ saylau_tally::message::texts! {
     "{} is not a former {name} ({reason}): nothing was written; name another folder or move it away"
         "{} бұрын жазылған {name} емес ({reason}): ештеңе жазылмады; басқа қалтаны көрсетіңіз немесе мұны басқа жерге көшіріңіз"
         "{} не {name} прежнего запуска ({reason}): ничего не записано; назовите другую папку или уберите эту"
-    "{} is a signed result: nothing was written; name another folder, and write `replaces = \"{sha256}\"` at the top of election.toml, so that nobody takes one for the other"
-        "{} — қол қойылған нәтиже: ештеңе жазылмады; басқа қалтаны көрсетіңіз және бірін бірімен шатастырмау үшін election.toml файлының басына `replaces = \"{sha256}\"` деп жазыңыз"
-        "{} — подписанный результат: ничего не записано; назовите другую папку и впишите в начало election.toml `replaces = \"{sha256}\"`, чтобы один не приняли за другой"
     "{} cannot be signed: {reason}; nothing was written"
         "{} нәтижесіне қол қойылмайды: {reason}; ештеңе жазылмады"
         "{} подписывать нельзя: {reason}; ничего не записано"
@@ -364,4 +361,7 @@ saylau_tally::message::texts! {
     "it takes `ssh-keygen` to sign with it; install OpenSSH, or sign on another computer and give that file with --add"
         "онымен қол қою үшін `ssh-keygen` керек; OpenSSH орнатыңыз немесе басқа компьютерде қол қойып, сол файлды --add арқылы беріңіз"
         "чтобы подписать им, нужен `ssh-keygen`; установите OpenSSH или подпишите на другом компьютере и передайте тот файл через --add"
+    "{} is a signed result: nothing was written; name another folder with --out. A runoff or --corrections needs nothing more; if you changed the files, write `replaces = \"{sha256}\"` at the top of election.toml"
+        "{} — қол қойылған нәтиже: ештеңе жазылмады; --out арқылы басқа қалтаны көрсетіңіз. Екінші тур мен --corrections үшін осы жеткілікті; файлдарды өзгертсеңіз, election.toml файлының басына `replaces = \"{sha256}\"` деп жазыңыз"
+        "{} — подписанный результат: ничего не записано; укажите другую папку в --out. Для второго тура и --corrections этого достаточно; если вы меняли файлы, впишите в начало election.toml `replaces = \"{sha256}\"`"
 }

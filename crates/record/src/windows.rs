@@ -18,7 +18,7 @@ const PAUSES: [u64; 8] = [5, 10, 20, 50, 100, 200, 400, 800];
 const IN_USE: [i32; 3] = [5, 32, 33];
 
 /// Moves a file or a folder, once no other program has it open.
-pub(crate) fn rename(from: &Path, to: &Path) -> io::Result<()> {
+pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
     when_free(|| fs::rename(from, to))
 }
 

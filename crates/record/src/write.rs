@@ -29,13 +29,19 @@ pub struct Written {
 }
 
 impl Bundle {
-    /// Puts the files into the folder `out`, all of them or none.
-    pub fn write(&self, out: &Path) -> Result<Written, Error> {
+    /// Whether writing into `out` replaces a former result; an error where it would be refused.
+    #[doc(hidden)]
+    pub fn replaces(&self, out: &Path) -> Result<bool, Error> {
         // Whoever stands in a folder that is replaced as a whole would find nothing there any more.
         if out.file_name().is_none() {
             return Err(Error::NoName { path: out.to_owned() });
         }
-        let replaces = is_former_result(out, self.form)?;
+        is_former_result(out, self.form)
+    }
+
+    /// Puts the files into the folder `out`, all of them or none.
+    pub fn write(&self, out: &Path) -> Result<Written, Error> {
+        let replaces = self.replaces(out)?;
         fs::create_dir_all(parent(out)).map_err(|source| failed(parent(out), source))?;
         let staging = Staging::of(out)?;
         let fresh = staging.join("result");

@@ -310,4 +310,10 @@ impl Documents {
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
         self.bundle.write(out)
     }
+
+    /// The refusal that [`write`](Self::write) would give for what is in `out`.
+    #[doc(hidden)]
+    pub fn may_write(&self, out: &Path) -> Result<(), Error> {
+        self.bundle.replaces(out).map(drop)
+    }
 }

@@ -39,7 +39,11 @@ impl Evening {
                 self.allowed(by, deed, definition)?
             }
         };
-        Ok(Event { at, by: by.clone(), deed })
+        let event = Event { at, by: by.clone(), deed };
+        if self.decision_of(&event).is_some_and(|decision| self.is_settled(&decision)) {
+            return Err(Refusal::Decided);
+        }
+        Ok(event)
     }
 
     /// Whether it is the time for it.

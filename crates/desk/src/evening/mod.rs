@@ -38,6 +38,8 @@ pub struct Evening {
     /// What was accepted beside the protocols, of the figures as they are now.
     accepted_beside: Vec<Acceptance>,
     decisions: Vec<RecordedDecision>,
+    /// The decisions that were there when the last result was written. They are never taken again.
+    settled: Vec<RecordedDecision>,
     corrections: Vec<Found>,
     /// Stations that came onto the register during the evening, and others that were taken off it.
     enlisted: Vec<Id>,
@@ -175,9 +177,14 @@ impl Evening {
         of_protocols.chain(&self.accepted_beside).collect()
     }
 
-    /// The answers to what the law asked of the figures as they are now.
+    /// All answers to what the law asked. Each holds while the figures ask its question.
     pub fn decisions(&self) -> &[RecordedDecision] {
         &self.decisions
+    }
+
+    /// Whether a result was written since the question of this decision was answered.
+    pub(crate) fn is_settled(&self, decision: &RecordedDecision) -> bool {
+        self.settled.iter().any(|settled| answer_the_same(settled, decision))
     }
 
     /// Whether the commission accepted a finding.
@@ -250,20 +257,11 @@ impl Evening {
                     self.accept(event, sheet, MISSING.name(), reason);
                 }
             }
-            Deed::Decide { contest, constituency, question, among, chosen, by } => {
-                let decision = RecordedDecision {
-                    contest: contest.clone(),
-                    constituency: constituency.clone(),
-                    question: *question,
-                    among: among.clone(),
-                    chosen: chosen.clone(),
-                    by: *by,
-                    author: Text::same(self.name_of(&event.by)),
-                    date: event.at.date(),
-                };
-                let asked = |one: &RecordedDecision| (one.contest.clone(), one.constituency.clone(), one.question);
-                self.decisions.retain(|other| asked(other) != asked(&decision));
-                self.decisions.push(decision);
+            Deed::Decide { .. } => {
+                if let Some(decision) = self.decision_of(event) {
+                    self.decisions.retain(|other| !answer_the_same(other, &decision));
+                    self.decisions.push(decision);
+                }
             }
             Deed::Close => self.closed = true,
             Deed::Reopen { .. } => {
@@ -273,6 +271,7 @@ impl Evening {
             Deed::Certify { record } => {
                 self.records.push(record.clone());
                 self.is_certified = true;
+                self.settled.clone_from(&self.decisions);
             }
             Deed::Correct(correction) => {
                 self.corrections.push(Found { correction: correction.clone(), by: event.by.clone(), confirmed: None });
@@ -284,6 +283,20 @@ impl Evening {
                 }
             }
         }
+    }
+
+    fn decision_of(&self, event: &Event) -> Option<RecordedDecision> {
+        let Deed::Decide { contest, constituency, question, among, chosen, by } = &event.deed else { return None };
+        Some(RecordedDecision {
+            contest: contest.clone(),
+            constituency: constituency.clone(),
+            question: *question,
+            among: among.clone(),
+            chosen: chosen.clone(),
+            by: *by,
+            author: Text::same(self.name_of(&event.by)),
+            date: event.at.date(),
+        })
     }
 
     fn accept(&mut self, event: &Event, sheet: &SheetId, code: &str, reason: &str) {
@@ -305,7 +318,6 @@ impl Evening {
 
     /// The next result is another one than the last, and may ask other questions.
     fn changes(&mut self) {
-        self.decisions.clear();
         self.accepted_beside.clear();
         self.is_certified = false;
         self.replaces = self.records.last().cloned();
@@ -336,4 +348,13 @@ impl Evening {
             |line: &&str| differing.as_ref().is_none_or(|differing: &BTreeSet<String>| differing.contains(*line));
         form.lines().filter(asked).map(str::to_owned).collect()
     }
+}
+
+/// Whether two decisions answer the same question.
+fn answer_the_same(one: &RecordedDecision, other: &RecordedDecision) -> bool {
+    let asked = |one: &RecordedDecision| {
+        let among: BTreeSet<Id> = one.among.iter().cloned().collect();
+        (one.contest.clone(), one.constituency.clone(), one.question, among, one.chosen.len())
+    };
+    asked(one) == asked(other)
 }

@@ -91,4 +91,7 @@ pub enum Refusal {
     /// Only OpenSSH can sign with a key.
     #[error("this key needs a passphrase or a token: sign with `saylau sign`")]
     LockedKey,
+    /// A result has another answer to this question.
+    #[error("this decision is part of a result, and stands while its tie stands")]
+    Decided,
 }

@@ -1,11 +1,13 @@
 //! The end of the evening: what stands in the way, what is doubtful, the result, the signatures.
 
 use askama::Template;
+use saylau_tally::outcome::{DecisionKind, QuestionKind, RecordedDecision};
 use saylau_tally::text::Id;
 
 use super::count::Count;
 use super::{Frame, Typed, query, station, title};
 use crate::evening::{Doubt, Evening, MISSING, SheetId};
+use crate::words::Words;
 
 /// So many missing protocols are shown without being asked for.
 const SHOWN: usize = 20;
@@ -37,6 +39,10 @@ pub struct Close<'a> {
     reason: String,
     /// What `saylau certify` said against a result.
     stops: Vec<Stop>,
+    /// The contest and constituency of each stop that is a question.
+    places: Vec<String>,
+    /// The lots and rulings in words, each with its question while it can be corrected.
+    decided: Vec<(String, Option<Asked>)>,
     result: Option<Written>,
 }
 
@@ -101,6 +107,33 @@ pub struct Asked {
     pub by_lot: bool,
     /// Those it is about.
     pub among: Vec<String>,
+}
+
+impl Asked {
+    /// Its contest, and its constituency unless that is the nation.
+    fn place(&self, evening: &Evening, words: &Words) -> Option<String> {
+        let contest = evening.definition()?.election.contests.iter().find(|one| one.id.as_str() == self.contest)?;
+        let paper = contest.constituencies.iter().find(|one| one.id.as_str() == self.constituency)?;
+        let (title, name) = (contest.title.get(words.language()), paper.id.as_str());
+        Some(if paper.id == Id::nation() { title.to_owned() } else { words.with("decide-where", &[title, name]) })
+    }
+}
+
+fn decided(decision: &RecordedDecision, evening: &Evening, words: &Words) -> (String, Option<Asked>) {
+    let names = |ids: &[Id]| ids.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let asked = Asked {
+        contest: decision.contest.to_string(),
+        constituency: decision.constituency.to_string(),
+        kind: decision.question.name().to_owned(),
+        by_lot: decision.question != QuestionKind::Reading,
+        among: names(&decision.among),
+    };
+    let by = words.say(if decision.by == DecisionKind::Lot { "decide-lot" } else { "decide-ruling" });
+    let (place, chosen) = (asked.place(evening, words).unwrap_or_default(), names(&decision.chosen).join(", "));
+    (
+        format!("{place}. {by}, {}: {chosen}", decision.date),
+        (evening.is_closed() && !evening.is_settled(decision)).then_some(asked),
+    )
 }
 
 /// A result that was written.
@@ -204,6 +237,11 @@ impl<'a> Close<'a> {
             closed: evening.is_closed(),
             certified: evening.is_certified(),
             reason: typed.get("reason").to_owned(),
+            places: stops
+                .iter()
+                .map(|stop| stop.question.as_ref().and_then(|asked| asked.place(evening, words)).unwrap_or_default())
+                .collect(),
+            decided: evening.decisions().iter().map(|decision| decided(decision, evening, words)).collect(),
             stops,
             result,
             frame,

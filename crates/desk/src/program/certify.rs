@@ -12,6 +12,7 @@ use saylau_record::signatures::{SignatureFiles, Signatures};
 use saylau_report::{finding_messages, open_questions};
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::message::{Message, say};
+use saylau_tally::outcome::Outcome;
 use saylau_tally::text::{Id, Language};
 
 use super::desk::{Desk, Failed};
@@ -45,6 +46,24 @@ impl Desk {
         };
         self.does(person, request, Deed::Certify { record })?;
         Ok(Vec::new())
+    }
+
+    /// Refuses a decision that does not answer a question of the figures, as with two names ticked for one seat.
+    pub fn answers_a_question(&self, deed: Deed) -> Result<Deed, Failed> {
+        let Deed::Decide { contest, constituency, question, among, chosen, .. } = &deed else { return Ok(deed) };
+        let counted = Election::stored(Input::path(&self.folder)).option("provisional", true).count();
+        let decided = counted.map_err(|error| Failed::Other(error.message().clone()))?.decided;
+        let results = decided.results().iter().filter(|result| result.contest == *contest);
+        let here = results.flat_map(|result| &result.determinations).filter(|one| one.constituency == *constituency);
+        let open = here.filter_map(|one| match &one.outcome {
+            Outcome::Unresolved { question } => Some((question.kind, &question.among, question.choose)),
+            _ => None,
+        });
+        let answered =
+            decided.loaded.decisions.iter().filter(|one| (&one.contest, &one.constituency) == (contest, constituency));
+        let mut all = open.chain(answered.map(|one| (one.question, &one.among, one.chosen.len() as u64)));
+        let (.., choose) = all.find(|(kind, tied, _)| kind == question && *tied == among).ok_or(Refusal::Changed)?;
+        if choose == chosen.len() as u64 { Ok(deed) } else { Err(Refusal::NobodyChosen.into()) }
     }
 
     /// The acceptance of what stands against a result, as a form names it. One of nothing would stand against the result itself.

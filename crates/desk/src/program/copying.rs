@@ -47,7 +47,7 @@ impl Copy {
         if is_gone { Err(say!("there is no stick at {} any more", self.to.display())) } else { Ok(()) }
     }
 
-    /// Copies what is new: the tables, the election's file, and each result as it stands.
+    /// Copies what is new: the tables, the election's file, its history, and each result as it stands.
     pub fn bring(&mut self, folder: &Path) -> Result<(), FolderError> {
         let cannot = |source| FolderError::Read { path: folder.to_owned(), source };
         let mut files = Vec::new();
@@ -56,10 +56,12 @@ impl Copy {
             let is_result = path.file_name().is_some_and(|name| name.to_string_lossy().starts_with("result-"));
             if path.extension().is_some_and(|kind| kind == "csv" || kind == "toml") {
                 files.push(path);
-            } else if is_result {
+            } else if is_result || path.ends_with(saylau_job::HISTORY) {
                 below(&path, &mut files).map_err(cannot)?;
             }
         }
+        // The history comes first, for it keeps what the other files replace.
+        files.sort();
         for path in files {
             self.one(folder, &path)?;
         }

@@ -18,9 +18,9 @@ use crate::describe::words::match_key;
 use crate::draft::options::can_be_id;
 
 impl Election<'_> {
-    /// Applies the candidates table to all first-round contests. Returns the names of the candidates who withdrew
+    /// Applies the candidates table to all first-round contests. Returns the candidates who withdrew
     /// before the runoff.
-    pub(super) fn enter_candidates(&mut self) -> Result<Vec<String>, TallyError> {
+    pub(super) fn enter_candidates(&mut self) -> Result<Vec<Candidate>, TallyError> {
         let Some(path) = &self.request.hints.candidates else { return Ok(Vec::new()) };
         let mut contests = self.contests()?;
         contests.retain(|contest| !is_second(contest));
@@ -52,7 +52,7 @@ impl Election<'_> {
             }
         }
         let left = listed.into_iter().filter(|one| one.facts.withdrawal == Some(Withdrawal::BeforeTheRunoff));
-        Ok(left.map(|one| one.name).collect())
+        Ok(left.collect())
     }
 
     /// Warns of constituencies that have candidates and no ballots. Totals report each missing candidate themselves.

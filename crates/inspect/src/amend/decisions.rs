@@ -1,19 +1,18 @@
-//! Records the commission's decisions: lots drawn, rulings given, findings accepted and figures corrected.
+//! Records the commission's decisions: lots drawn, rulings given and findings accepted.
 
 use saylau_sheets::input::InputPath;
 
 use jiff::civil::Date;
-use saylau_sheets::folder::cannot_read;
 use saylau_tally::election::Election as Model;
 use saylau_tally::finding::Code;
 use saylau_tally::law::{self, ContestResult};
 use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision, Value};
 use saylau_tally::text::{Id, Language, Text};
-use toml_edit::{Array, Item, Table, value};
+use toml_edit::{Array, Table, value};
 
 use super::text::{day, name, tables};
-use super::{Election, is_same_file, refused};
+use super::{Election, refused};
 use crate::ballots::quoted_names;
 use crate::describe::words::match_key;
 use crate::draft::options::visible;
@@ -162,10 +161,10 @@ impl Election<'_> {
         let decisions = self.request.decisions;
         let findings = self.loaded.findings.iter().filter(|finding| finding.code == Code::SecondRoundDay);
         let of_runoff =
-            findings.filter(|finding| contest.is_none() || finding.contest.as_ref() == contest).find_map(|finding| {
+            findings.filter(|finding| contest.is_none() || finding.contest.as_ref() == contest).filter_map(|finding| {
                 if let Some(Value::Date(day)) = finding.values.get("date") { Some(*day) } else { None }
             });
-        let day = decisions.day.or(of_runoff).unwrap_or(self.loaded.election.date);
+        let day = decisions.day.or(of_runoff.max()).unwrap_or(self.loaded.election.date);
         if decisions.day.is_none() && self.request.purpose != Purpose::Outcome {
             self.assume(say!("the commission decided on the day of voting; --decided-on names another day"))?;
         }
@@ -197,28 +196,6 @@ impl Election<'_> {
             ]));
         }
         Ok(())
-    }
-
-    /// Adds the `--corrections` file to the election. If there is one already, the new file must start with its
-    /// content, so that no correction is lost.
-    pub(super) fn enter_corrections(&mut self) -> Result<(), TallyError> {
-        let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
-        let read = |path: &InputPath| path.read().map_err(|error| cannot_read(&path.display().to_string(), &error));
-        let (new, root) = (read(path)?, self.text_mut()?.root());
-        let named = root.get("corrections").and_then(|table| table.get("file")?.as_str()).map(str::to_owned);
-        let known = self.plan.draft.files.iter_mut().find(|(_, name)| Some(name) == named.as_ref());
-        if let Some((old, _)) = known {
-            let held = &path.store().at(&*old);
-            if !is_same_file(held, path) && !new.starts_with(read(held)?.trim_ascii_end()) {
-                let why = say!("the election has other corrections already; add these below them in {}", old.display());
-                return Err(refused("--corrections", why).into());
-            }
-            *old = path.to_path_buf();
-        } else {
-            let file = self.add_file(path);
-            self.text_mut()?.root().insert("corrections", Item::Table(Table::from_iter([("file", file)])));
-        }
-        Ok(self.loaded().map(drop)?)
     }
 }
 

@@ -6,14 +6,19 @@
 
 mod candidates;
 mod controls;
+mod corrections;
 mod decisions;
 mod impossible;
 mod joined;
+mod lapsed;
 pub(crate) mod roll;
 mod runoff;
 mod terms;
 mod text;
 mod voters;
+mod withdrawals;
+
+use std::path::Path;
 
 use jiff::civil::date;
 use saylau_ingest::Loaded;
@@ -29,6 +34,7 @@ use toml_edit::value;
 pub use self::controls::Controls;
 pub use self::decisions::Decisions;
 pub(crate) use self::joined::one_vote;
+pub use self::lapsed::lapse_warning;
 use self::text::ElectionText;
 pub(crate) use self::voters::whole_number;
 use crate::draft::{Assumed, Open, place};
@@ -62,7 +68,7 @@ impl<'r> Election<'r> {
     /// Applies all the request's amendments to `plan`. The callback `runoff` adds a second round that is read
     /// separately from the first.
     pub(crate) fn amended(
-        plan: Plan,
+        mut plan: Plan,
         request: &'r Request<'r>,
         runoff: impl FnOnce(&mut Self) -> Result<(), TallyError>,
     ) -> Result<Plan, TallyError> {
@@ -74,6 +80,10 @@ impl<'r> Election<'r> {
         {
             return Ok(plan);
         }
+        // The folder's own table may have the corrections already.
+        if plan.count.is_err() && request.decisions.corrections.is_some() {
+            plan.count = plan.count_corrected(request);
+        }
         let mut election = Self::new(plan, request)?;
         election.enter_commission()?;
         election.enter_amendment()?;
@@ -84,6 +94,7 @@ impl<'r> Election<'r> {
         election.enter_voters()?;
         election.enter_withdrawals(&left)?;
         election.enter_controls()?;
+        election.end_lapsed_decisions()?;
         election.enter_acceptances()?;
         election.enter_decisions()?;
         election.check_impossible_counts()?;
@@ -132,11 +143,7 @@ impl<'r> Election<'r> {
         if std::mem::take(&mut self.is_stale)
             && let Some(toml) = self.countable_text()
         {
-            let (files, options) = (self.plan.inputs(&self.request.store), &self.request.options);
-            self.loaded = match &self.plan.groups {
-                Some(groups) => groups.load(&toml, &files, options)?,
-                None => self.request.digests.load(&toml, &files, options)?,
-            };
+            self.loaded = self.plan.count_by(&toml, self.request)?;
         }
         Ok(&self.loaded)
     }
@@ -153,11 +160,18 @@ impl<'r> Election<'r> {
         Ok(self.loaded()?.election.contests.clone())
     }
 
+    fn edition(&self) -> Option<&'static Edition> {
+        self.request
+            .edition
+            .or(self.loaded.named_edition())
+            .or_else(|| Edition::on(self.loaded.election.date))
+            .or(Edition::all().first())
+    }
+
     /// Applies the electoral law to the current count and returns the result of each contest.
     fn decided(&mut self) -> Result<Result<Vec<ContestResult>, law::Error>, Error> {
-        let named = self.request.edition;
+        let edition = self.edition();
         let loaded @ Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
-        let edition = named.or_else(|| Edition::on(election.date)).or(Edition::all().first());
         let (Some(edition), Ok(mut sums)) =
             (edition, counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>())
         else {
@@ -185,10 +199,15 @@ impl<'r> Election<'r> {
         {
             return name.clone();
         }
-        let names = self.plan.inputs(&self.request.store).into_iter().map(|(_, name)| name.to_lowercase());
-        let name = place::free(&mut names.chain(["election.toml".to_owned()]).collect(), None, path);
+        let name = self.free_name(path);
         self.plan.draft.files.push((path.to_path_buf(), name.clone()));
         name
+    }
+
+    /// A name like that of `path` which no file of the election's folder has.
+    fn free_name(&self, path: &Path) -> String {
+        let names = self.plan.inputs(&self.request.store).into_iter().map(|(_, name)| name.to_lowercase());
+        place::free(&mut names.chain(["election.toml".to_owned()]).collect(), None, path)
     }
 
     /// Replaces the commission of a stored election with that of the request. A fresh draft has it already.
@@ -214,6 +233,25 @@ impl<'r> Election<'r> {
             self.text_mut()?.contest(&question.id).insert("amends_constitution", value(amends));
         }
         Ok(())
+    }
+}
+
+impl Plan {
+    /// Counts its files by the text of an `election.toml`.
+    fn count_by(&self, toml: &str, request: &Request) -> Result<Loaded, Error> {
+        let (files, options) = (self.inputs(&request.store), &request.options);
+        match &self.groups {
+            Some(groups) => groups.load(toml, &files, options),
+            None => request.digests.load(toml, &files, options),
+        }
+    }
+
+    /// Names the result that this one replaces by the digest of its `record`, and counts again.
+    pub fn replace_result(&mut self, record: &str, request: &Request) -> Result<Loaded, TallyError> {
+        let mut text = ElectionText::parse(&self.draft.toml)?;
+        text.root().insert("replaces", value(record));
+        self.draft.toml = text.to_string();
+        Ok(self.count_by(&self.draft.toml, request)?)
     }
 }
 

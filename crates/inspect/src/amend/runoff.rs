@@ -1,17 +1,19 @@
-//! Adds a second round: its separately read files, withdrawals between the rounds, and a finalist without votes.
+//! Adds a second round: its separately read files, and a finalist without votes.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use saylau_sheets::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::message::{Message, say};
 use saylau_tally::rules::Rule;
 use saylau_tally::text::{Id, Language};
-use toml_edit::{Array, InlineTable, Item, Table, value};
+use toml_edit::{Array, Item, Table, value};
 
 use super::candidates::name;
 use super::text::is_of_totals;
 use super::text::{self, ElectionText, day, inner, number, tables};
+use super::withdrawals::withdrawn_option;
 use super::{Election, has_gaps, is_second, refused};
 use crate::ballots::{lines, quoted_names};
 use crate::describe::words::match_key;
@@ -24,7 +26,7 @@ use crate::{DraftChoices, DraftError, DraftKind, DraftRule, TallyError};
 const FOLDER: &str = "second-round";
 
 /// The kind and rule with which to read the second round of `contest`; `None` if it cannot have a runoff.
-fn kind_of_runoff(contest: &Contest) -> Option<(DraftKind, Option<DraftRule>)> {
+pub(super) fn kind_of_runoff(contest: &Contest) -> Option<(DraftKind, Option<DraftRule>)> {
     let has_lists = contest.constituencies.iter().any(|one| one.seats.is_some_and(|seats| seats > 1));
     Some(match contest.kind {
         ContestKind::President => (DraftKind::President, None),
@@ -57,16 +59,11 @@ impl Election<'_> {
     pub(crate) fn choices_of_runoff(&mut self) -> Result<Option<DraftChoices>, TallyError> {
         let (contests, request) = (self.contests()?, self.request);
         if contests.iter().any(is_second) {
-            let held: Vec<_> =
-                self.plan.draft.files.iter().filter_map(|(path, _)| request.store.at(path).read().ok()).collect();
+            let is_counted = |digest: String| self.loaded.sources.iter().any(|source| source.sha256 == digest);
             let given = crate::files::expand(&request.hints.second_round)?;
-            if given.iter().all(|path| path.read().is_ok_and(|bytes| held.contains(&bytes))) {
+            if given.iter().all(|path| path.sha256().is_ok_and(is_counted)) {
                 return Ok(None);
             }
-            let why = say!(
-                "the election has its second round already; to change a figure, correct it with --corrections FILE, or replace its file in the election's folder"
-            );
-            return Err(refused("--second-round", why).into());
         }
         let (kind, rule) =
             contests.iter().find_map(kind_of_runoff).ok_or_else(|| refused("--second-round", no_runoff()))?;
@@ -81,7 +78,11 @@ impl Election<'_> {
         let mut text = ElectionText::parse(&second.draft.toml)?;
         // The first round settles the ballot paper.
         tables(text.root(), "reading").iter_mut().for_each(|reading| _ = reading.remove("ballot_paper"));
-        let firsts: Vec<&Contest> = contests.iter().filter(|contest| kind_of_runoff(contest).is_some()).collect();
+        let firsts: Vec<&Contest> =
+            contests.iter().filter(|contest| !is_second(contest) && kind_of_runoff(contest).is_some()).collect();
+        if firsts.is_empty() {
+            return Err(held_already(&Id::nation()).into());
+        }
         for contest in &loaded.election.contests {
             let first = first_round_of(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
                 let why = say!(
@@ -89,8 +90,12 @@ impl Election<'_> {
                 );
                 DraftError::Unclear { file: file.clone(), question: why, readings: Message::default() }
             })?;
-            let id = format!("{}-2", first.id);
-            text.adopt_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
+            let id = numbered(&format!("{}-2", first.id), |id| contests.iter().all(|other| other.id.as_str() != id));
+            let places = text.adopt_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
+            if let Some(place) = places.iter().find(|place| runoff_in(&contests, &first.id, place).is_some()) {
+                return Err(held_already(place).into());
+            }
+            let title = self.title_rounds(first, &contests)?;
             let of_first = self.text_mut()?.contest(&first.id).clone();
             let table = text.contest(&contest.id);
             for key in ["kind", "level", "rule"] {
@@ -100,64 +105,44 @@ impl Election<'_> {
             }
             table.extend([("round", number(2)), ("follows", value(first.id.as_str()))]);
             table.extend(self.request.hints.second_date.map(|date| ("date", day(date))));
-            table.insert("title", round_title(first, &say!("Second round"), contests.len()));
+            table.insert("title", title);
             table.insert("assumed", value(assumed_of_runoff(table)));
             text.rename_contest(&contest.id, &id);
-            let own = self.text_mut()?;
-            own.contest(&first.id).insert("title", round_title(first, &say!("First round"), contests.len()));
-            own.extend_register(&first.id, &id);
+            self.text_mut()?.extend_register(&first.id, &id);
         }
         // Each contest now has a source for its own rows, which would pass over those of no contest.
         if loaded.set_aside.is_empty() {
             tables(text.root(), "source").retain(|source| !is_of_totals(source) || source.contains_key("contest"));
         }
         self.plan.lacks_second_date = self.request.hints.second_date.is_none();
-        self.join(second, &loaded, text, FOLDER)
+        let folder = self.make_room_for(&second);
+        self.join(second, &loaded, text, &folder)
     }
 
-    /// Records the candidates who withdrew before the runoff: those named by `--withdrawn`, and those `listed` as
-    /// withdrawn in the candidates table.
-    pub(super) fn enter_withdrawals(&mut self, listed: &[String]) -> Result<(), TallyError> {
-        let said = self.request.hints.withdrawn.iter().map(|name| (name, true));
-        for (gone, is_said) in said.chain(listed.iter().map(|name| (name, false))) {
-            let (contests, option) = (self.contests()?, format!("--withdrawn {}", shell_word(gone)));
-            let mut stood = Vec::new();
-            for second in &contests {
-                let Round::Second { follows, dropped_out } = &second.round else { continue };
-                let first = contests.iter().find(|first| first.id == *follows && first.id != second.id);
-                let papers = first.into_iter().flat_map(|first| &first.constituencies);
-                for paper in papers.filter(|paper| second.constituency(&paper.id).is_some()) {
-                    let is_known =
-                        |id: &Id| dropped_out.iter().any(|out| (&out.constituency, &out.option) == (&paper.id, id));
-                    stood.extend(paper.options.iter().map(|one| (second, &paper.id, one, is_known(&one.id))));
-                }
-            }
-            let named: Vec<_> = stood.iter().filter(|(_, _, one, _)| match_key(name(one)) == match_key(gone)).collect();
-            match named[..] {
-                [(.., true)] => {}
-                [(second, constituency, one, false)] => {
-                    let out =
-                        InlineTable::from_iter([("constituency", constituency.as_str()), ("option", one.id.as_str())]);
-                    self.text_mut()?.drop_out(&second.id, out);
-                }
-                [] if !is_said => {}
-                [] if stood.is_empty() => {
-                    let why = say!(
-                        "this option is for who left between the rounds, and needs both; who left before the vote is marked in the table of --candidates"
-                    );
-                    return Err(refused(&option, why).into());
-                }
-                _ => {
-                    let candidates = quoted_names(stood.iter().map(|(_, _, one, _)| name(one)));
-                    return Err(refused(
-                        &option,
-                        say!("the name has to be that of one candidate of the first round: {}", candidates),
-                    )
-                    .into());
-                }
-            }
+    /// Calls `first` the first round, unless an earlier runoff has done so. Returns the title of the new runoff.
+    fn title_rounds(&mut self, first: &Contest, contests: &[Contest]) -> Result<Item, DraftError> {
+        if let Some(earlier) = contests.iter().find(|other| other.first_round() == Some(&first.id)) {
+            return Ok(text::name(|language| earlier.title.get(language).to_owned()));
         }
-        Ok(())
+        self.text_mut()?.contest(&first.id).insert("title", round_title(first, &say!("First round"), contests.len()));
+        Ok(round_title(first, &say!("Second round"), contests.len()))
+    }
+
+    /// Chooses a subfolder for the files of a runoff: a new one, or one with the copies that an interrupted run left.
+    fn make_room_for(&mut self, second: &Plan) -> String {
+        let (store, files) = (&self.request.store, &mut self.plan.draft.files);
+        let new = second.inputs(store);
+        let is_left = |path: &Path, name: &Path| {
+            let same = new.iter().find(|(_, other)| name == Path::new(other));
+            same.is_some_and(|(same, _)| same.sha256().ok() == store.at(path).sha256().ok())
+        };
+        let folder = numbered(FOLDER, |folder| {
+            files
+                .iter()
+                .all(|(path, name)| Path::new(name).strip_prefix(folder).ok().is_none_or(|name| is_left(path, name)))
+        });
+        files.retain(|(_, name)| !Path::new(name).starts_with(&folder));
+        folder
     }
 
     fn has_votes(&self, contest: &Id, place: &Id, option: &Id) -> bool {
@@ -186,8 +171,20 @@ impl Election<'_> {
         };
         let (lacking, strangers) = (only_in(expected, found), only_in(found, expected));
         let names = |options: &[&BallotOption]| quoted_names(options.iter().map(|option| name(option)));
+        let first =
+            contests.iter().find(|second| second.id == *contest).and_then(Contest::first_round).unwrap_or(contest);
+        if let Some(gone) = strangers
+            .iter()
+            .find(|one| has_dropped_out(&contests, (first, place), &one.id) && self.has_votes(contest, place, &one.id))
+        {
+            let why = say!(
+                "{} withdrew before the runoff, and its files have votes for them; check the files, or take the withdrawal back: it is under `dropped_out` in election.toml, or in your options",
+                names(&[gone])
+            );
+            return Err(refused("--second-round", why).into());
+        }
         let withdrawn: Vec<String> =
-            lacking.iter().map(|one| format!("--withdrawn {}", shell_word(name(one)))).collect();
+            lacking.iter().map(|one| withdrawn_option(&contests, (first, place), name(one))).collect();
         // A table may keep a column of zeros for whoever did not reach the runoff.
         let fits = strangers.iter().all(|one| !self.has_votes(contest, place, &one.id))
             && lacking.is_empty() != strangers.is_empty();
@@ -222,6 +219,39 @@ impl Election<'_> {
     }
 }
 
+/// The runoff that follows the contest `first` in a constituency.
+pub(super) fn runoff_in<'c>(contests: &'c [Contest], first: &Id, place: &Id) -> Option<&'c Constituency> {
+    contests.iter().filter(|contest| contest.first_round() == Some(first)).find_map(|second| second.constituency(place))
+}
+
+pub(super) fn has_dropped_out(contests: &[Contest], (first, place): (&Id, &Id), option: &Id) -> bool {
+    contests.iter().filter(|contest| contest.first_round() == Some(first)).any(|contest| match &contest.round {
+        Round::Second { dropped_out, .. } => {
+            dropped_out.iter().any(|out| (&out.constituency, &out.option) == (place, option))
+        }
+        Round::First => false,
+    })
+}
+
+/// The first of `name`, `name-2`, `name-3`… that is free.
+fn numbered(name: &str, is_free: impl Fn(&str) -> bool) -> String {
+    let later = (2..usize::MAX).map(|number| format!("{name}-{number}"));
+    [name.to_owned()].into_iter().chain(later).find(|name| is_free(name)).unwrap_or_default()
+}
+
+fn held_already(place: &Id) -> DraftError {
+    let why = if *place == Id::nation() {
+        say!(
+            "the election has its second round already; to change a figure, correct it with --corrections FILE, or replace its file in the election's folder"
+        )
+    } else {
+        say!(
+            "constituency “{place}” has its second round already; give only the runoffs that are new, and correct a figure with --corrections FILE"
+        )
+    };
+    refused("--second-round", why)
+}
+
 fn no_runoff() -> Message {
     say!(
         "only one seat that takes a majority has a second round: a President, a constituency, the Senate or --rule majority"
@@ -242,7 +272,7 @@ fn assumed_of_runoff(contest: &Table) -> Array {
     assumed.filter(|one| !["ballot-paper", "constituencies"].contains(one)).collect()
 }
 
-fn has_name(paper: &Constituency, option: &BallotOption) -> bool {
+pub(super) fn has_name(paper: &Constituency, option: &BallotOption) -> bool {
     paper
         .options
         .iter()
@@ -255,22 +285,31 @@ fn first_round_of<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) 
     let options = || second.constituencies.iter().flat_map(|paper| &paper.options);
     let has_names =
         |first: &&&Contest| first.constituencies.iter().any(|paper| options().any(|one| has_name(paper, one)));
+    // One of the two may have a namesake in another contest.
+    let has_all = |paper: &Constituency| options().all(|one| one.role != Role::Contender || has_name(paper, one));
+    let mut with_all = firsts.iter().filter(|first| first.constituencies.iter().any(has_all));
+    let with_all = with_all.next().filter(|_| with_all.next().is_none());
     match (firsts, &firsts.iter().filter(has_names).collect::<Vec<_>>()[..]) {
         ([only], _) => Some(*only).filter(|_| seconds == 1),
         (_, [only]) => Some(**only),
-        _ => firsts.iter().find(|first| match_key(first.id.as_str()) == match_key(second.id.as_str())).copied(),
+        _ => firsts
+            .iter()
+            .find(|first| match_key(first.id.as_str()) == match_key(second.id.as_str()))
+            .or(with_all)
+            .copied(),
     }
 }
 
 impl ElectionText {
     /// Renames the constituencies and candidates of the `second` round to the ids that they have in the `first`.
+    /// Returns the constituencies.
     fn adopt_first_round_ids(
         &mut self,
         second: &Contest,
         first: &Contest,
         file: &str,
         has_gaps: bool,
-    ) -> Result<(), DraftError> {
+    ) -> Result<Vec<Id>, DraftError> {
         let ask = |question, readings| DraftError::Unclear { file: file.to_owned(), question, readings };
         let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
         for paper in &mut renamed.constituencies {
@@ -304,6 +343,7 @@ impl ElectionText {
         }
         ids.retain(|old, new| old != new);
         self.sources(&second.id).for_each(|source| rename_options(source, &ids));
+        let held = places.iter().map(|(_, earlier)| earlier.id.clone()).collect();
         for (own, earlier) in places {
             let table = self.constituency(second, &own);
             if !table.contains_key("entitled") {
@@ -313,7 +353,7 @@ impl ElectionText {
                 self.rename_only_constituency(second, &own, &earlier.id);
             }
         }
-        Ok(())
+        Ok(held)
     }
 
     /// Renames a contest's only constituency and unmaps the constituency column, since no row needs to name it.
@@ -345,20 +385,17 @@ impl ElectionText {
             each.insert(second, column);
         }
     }
-
-    fn drop_out(&mut self, contest: &Id, out: InlineTable) {
-        match self.contest(contest).entry("dropped_out").or_insert(value(Array::new())) {
-            Item::ArrayOfTables(all) => all.push(out.into_table()),
-            all => all.as_array_mut().into_iter().for_each(|all| all.push(out.clone())),
-        }
-    }
 }
 
 /// Finds the first-round constituency that matches the runoff's `paper`. If it is the only one to vote again (`alone`),
 /// it is matched by its candidates, whatever its name.
 fn first_round_constituency<'f>(paper: &Constituency, first: &'f Contest, alone: bool) -> Option<&'f Constituency> {
     let shares = |other: &&Constituency| paper.options.iter().any(|option| has_name(other, option));
-    let by_names: Vec<&Constituency> = first.constituencies.iter().filter(shares).collect();
+    let mut by_names: Vec<&Constituency> = first.constituencies.iter().filter(shares).collect();
+    // One of the two may have a namesake elsewhere.
+    if by_names.len() > 1 && first.constituency(&paper.id).is_none() {
+        by_names.retain(|other| paper.options.iter().all(|one| one.role != Role::Contender || has_name(other, one)));
+    }
     match (&first.constituencies[..], &by_names[..]) {
         ([only], _) | (_, &[only]) if alone => Some(only),
         _ => first.constituency(&paper.id),

@@ -25,7 +25,8 @@ pub(crate) fn second_of<'e>(election: &'e Election, first: &Contest) -> Option<&
 
 /// The same, once anything of it is counted in a constituency.
 pub(crate) fn held_after<'r>(record: &'r Record, first: &Contest, constituency: &Id) -> Option<&'r Contest> {
-    second_of(&record.election, first).filter(|second| record.count_of(&second.id, constituency).is_some())
+    let mut seconds = record.election.contests.iter().filter(|other| other.first_round() == Some(&first.id));
+    seconds.find(|second| record.count_of(&second.id, constituency).is_some())
 }
 
 /// The day of a second round, where it is stated.

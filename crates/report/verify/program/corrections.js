@@ -1,8 +1,21 @@
 // ---- Corrections --------------------------------------------------------------------------------------------------------------------------
 
-/** What the law makes of some sums: with the recorded decisions, without them where they do not fit these figures, or nothing. */
+/** The recorded decisions whose questions these sums ask. @param {any} record @param {any[]} sums @returns {any[]} */
+function standingOn(record, sums) {
+  /** @type {(decisions: any[]) => boolean} */
+  const fit = decisions => {
+    try { return !!decideElection({ ...record, decisions, sums }); } catch (thrown) {
+      if (!(thrown instanceof Impossible)) throw thrown;
+      return !thrown.reason.startsWith("decision-");
+    }
+  };
+  if (fit(record.decisions)) return record.decisions;
+  return record.decisions.reduce((kept, next) => fit([...kept, next]) ? [...kept, next] : kept, []);
+}
+
+/** What the law makes of some sums: with the decisions that stand, else without any, or nothing. */
 function lawOn(record, sums) {
-  for (const decisions of [record.decisions, []]) {
+  for (const decisions of [standingOn(record, sums), []]) {
     try { return decideElection({ ...record, decisions, sums }); } catch (thrown) { if (!(thrown instanceof Impossible)) throw thrown; }
   }
   return undefined;

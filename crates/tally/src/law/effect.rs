@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::decide::{ContestResult, decide_election};
 use super::edition::Edition;
+use super::error::Error;
 use crate::correction::{Correction, Misfit};
 use crate::count::ContestSums;
 use crate::election::Election;
@@ -36,8 +37,8 @@ pub struct ChangedOutcome {
 
 /// Takes the corrections back from the sums after them, and makes them again act by act.
 ///
-/// The recorded decisions are replayed at every stage. Where one of them answers a question that the figures of a stage do not ask, none
-/// is, and the outcome of that stage is the question.
+/// The recorded decisions are replayed at every stage. One that answers a question which the figures of a stage do not
+/// ask is left out there.
 pub fn effect(
     election: &Election,
     after: &[ContestSums],
@@ -45,12 +46,62 @@ pub fn effect(
     decisions: &[RecordedDecision],
     edition: &Edition,
 ) -> Result<Effect, Misfit> {
+    staged(election, after, corrections, |sums| {
+        decided(election, sums, &standing_decisions(election, sums, decisions, edition), edition)
+    })
+}
+
+/// The [`effect`] as records up to release 0.4 have it: a stage that refuses one decision is decided without any.
+#[doc(hidden)]
+pub fn former_effect(
+    election: &Election,
+    after: &[ContestSums],
+    corrections: &[Correction],
+    decisions: &[RecordedDecision],
+    edition: &Edition,
+) -> Result<Effect, Misfit> {
+    staged(election, after, corrections, |sums| decided(election, sums, decisions, edition))
+}
+
+/// The `decisions` whose questions these sums still ask, in their order.
+#[doc(hidden)]
+pub fn standing_decisions(
+    election: &Election,
+    sums: &[ContestSums],
+    decisions: &[RecordedDecision],
+    edition: &Edition,
+) -> Vec<RecordedDecision> {
+    let fit = |decisions: &[RecordedDecision]| {
+        !matches!(
+            decide_election(election, sums, decisions, edition),
+            Err(Error::DecisionNotAsked { .. } | Error::DecisionAmong { .. } | Error::DecisionChoice { .. })
+        )
+    };
+    if decisions.is_empty() || fit(decisions) {
+        return decisions.to_vec();
+    }
+    let mut standing = Vec::new();
+    for decision in decisions {
+        standing.push(decision.clone());
+        if !fit(&standing) {
+            standing.pop();
+        }
+    }
+    standing
+}
+
+fn staged(
+    election: &Election,
+    after: &[ContestSums],
+    corrections: &[Correction],
+    decide: impl Fn(&[ContestSums]) -> Option<Vec<ContestResult>>,
+) -> Result<Effect, Misfit> {
     let mut sums = after.to_vec();
     for correction in corrections.iter().rev() {
         correction.inverse().apply(election, &mut sums)?;
     }
     let before = sums.clone();
-    let results = decided(election, &before, decisions, edition);
+    let results = decide(&before);
     let mut last = results.clone();
     let mut changed = Vec::with_capacity(corrections.len());
     for (index, correction) in corrections.iter().enumerate() {
@@ -60,7 +111,7 @@ pub fn effect(
             changed.push(Vec::new());
             continue;
         }
-        let now = decided(election, &sums, decisions, edition);
+        let now = decide(&sums);
         changed.push(differences(election, last.as_deref(), now.as_deref()));
         last = now;
     }

@@ -40,6 +40,8 @@ pub use edition::{
     Provision, SecondRoundTie, SenateQuorum, SingleList,
 };
 pub use effect::{ChangedOutcome, Effect, effect};
+#[doc(hidden)]
+pub use effect::{former_effect, standing_decisions};
 pub use error::Error;
 pub use margins::{Closeness, Margin, closeness};
 pub use ranked::keep_paths;

@@ -25,10 +25,10 @@ fn seats(form: &Typed, number: usize) -> Option<u64> {
     form.get(&format!("seats{number}")).trim().parse().ok().filter(|seats| (1..1000).contains(seats))
 }
 
-/// The name of the commission, and who of its members is the secretary.
+/// The name of the commission, and who of its members are the secretary and the deputy chair.
 pub fn signatories(form: &Typed) -> Signatories {
     let field = |name| form.get(name).trim().to_owned();
-    Signatories { commission: field("commission-name"), secretary: field("secretary") }
+    Signatories { commission: field("commission-name"), secretary: field("secretary"), deputy: field("deputy") }
 }
 
 /// The rows of a pasted text with the numbers of their lines: cells behind each other by `;` or, out of a table, by a tab.
@@ -117,6 +117,7 @@ pub fn mistakes(form: &Typed, words: &Words) -> Vec<String> {
     if !signatories(form).commission.is_empty() && rows(form.get("commission")).next().is_none() {
         mistakes.push(words.say("begin-no-members").to_owned());
     }
+    mistakes.extend(of_deputy(form, words));
     if constituencies.is_empty() {
         mistakes.push(words.say("begin-no-ballot").to_owned());
     }
@@ -126,6 +127,13 @@ pub fn mistakes(form: &Typed, words: &Words) -> Vec<String> {
     };
     mistakes.extend(of_stations(form.get("stations"), &BTreeSet::new(), place, words));
     mistakes
+}
+
+/// The mistake of a deputy chair who is no member, or has another office.
+fn of_deputy(form: &Typed, words: &Words) -> Option<String> {
+    let (Signatories { deputy, secretary, .. }, election) = (signatories(form), election(form, words).ok()?);
+    let is_free = election.member_called(&deputy).is_some_and(|at| Some(at) != election.member_called(&secretary));
+    (!deputy.is_empty() && !is_free).then(|| words.about("begin-no-deputy", &deputy))
 }
 
 /// What cannot be so in a list of stations, beside those that are known.

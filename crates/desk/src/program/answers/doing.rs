@@ -94,7 +94,7 @@ pub fn done(desk: &mut Desk, asked: &Asked, sent: Form, who: &Person, words: &Wo
             let station = station(desk.evening.definition().ok_or(Refusal::NotBegun)?, form.get("station"))?;
             (Deed::Strike { station: station.id.clone(), reason: reason() }, "/stations".to_owned())
         }
-        Form::Decide => (decision(form)?, "/close".to_owned()),
+        Form::Decide => (desk.answers_a_question(decision(form)?)?, "/close".to_owned()),
         Form::Close => (Deed::Close, "/close".to_owned()),
         Form::Reopen => (Deed::Reopen { reason: reason() }, "/".to_owned()),
         Form::Certify => {

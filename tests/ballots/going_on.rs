@@ -1,0 +1,211 @@
+//! An election goes on in its folder, and nothing that was recorded is lost.
+
+use std::fs;
+
+use saylau::{Election, Input, Language, verify_with_inputs};
+use saylau_record::digest::sha256;
+use serde_json::{Value, json};
+
+use super::{Desk, numbered};
+
+const MAJILIS: &str = "certify a.csv --kind majilis-constituency --date 2004-09-19 --out o";
+const KIMS: &str = "constituency,candidate,votes\n1,Ash,40\n1,Kim,30\n1,Fir,20\n2,Oak,50\n2,Kim,35\n2,Yew,25\n";
+const CLUB: &str = "certify a.csv --rule plurality --seats 1 --date 2024-06-09 --out o";
+const RECOUNT: &str = "certify o-election --corrections r.csv --out p";
+
+fn recount(rows: &[&str]) -> String {
+    let rows = rows.iter().map(|row| format!("2024-06-10,Commission,recount,{row}\n"));
+    format!("date,author,reason,station,figure,old,new\n{}", rows.collect::<Vec<_>>().concat())
+}
+
+impl Desk {
+    fn record_of(&self, out: &str) -> Value {
+        serde_json::from_str(&self.read(&format!("{out}/record.json"))).unwrap()
+    }
+
+    fn digest_of(&self, out: &str) -> String {
+        sha256(self.read(&format!("{out}/record.json")).as_bytes())
+    }
+
+    fn club() -> Self {
+        let desk = Self::new();
+        desk.save("a.csv", "station,Ash,Elm,invalid\nNorth,20,30,1\nSouth,25,20,2\n").said(CLUB);
+        desk
+    }
+}
+
+#[test]
+fn a_prepared_folder_takes_recounts_in_three_languages_wherever_its_results_lie() {
+    let (desk, elsewhere) = (Desk::new(), Desk::new());
+    desk.said("init --out o-election --rule plurality --seats 1 --date 2024-06-09 --ballot Ash --ballot Elm");
+    desk.save("o-election/stations.csv", "station,name,voters\n001,A,900\n");
+    let header = "station,on_list,received,issued,unused,in_boxes,invalid,Ash,Elm";
+    desk.save("o-election/protocols-custom.csv", format!("{header}\n001,900,800,412,388,412,4,200,208\n"));
+    let first = elsewhere.path().join("o");
+    assert_eq!(desk.run("certify o-election --out", &[first.to_str().unwrap()]).code, Some(0));
+    let mut last = elsewhere.digest_of("o");
+    for table in [
+        recount(&["001,Ash,200,208", "001,Elm,208,200"]),
+        "Дата;Автор;Причина;Участок;Показатель;Было;Стало\n11.06.2024;ОИК;акт;001;Ash;208;209\n11.06.2024;ОИК;акт;001;Недействительные;4;3\n".into(),
+        "Күні,Авторы,Себебі,Көрсеткіш,Бұрынғы,Жаңа\n12.06.2024,ОСК,акт,Ash,209,210\n12.06.2024,ОСК,акт,Elm,200,199\n".into(),
+    ] {
+        for _ in 0..2 {
+            desk.save("r.csv", &table).said(RECOUNT);
+            assert_eq!(desk.record_of("p")["replaces"], last);
+        }
+        last = desk.digest_of("p");
+    }
+    assert_eq!(desk.record_of("p")["sums"][0]["constituencies"]["nation"]["votes"], json!([210, 199]));
+    assert_eq!(desk.run("verify --inputs o-election", &[first.to_str().unwrap()]).code, Some(0));
+    assert!(desk.save("r.csv", recount(&["001,Ash,7,8"])).ends(2, RECOUNT).contains("r.csv:2"));
+}
+
+#[test]
+fn a_line_added_to_the_folders_own_table_is_a_correction_like_any_other() {
+    let desk = Desk::club();
+    desk.save("r.csv", recount(&["North,Ash,20,21"])).said(RECOUNT);
+    let table = desk.read("o-election/r.csv");
+    let line = table.lines().last().unwrap().replace("20,21", "21,31");
+    desk.save("o-election/r.csv", table + &line).said("certify o-election --out q");
+    assert_eq!(desk.record_of("q")["replaces"], desk.digest_of("p"));
+    desk.said("verify q --former p --former o --inputs o-election");
+    assert!(desk.said("verify p --inputs o-election").contains("changed since: election.toml, r.csv"));
+}
+
+#[test]
+fn the_history_vouches_for_no_altered_file() {
+    let desk = Desk::club();
+    let copy = format!(".saylau-history/{}", sha256(desk.read("o-election/election.toml").as_bytes()));
+    desk.save("r.csv", recount(&["North,Ash,20,21"])).said(RECOUNT);
+    for name in ["a.csv", "election.toml", &copy].map(|name| format!("o-election/{name}")) {
+        let text = desk.read(&name);
+        desk.save(&name, format!("{text}\n")).ends(1, "verify o --inputs o-election");
+        desk.save(&name, text).said("verify o --inputs o-election");
+    }
+}
+
+#[test]
+fn ballots_are_kept_once() {
+    let desk = Desk::new();
+    for ash in [5, 6] {
+        desk.save("a.csv", numbered("ballot,station,choice", &[("N,Ash", ash), ("N,Elm", 3)])).said(CLUB);
+    }
+    desk.save("r.csv", recount(&["N,Ash,6,5", "N,Elm,3,4"])).said(RECOUNT);
+    desk.said("verify o --inputs o-election");
+    for copy in fs::read_dir(desk.path().join("o-election/.saylau-history")).unwrap() {
+        assert!(!fs::read_to_string(copy.unwrap().path()).unwrap().starts_with("ballot,"));
+    }
+}
+
+#[test]
+fn a_folder_of_an_earlier_release_begins_its_history_with_the_correction() {
+    let desk = Desk::club();
+    fs::remove_dir_all(desk.path().join("o-election/.saylau-history")).unwrap();
+    desk.save("r.csv", recount(&["North,Ash,20,21"])).said(RECOUNT);
+    desk.said("verify o --inputs o-election");
+    desk.said("verify p --former o");
+}
+
+#[test]
+fn a_folder_in_memory_keeps_its_states_too() {
+    let votes = Input::bytes("a.csv", "station,Ash,Elm,invalid\nNorth,20,30,1\nSouth,25,20,2\n");
+    let first = Election::new(saylau::Kind::President, "2022-11-20".parse().unwrap()).ballots(votes).certify().unwrap();
+    let stored = Election::stored(Input::folder("e", first.election_files().unwrap()));
+    let second = stored.corrections(Input::bytes("r.csv", recount(&["North,Ash,20,40"]))).certify().unwrap();
+    let folder = Input::folder("e", second.election_files().unwrap());
+    for (result, is_earlier) in [(&first, true), (&second, false)] {
+        let verified = verify_with_inputs(&result.files(), &folder).unwrap();
+        assert!(verified.passed());
+        assert_eq!(verified.text(Language::English).contains("an earlier state"), is_earlier);
+    }
+    assert_eq!(second.documents().record().replaces, Some(first.documents().record_sha256()));
+}
+
+#[test]
+fn a_lot_stands_while_its_tie_stands_and_its_end_is_told() {
+    let desk = Desk::new();
+    desk.save("a.csv", "constituency,station,candidate,votes\n1,N,Ash,30\n1,N,Elm,30\n2,S,Oak,20\n2,S,Yew,21\n");
+    desk.said(&format!("{CLUB} --lot Elm"));
+    desk.save("r.csv", recount(&["S,Oak,20,21"])).said(&format!("{RECOUNT} --lot Oak"));
+    let changed = desk.record_of("p")["corrections"]["made"][0]["changed"].as_array().unwrap().clone();
+    assert_eq!(changed.iter().map(|one| &one["outcome"]["elected"][0]).collect::<Vec<_>>(), ["Oak"]);
+    desk.ends(2, "certify o-election --lot Ash --out q");
+    desk.save("r.csv", recount(&["N,Ash,30,31"])).said(RECOUNT);
+    assert!(desk.read("p/findings.csv").contains("which fell to Elm, no longer holds"));
+    assert_eq!(desk.record_of("p")["decisions"][0]["chosen"], json!(["Oak"]));
+}
+
+#[test]
+fn a_recount_that_mends_an_accepted_fault_ends_its_acceptance() {
+    let desk = Desk::new();
+    desk.save("a.csv", "station,in_boxes,invalid,Ash,Elm\nN,52,1,20,30\nS,47,2,25,20\nW,10,0,4,6\n");
+    desk.said(&format!("{CLUB} --accept boxes-not-accounted --reason lost"));
+    desk.save("r.csv", recount(&["N,Ash,20,21"])).said(RECOUNT);
+    assert_eq!(desk.record_of("p")["acceptances"], json!([]));
+    assert!(desk.read("p/findings.csv").contains("that the commission had accepted"));
+}
+
+#[test]
+fn a_withdrawal_holds_in_its_own_constituency_for_runoffs_on_two_days() {
+    let listed = "name,constituency,withdrawn\nAsh,1,\nKim,1,2004-09-25\nFir,1,\nOak,2,\nKim,2,\nYew,2,\n";
+    for option in ["--candidates c.csv", "--withdrawn 1=Kim"] {
+        let desk = Desk::new();
+        let asked = desk.save("a.csv", KIMS).ends(2, &format!("{MAJILIS} --withdrawn Kim"));
+        assert!(asked.contains("1=Kim") && asked.contains("2=Kim"), "{asked}");
+        desk.save("c.csv", listed).said(&format!("{MAJILIS} {option}"));
+        assert!(desk.read("o/findings.csv").contains("Kim (constituency 1) withdrew"));
+        let runoff = |rows: &str, day: &str| {
+            desk.save("b.csv", format!("constituency,candidate,votes\n{rows}"));
+            format!("certify o-election --second-round b.csv --second-date {day} --out p")
+        };
+        assert!(desk.said(&runoff("2,Oak,50\n2,Kim,65\n", "2004-10-03")).contains("After the runoff"));
+        assert!(desk.ends(2, &runoff("2,Oak,70\n2,Kim,65\n", "2004-10-10")).contains("second round already"));
+        assert!(desk.ends(2, &runoff("1,Ash,40\n1,Kim,50\n", "2004-10-10")).contains("“Kim” withdrew"));
+        assert!(!desk.said(&runoff("1,Ash,40\n1,Fir,50\n", "2004-10-10")).contains("After the runoff"));
+        let elected =
+            [1, 2].map(|at| desk.record_of("p")["results"][at]["determinations"][0]["outcome"]["elected"].clone());
+        assert_eq!(elected, [json!(["Kim"]), json!(["Fir"])]);
+        desk.said("verify o --inputs o-election");
+    }
+}
+
+/// Law on Elections, Art. 95: within two months.
+#[test]
+fn a_runoff_after_its_term_and_a_decision_before_the_vote_warn() {
+    let desk = Desk::new();
+    desk.save("a.csv", KIMS).save("b.csv", "constituency,candidate,votes\n1,Ash,40\n1,Kim,50\n");
+    for (day, warns) in [("2004-11-19", false), ("2004-11-20", true)] {
+        desk.said(&format!("{MAJILIS} --second-round b.csv --second-date {day}"));
+        assert_eq!(desk.read("o/findings.csv").contains("its term ended on 2004-11-19"), warns);
+    }
+    for (day, warns) in [("2024-06-09", false), ("2024-06-08", true)] {
+        desk.save("a.csv", "candidate,votes\nAsh,5\nElm,5\n").said(&format!("{CLUB} --lot Ash --decided-on {day}"));
+        assert_eq!(desk.read("o/findings.csv").contains("before the vote of"), warns);
+    }
+}
+
+#[test]
+fn namesakes_are_told_apart_where_each_constituency_is_a_contest() {
+    let desk = Desk::new();
+    desk.save("a.csv", KIMS).said("certify a.csv --rule majority --date 2024-06-09 --withdrawn 1=Kim --out o");
+    desk.save("b.csv", "constituency,candidate,votes\n2,Oak,50\n2,Kim,65\n");
+    desk.said("certify o-election --second-round b.csv --second-date 2024-06-10 --out o");
+    desk.save("r.csv", "date,author,reason,round,constituency,figure,old,new\n2024-06-11,C,act,2,2,Oak,50,70\n");
+    desk.said(RECOUNT);
+    assert_eq!(desk.record_of("p")["results"][2]["determinations"][0]["outcome"]["elected"], json!(["Oak"]));
+}
+
+#[test]
+fn a_result_that_withholds_its_digests_finds_its_state() {
+    let desk = Desk::new();
+    desk.save("a.csv", "station,Ash,Elm,invalid\nN,200,100,1\nS,5,4,0\nW,1,0,0\n");
+    desk.said("certify a.csv --kind president --date 2022-11-20 --merge-small --out o");
+    for (out, row) in [("p", "N,Ash,200,201"), ("q", "N,Ash,201,202")] {
+        desk.save("r.csv", recount(&[row]))
+            .said(&format!("certify o-election --corrections r.csv --merge-small --out {out}"));
+    }
+    assert_eq!(desk.record_of("p")["sources"][0]["sha256"].as_str().unwrap_or_default(), "");
+    for out in ["o", "p", "q"] {
+        desk.said(&format!("verify {out} --inputs o-election"));
+    }
+}
