@@ -131,7 +131,8 @@ fn a_lot_stands_while_its_tie_stands_and_its_end_is_told() {
     assert_eq!(changed.iter().map(|one| &one["outcome"]["elected"][0]).collect::<Vec<_>>(), ["Oak"]);
     desk.ends(2, "certify o-election --lot Ash --out q");
     desk.save("r.csv", recount(&["N,Ash,30,31"])).said(RECOUNT);
-    assert!(desk.read("p/findings.csv").contains("which fell to Elm, no longer holds"));
+    desk.said("protocol p --lang en --out p.html");
+    assert!(desk.read("p.html").split("Annex 1").next().unwrap().contains("which fell to Elm, no longer holds"));
     assert_eq!(desk.record_of("p")["decisions"][0]["chosen"], json!(["Oak"]));
 }
 
@@ -153,7 +154,7 @@ fn a_withdrawal_holds_in_its_own_constituency_for_runoffs_on_two_days() {
         let asked = desk.save("a.csv", KIMS).ends(2, &format!("{MAJILIS} --withdrawn Kim"));
         assert!(asked.contains("1=Kim") && asked.contains("2=Kim"), "{asked}");
         desk.save("c.csv", listed).said(&format!("{MAJILIS} {option}"));
-        assert!(desk.read("o/findings.csv").contains("Kim (constituency 1) withdrew"));
+        assert!(desk.said("certify -q o-election --out o").contains("Kim (constituency 1) withdrew"));
         let runoff = |rows: &str, day: &str| {
             desk.save("b.csv", format!("constituency,candidate,votes\n{rows}"));
             format!("certify o-election --second-round b.csv --second-date {day} --out p")
@@ -176,11 +177,11 @@ fn a_runoff_after_its_term_and_a_decision_before_the_vote_warn() {
     desk.save("a.csv", KIMS).save("b.csv", "constituency,candidate,votes\n1,Ash,40\n1,Kim,50\n");
     for (day, warns) in [("2004-11-19", false), ("2004-11-20", true)] {
         desk.said(&format!("{MAJILIS} --second-round b.csv --second-date {day}"));
-        assert_eq!(desk.read("o/findings.csv").contains("its term ended on 2004-11-19"), warns);
+        assert_eq!(desk.said("certify -q o-election --out o").contains("its term ended on 2004-11-19"), warns);
     }
     for (day, warns) in [("2024-06-09", false), ("2024-06-08", true)] {
         desk.save("a.csv", "candidate,votes\nAsh,5\nElm,5\n").said(&format!("{CLUB} --lot Ash --decided-on {day}"));
-        assert_eq!(desk.read("o/findings.csv").contains("before the vote of"), warns);
+        assert_eq!(desk.said("certify -q o-election --out o").contains("before the vote of"), warns);
     }
 }
 

@@ -188,7 +188,7 @@ fn standing(folder: &Path, toml: &str, evening: &Evening) -> Option<Vec<Recorded
     let loaded = load_files(&with_acceptances(toml, evening, &[]), &files, &Options::default()).ok()?;
     let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
     let edition = loaded.named_edition().or(Edition::on(loaded.election.date)).or(Edition::all().first())?;
-    Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), edition))
+    Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), &loaded.law(edition)))
 }
 
 /// The register with the stations that came onto it during the evening, and without those that were taken off. What else stands in it stays.

@@ -51,12 +51,12 @@ impl Election<'_> {
         let Some(edition) = self.edition().filter(|_| self.request.decisions.corrections.is_some()) else {
             return Ok(());
         };
-        let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
+        let loaded @ Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
         let sums = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok();
         let sums =
             sums.and_then(|mut sums| keep_paths(election, &mut sums, rankings, decisions).is_ok().then_some(sums));
         let Some(sums) = sums else { return Ok(()) };
-        let standing = standing_decisions(election, &sums, decisions, edition);
+        let standing = standing_decisions(election, &sums, decisions, &loaded.law(edition));
         let lapsed = decisions.iter().enumerate().filter(|(_, decision)| !standing.contains(decision));
         let lapsed: Vec<_> = lapsed.map(|(at, decision)| (at, lapse_warning(decision, election))).collect();
         for (removed, (at, warning)) in lapsed.iter().enumerate() {

@@ -26,6 +26,15 @@ const CONDITIONS: [&str; 2] = ["This outcome holds if ", "These outcomes hold if
 /// What the English text says where invalid ballots are not stated.
 const NO_INVALID: &str = "no invalid ballots, so none are counted";
 
+/// Parts of the English text of a warning that tells a fact about the outcome, and assumes nothing.
+const FACTS: [&str; 4] =
+    [" no longer holds: ", " withdrew after the vote", ", and its term ended on ", ", before the vote of "];
+
+fn is_fact(finding: &Finding) -> bool {
+    let Some(Value::Text(text)) = finding.values.get(Language::English.code()) else { return false };
+    finding.code == Code::ReadingAssumed && FACTS.iter().any(|part| text.contains(part))
+}
+
 /// Whether a finding of this code is told in full wherever a result is shown, and needs no place in a list of findings.
 pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
     severity == Severity::Note
@@ -65,8 +74,11 @@ pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, St
     // The day of a second round stands beside that round, and the basis covers the ballot paper and the stations.
     let elsewhere = [Code::SecondRoundDay, Code::BallotPaperAssumed, Code::StationsNotStated];
     let always = ALWAYS_LISTED.into_iter().filter(|code| !elsewhere.contains(code));
-    let findings: Vec<&Finding> =
-        FIRST_FEW.into_iter().flat_map(|code| of_code(code).take(FEW)).chain(always.flat_map(of_code)).collect();
+    let findings: Vec<&Finding> = FIRST_FEW
+        .into_iter()
+        .flat_map(|code| of_code(code).take(FEW))
+        .chain(always.flat_map(of_code).filter(|finding| !is_fact(finding)))
+        .collect();
     let said: Vec<String> =
         findings.iter().map(|finding| findings_csv::message(finding, Some(election), words)).collect();
     let mut contests: BTreeMap<&str, BTreeSet<Option<&Id>>> = BTreeMap::new();
@@ -87,16 +99,18 @@ pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, St
     once.collect()
 }
 
-/// The assumptions on which the outcome itself depends, such as which rows make one contest. They stand right below it.
+/// The assumptions on which the outcome itself depends, such as which rows make one contest. They stand right below it,
+/// with such facts as the end of a lot.
 pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
     let is_condition = |finding: &&Finding| match finding.values.get(Language::English.code()) {
         Some(Value::Text(text)) => CONDITIONS.iter().any(|first| text.starts_with(first)),
         _ => false,
     };
     let findings = record.findings.listed.iter().map(|listed| &listed.finding);
+    let facts = findings.clone().filter(|finding| is_fact(finding));
     let conditions = findings.filter(|finding| finding.code == Code::ReadingAssumed).filter(is_condition);
     let said = |finding| findings_csv::message(finding, Some(&record.election), words);
-    let mut lines: Vec<String> = not_covered(record).chain(conditions.take(FEW)).map(said).collect();
+    let mut lines: Vec<String> = not_covered(record).chain(conditions.take(FEW)).chain(facts).map(said).collect();
     // Both seats of the Senate cover the same regions.
     lines.dedup();
     lines
