@@ -5,6 +5,7 @@ mod damage;
 mod law;
 mod literal;
 mod paper;
+mod proposed;
 mod stated;
 
 use std::collections::BTreeMap;

@@ -240,7 +240,8 @@ pub fn header_account(header: &str) -> Option<Account> {
         return Some(Account::Part);
     }
     if let Some(account) = account_of_number_phrase(&said) {
-        return Some(account);
+        // A known phrase says more than its single words.
+        return account_of(&bare(header)).filter(|_| account == Account::Part).or(Some(account));
     }
     let known = lookup_variants(header).filter(|said| !said.is_empty()).find_map(|said| account_of(&said));
     known.or_else(|| match phrase_meaning(&norm(header)) {

@@ -176,7 +176,13 @@ pub trait Take {
     /// Whether to apply revision 2 of the reading rules. Elections stored under revision 1 keep their results.
     #[doc(hidden)]
     fn is_revised(&self) -> bool {
-        true
+        self.revision() > 1
+    }
+
+    /// The revision of the reading rules to apply.
+    #[doc(hidden)]
+    fn revision(&self) -> u64 {
+        3
     }
 
     /// Receives a warning about the file that the user should see before an election is drafted from it.

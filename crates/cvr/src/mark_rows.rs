@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
 use super::lists::DEFAULT_CONTEST;
 use super::words::{NoChoice, is_choice_header, is_in_word_list, is_marked, is_voter_header, no_choice};
+use crate::table::is_header;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
@@ -137,9 +138,10 @@ impl BallotCollector {
 /// ballot at its first row.
 pub(crate) fn read(columns: &LongLayout, mut marks: Sheet, mut sheet: Sheet, take: &mut dyn Take) -> Result<(), Error> {
     let mut collector = BallotCollector::default();
+    let header = (take.revision() > 2).then(|| marks.headers().to_vec());
     let mut at = 0;
     while let Some(row) = marks.next_row()? {
-        if row.malformed.is_none() {
+        if row.malformed.is_none() && !header.as_ref().is_some_and(|header| is_header(&row, header)) {
             collector.add(columns, &row, at);
         }
         at += 1;

@@ -37,9 +37,6 @@ saylau_tally::message::texts! {
     "`{text}` is no date"
         "`{text}` күн емес"
         "`{text}` не дата"
-    "this release knows the revisions 1 and 2"
-        "бұл шығарылым 1 және 2 редакцияларын біледі"
-        "этот выпуск знает редакции 1 и 2"
     "write a day such as 2004-09-19, a day with a time such as 2004-09-19T20:00:00, or \"never\""
         "күнді 2004-09-19 деп, уақыты бар күнді 2004-09-19T20:00:00 деп немесе \"never\" деп жазыңыз"
         "напишите день, например 2004-09-19, день со временем, например 2004-09-19T20:00:00, или \"never\""
@@ -664,4 +661,7 @@ saylau_tally::message::texts! {
     "this table needs `ballots`, `invalid` or `stations`"
         "бұл кестеге `ballots`, `invalid` не `stations` керек"
         "в этой таблице нужен ключ `ballots`, `invalid` или `stations`"
+    "this release knows the revisions 1 to 3"
+        "бұл шығарылым 1–3 редакцияларды біледі"
+        "этот выпуск знает редакции с 1 по 3"
 }

@@ -80,7 +80,8 @@ pub(crate) fn count_copy(
     }
     let mut figures = Figures::from_tables(results);
     if crate::totals::sheets::are_places(results, &request.choices) {
-        figures.merge_sheets(&results.iter().map(label).collect::<Vec<_>>(), request.choices.answers());
+        let labels: Vec<String> = results.iter().map(label).collect();
+        figures.merge_sheets(&labels, request.choices.answers() && !words::Word::Poll.begins(&labels[0]));
     }
     let mut draft = draft::from_copy(&figures, assumed, &request.choices, Use::Kept);
     draft.toml.push_str(request.commission);
@@ -131,7 +132,8 @@ impl<'f> Figures<'f> {
     /// Merges the contests of several sheets into one. Each sheet becomes a place named by its entry in `labels`, and
     /// also a region if `are_regions`.
     fn merge_sheets(&mut self, labels: &[String], are_regions: bool) {
-        let mut all = Copied { id: "contest".to_owned(), votes_each: 1, names: Vec::new(), stations: Vec::new() };
+        let votes_each = self.contests.iter().map(|sheet| sheet.votes_each).max().unwrap_or(1);
+        let mut all = Copied { id: "contest".to_owned(), votes_each, names: Vec::new(), stations: Vec::new() };
         let place =
             |names: &[String], name: &String| names.iter().position(|other| words::key(other) == words::key(name));
         for name in self.contests.iter().flat_map(|sheet| &sheet.names) {

@@ -343,6 +343,12 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
         ledger.guess(left_out.clone());
     }
     ledger.ensure_settled(&first.open.called(), request.is_strict)?;
+    sorted
+        .results
+        .iter()
+        .filter(|_| request.purpose == Purpose::Result)
+        .filter_map(totals::without_vote)
+        .for_each(|note| ledger.note(note));
     let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let is_given = listed.is_some() || request.choices.answers();

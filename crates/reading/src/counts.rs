@@ -88,6 +88,13 @@ fn last_report(table: &Table) -> Option<Selection> {
     let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
     let votes = |column: &&Column| column.header == Some(Header::Votes);
     let headed = figures().any(|column| votes(&column));
+    // A report has all its candidates at one time; a ballot has a time of its own.
+    if !headed
+        && ratio(hours.distinct, table.rows()) > HALF
+        && table.columns.iter().any(|column| column.header == Some(Header::Choice))
+    {
+        return None;
+    }
     for column in figures().filter(|column| !headed || votes(column)) {
         for pair in order.windows(2).filter(|pair| whom.of[pair[0]] == whom.of[pair[1]]) {
             let (before, after) = (column.number(pair[0]), column.number(pair[1]));

@@ -85,7 +85,7 @@ pub(crate) fn is_blt(beginning: &str) -> bool {
     let mut zeros = 0;
     for Token { text, .. } in words {
         if !(text.starts_with('(') || text == "-" || text.split('=').all(is_number)) {
-            return zeros > 1 && text.starts_with('"');
+            return zeros > usize::from(!is_alone) && text.starts_with('"');
         }
         zeros = if text == "0" { zeros + 1 } else { 0 };
     }
@@ -153,7 +153,9 @@ impl<'a> Body<'a> {
             last = first;
         };
         // If most entries take one line, an entry that spans lines has lost its 0 and swallowed the next.
-        if let Some(first) = broken.first().filter(|_| 2 * broken.len() <= entries.len()) {
+        if let Some(first) =
+            broken.first().filter(|_| 2 * broken.len() <= entries.len() || (end.is_none() && entries.len() == 1))
+        {
             let help = say!("write the ballots of one ranking in one line, as in `17 3 1 2 0`");
             return Err((*first, say!("this line of ballots does not end with 0"), help));
         }
@@ -178,6 +180,7 @@ impl<'a> Body<'a> {
         }
         let help = || say!("after this line, write each name in a line of its own, in the order of their numbers");
         let lines: Vec<&str> = lines.iter().map(|line| line.text).collect();
+        let lines = names::in_single_quotes(&lines).filter(|_| take.revision() > 2).unwrap_or(lines);
         let Some(names) = names::parse(&lines, candidates, take.is_revised()) else {
             return Err((self.end, say!("a second text in a line of names may be a candidate or a party"), help()));
         };

@@ -56,3 +56,13 @@ fn split_quoted(line: &str) -> Option<(String, &str)> {
         }
     }
 }
+
+/// The texts of `lines`, if each has one in single quotes, and at most a comment behind it.
+pub(super) fn in_single_quotes<'a>(lines: &[&'a str]) -> Option<Vec<&'a str>> {
+    let inside = |line: &&'a str| {
+        let line = line.strip_prefix('\'')?;
+        let ends = |at: &usize| line[at + 1..].trim_start().chars().next().is_none_or(|next| next == '#');
+        line.match_indices('\'').map(|(at, _)| at).find(ends).map(|at| &line[..at])
+    };
+    lines.iter().map(inside).collect()
+}

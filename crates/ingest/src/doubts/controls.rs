@@ -78,7 +78,15 @@ fn covers(control: &ControlFigures, (contest, one): Station) -> bool {
 }
 
 fn differences(control: &ControlFigures, stations: &[Station], election: &Election) -> Vec<Finding> {
-    let cast = |(at, one): &Station| ballots(&one.count, election.contests[*at].votes_each);
+    let cast = |(at, one): &Station| {
+        // Blank ballots are among the invalid ones, but a table may state them alone.
+        let are_alone = one.count.account(Account::InBoxes).or(one.count.account(Account::Invalid)).is_none();
+        let spoilt = [Account::Blank, Account::Overvoted]
+            .into_iter()
+            .filter(|_| are_alone)
+            .filter_map(|line| one.count.account(line));
+        spoilt.fold(ballots(&one.count, election.contests[*at].votes_each), u64::saturating_add)
+    };
     let invalid = |station @ (_, one): &Station| {
         let valid = || one.count.account(Account::Valid).or(one.count.votes_cast().ok()).unwrap_or(u64::MAX);
         one.count.account(Account::Invalid).unwrap_or_else(|| cast(station).saturating_sub(valid()))

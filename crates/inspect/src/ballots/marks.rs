@@ -13,8 +13,8 @@ const OVERVOTED_ONE_IN: u64 = 10;
 /// This many ballots with several marks never raise a question, however small the vote.
 const TOLERATED_OVERVOTES: u64 = 2;
 
-/// A column of marks has fewer distinct values than this.
-const MARK_VALUES_LIMIT: usize = 20;
+/// A column of marks has fewer distinct numbers than this.
+const MARK_NUMBERS_LIMIT: usize = 20;
 
 /// Adds a choice column derived from the columns of marks, or two if `two_votes` is allowed and most rows have several
 /// marks. Returns the indices of the added columns; none if the table has no marks.
@@ -126,12 +126,27 @@ fn mark_columns(table: &Table, asking: &BallotContext) -> Vec<usize> {
         };
         // A few unreadable marks set their own rows aside; they must not take a candidate off the ballot paper.
         let has_odd_marks = || ballots(Some(false)) > 0 && ballots(Some(true)) >= ballots(None).max(1);
-        column.values.len() < MARK_VALUES_LIMIT
+        column.values.iter().filter(|value| words::has_digit(value)).count() < MARK_NUMBERS_LIMIT
             && !is_question
             && (column.mostly(|_, value| words::is_marked(value).is_some()) || has_odd_marks())
     };
-    let found: Vec<usize> =
+    let mut found: Vec<usize> =
         cells().filter(|(_, column)| may_be(column) && holds_marks(column)).map(|(at, _)| at).collect();
+    // However its marks are typed, a candidate's column is filled where those of the others are not.
+    let completes = |column: &Column| {
+        let is_filled =
+            |column: &Column, group: usize| words::is_marked(&column.values[column.code(group)]) != Some(false);
+        !found.is_empty()
+            && column.values.iter().any(|value| words::is_marked(value) == Some(true))
+            && !column.is_coded()
+            && table
+                .groups()
+                .all(|group| !is_filled(column, group) || found.iter().all(|at| !is_filled(&table.columns[*at], group)))
+    };
+    let odd = cells()
+        .filter(|(at, column)| !found.contains(at) && column.hint.is_none() && may_be(column) && completes(column));
+    found.extend(odd.map(|(at, _)| at).collect::<Vec<_>>());
+    found.sort_unstable();
     let names_choice =
         |(at, column): (usize, &Column)| column.hint == Some(Role::Choice) && !found.contains(&at) && column.varies();
     if found.len() < 2 || cells().any(names_choice) {

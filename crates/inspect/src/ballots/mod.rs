@@ -376,6 +376,7 @@ fn plan_grouped(
     if counted::has_repeats(&count) && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export())
     {
         ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
+        all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.note(option));
     }
     let is_form = |read: &&BallotSet| read.files.form.is_some();
     let mut reading = shown::reading(&election, &all, &within);

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_ingest::grouped::Grouped;
+use saylau_tally::message::{Message, say};
 
 use super::BallotSet;
 use super::contests::Election;
@@ -67,6 +68,20 @@ impl BallotSet {
             return Vec::new();
         }
         if self.table.determined_per_mille(file, file + 1, None) == ALL { vec![file] } else { vec![file + 1, file] }
+    }
+
+    /// The option that lets the numbers begin anew in a column that is no place, such as a scanner's batch. It is only
+    /// offered, since ballots that were scanned twice look the same.
+    pub(super) fn restart_option(&self) -> Option<Message> {
+        let number = self.files.serial.scanned().filter(|_| self.survey.is_none())? + 1;
+        let is_unused =
+            |at: &usize| self.table.columns[*at].hint == Some(Role::Beside) && self.table.columns[*at].varies();
+        let at = (0..self.table.file()).filter(is_unused).find(|at| self.restarts_in(None, *at))?;
+        Some(say!(
+            "  --column ballot={},{number}    if the numbers begin anew with each “{}”",
+            at + 1,
+            self.table.columns[at].display_name()
+        ))
     }
 
     /// Whether the numbering restarts in each place of column `level`: most share their lowest ballot number with

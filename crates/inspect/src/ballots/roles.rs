@@ -127,6 +127,7 @@ impl Roles {
                 && !column.is_told
                 && !is_last
                 && column.varies()
+                && !column.mostly(|_, value| value.starts_with("0.") || value.starts_with("0,"))
                 && column.is_coded()
                 && !column.values.iter().all(|value| words::parse_boolean(value).is_some())
                 && rounds(column).is_none()
@@ -515,7 +516,19 @@ fn pick_choices(
     let only = |fits: &dyn Fn(&usize) -> bool| found.iter().copied().filter(fits).collect::<Vec<_>>();
     let hinted = |hint: Role| only(&|at| table.columns[*at].hint == Some(hint));
     let varying = only(&|at| table.columns[*at].varies());
-    let likely = only(&|at| is_likely(at) && (table.columns[*at].varies() || varying.is_empty()));
+    // All voters may answer one of several questions alike.
+    let is_question = |column: &Column| {
+        let stem = |column: &Column| column.header.replace(char::is_numeric, "");
+        asking.choices.answers()
+            && are_answers(column)
+            && !words::has(&column.header, "part-beside")
+            && (column.header.ends_with('?')
+                || words::has(&column.header, "motion")
+                || varying.iter().any(|at| stem(&table.columns[*at]) == stem(column)))
+    };
+    let likely = only(&|at| {
+        is_likely(at) && (table.columns[*at].varies() || varying.is_empty() || is_question(&table.columns[*at]))
+    });
     let (candidates, parties) = (hinted(Role::Choice), hinted(Role::Party));
     let tried = match asking.choices.kind {
         // Another column of names may be another contest; only a header can rule that out.

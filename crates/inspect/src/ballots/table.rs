@@ -354,9 +354,13 @@ impl FileSet {
             kept.iter().all(|at| !self.headers[*at].is_empty() && one_line(&cells[*at]) == self.headers[*at]);
         let are_figures =
             rest.iter().all(|cell| cell.chars().all(|letter| letter.is_ascii_digit() || letter.is_whitespace()));
+        let is_for_number =
+            self.voters.columns.is_empty() && self.serial.scanned().is_some_and(|at| cells[at] == *first);
         let is_note = || {
             ((is_sum || begins_total(first) || says_total(first)) && are_figures)
-                || (is_signature(first) && cells.iter().any(String::is_empty))
+                || (is_signature(first)
+                    && (is_for_number || cells.iter().any(|cell| cell.is_empty() || cell.contains("__"))))
+                || (cells.len() > 1 && rest.is_empty() && is_for_number && words::is_all(first, "seal"))
         };
         is_header
             || (!is_numbered

@@ -92,12 +92,17 @@ fn names_with_commas(cells: &BTreeSet<&str>, several: bool) -> Vec<String> {
             open.remove(part.trim());
         }
     }
+    // What follows a whole name in one cell begins a name in every other.
+    let pairs = lists.iter().flat_map(|list| list.windows(2));
+    let begun: BTreeSet<&str> =
+        pairs.filter(|pair| several && !open.contains(pair[0].trim())).map(|pair| pair[1].trim()).collect();
     // If some commas have no space after them, only those separate names.
     let is_tight = lists.iter().any(|list| list.iter().skip(1).any(|part| !part.starts_with(' ')));
     let goes_on = |before: &&str, next: &&str| {
         let (is_spaced, before, next) = (next.starts_with(' '), before.trim(), next.trim());
         let is_clause = next.starts_with(char::is_lowercase) && !before.starts_with(char::is_lowercase);
-        let is_part = open.contains(before) && !(several && before.contains(' ') && next.contains(' '));
+        let is_part =
+            open.contains(before) && !begun.contains(next) && !(several && before.contains(' ') && next.contains(' '));
         is_spaced
             && !first.contains(next)
             && (is_tight || is_clause || is_part || matches!(next, "Jr." | "Jr" | "Sr." | "II" | "III"))

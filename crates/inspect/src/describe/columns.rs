@@ -250,6 +250,7 @@ impl Column<'_> {
             Kind::Is(Role::Weight)
         } else if says("beside")
             || self.says_which_rows_count()
+            || has(text, "shown-order")
             || has(text, "free-text")
             || (has(text, "part-beside") && (is_short || !has(text, "elects")))
             || Word::Notes.heads(text)

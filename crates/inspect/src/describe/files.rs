@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use saylau_columns::words::is_signature;
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 use saylau_cvr::words::list_ballots_alone;
@@ -292,6 +293,22 @@ fn data_rows(mut rows: Vec<Vec<String>>, header: &Header) -> Vec<Vec<String>> {
     for row in &mut rows {
         row.resize(header.headings.len(), String::new());
     }
+    without_signatures(rows)
+}
+
+/// Sampled `rows` without the signatures below them, which have words in a column of numbers.
+fn without_signatures(mut rows: Vec<Vec<String>>) -> Vec<Vec<String>> {
+    let Some(last) = rows.iter().rposition(|row| row.iter().any(|cell| cell.parse::<u64>().is_ok())) else {
+        return rows;
+    };
+    let signs = |row: &Vec<String>| {
+        row.iter()
+            .find(|cell| !cell.is_empty())
+            .is_some_and(|cell| is_signature(cell) && rows[..=last].iter().all(|above| !above.contains(cell)))
+    };
+    if let Some(first) = rows[last + 1..].iter().position(signs) {
+        rows.truncate(last + 1 + first);
+    }
     rows
 }
 
@@ -387,7 +404,7 @@ impl PlainBallots<'_> {
             whole &= rows.len() < PLAIN_SAMPLE_ROWS;
             if whole {
                 let (more, all) = head.sample()?;
-                rows.extend(more);
+                rows.extend(without_signatures(more));
                 whole = all;
             }
         }

@@ -204,7 +204,7 @@ impl SampledRows<'_> {
             // A ballot scanner may record a confidence score for each numbered ballot.
             let is_measured = one.nearly_all(one.shares) && !is_placed;
             let is_beside = is_told
-                || (insists
+                || ((insists || is_numbered || self.told.contains(&Some(Role::Ballot)))
                     && one.filled >= FEW
                     && number.is_some_and(|at| cells[at].count_up())
                     && self.has_repeating_choice(&cells));

@@ -72,6 +72,12 @@ pub(crate) fn phrase_index(text: &str, meaning: &str) -> Option<usize> {
     lines_of(meaning).find_map(|line| line.sought.iter().position(is_it))
 }
 
+/// Whether `text` begins with a phrase listed under `meaning` that is cut short by a full stop, as `Inv. ballots` does.
+pub(crate) fn abbreviates(text: &str, meaning: &str) -> bool {
+    let short = text.split_once('.').map(|(short, _)| short.to_lowercase()).filter(|short| short.chars().count() > 2);
+    short.is_some_and(|short| lines_of(meaning).flat_map(|line| &line.phrases).any(|phrase| phrase.starts_with(&short)))
+}
+
 /// The role that a header suggests for a column of ballots.
 pub(crate) fn suggested_role(header: &str) -> Option<Role> {
     let named = |meaning: &str| {

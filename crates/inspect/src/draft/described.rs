@@ -149,10 +149,10 @@ impl TotalsLayout {
     /// since no column holds them.
     fn drop_note_rows(&mut self, TableReading { open, table, .. }: &TableReading) -> Option<()> {
         let data = self.source.lines.map_or(self.source.header.1 + 1..=u64::MAX, |(first, last)| first..=last);
-        let notes = table
-            .others
-            .iter()
-            .filter(|(line, class)| matches!(class, Class::Note | Class::Signature) && data.contains(line));
+        let notes = table.others.iter().filter(|(line, class)| {
+            (matches!(class, Class::Note | Class::Signature) || (*class == Class::Header && table.head.is_empty()))
+                && data.contains(line)
+        });
         let notes = notes.map(|(line, _)| *line).filter(|line| table.place(*line).1 > self.source.header.1);
         for row in open.rows(notes).into_values() {
             let Some((at, cell)) = row.cells.into_iter().enumerate().find(|(_, cell)| !cell.is_empty()) else {

@@ -207,7 +207,9 @@ impl<'c> LooseColumn<'c> {
         let is_known = |value: &str| {
             value.is_empty() || is_way(value) || is_all(value, "counts") || days_in(value).next().is_some()
         };
-        ["aside", "harmless", "part-beside", "free-text"].iter().any(|meaning| has(self.header(), meaning))
+        ["aside", "harmless", "part-beside", "free-text", "shown-order"]
+            .iter()
+            .any(|meaning| has(self.header(), meaning))
             || Word::Notes.heads(self.header())
             || self.values.iter().all(|(value, _)| is_known(value))
     }
@@ -225,12 +227,7 @@ impl<'c> LooseColumn<'c> {
     }
 
     fn filter(&self, value: &str, make: fn(&str, &str) -> RowFilter) -> String {
-        let header = self.header();
-        let is_plain = header.contains(char::is_alphabetic)
-            && !header.contains(['=', ','])
-            && header == visible(header)
-            && self.headers.iter().filter(|other| *other == header).count() == 1;
-        make(&if is_plain { header.to_owned() } else { (self.at + 1).to_string() }, &visible(value)).option()
+        filter_option(self.headers, self.at, value, make)
     }
 
     fn skip_answer(&self, values: &[(&str, u64)]) -> Message {
@@ -279,4 +276,14 @@ fn is_other_day(cell: &str, request: &Request) -> bool {
         rounds.any(|date| (-MAX_DAYS_EARLY..=MAX_DAYS_LATE).contains(&(day - date).get_days()))
     };
     request.day.is_some() && days_in(cell).next().is_some() && !days_in(cell).any(is_near)
+}
+
+/// The `--skip` or `--only` option for the rows with `value` in column `at`.
+pub(crate) fn filter_option(headers: &[String], at: usize, value: &str, make: fn(&str, &str) -> RowFilter) -> String {
+    let header = headers[at].as_str();
+    let is_plain = header.contains(char::is_alphabetic)
+        && !header.contains(['=', ','])
+        && header == visible(header)
+        && headers.iter().filter(|other| *other == header).count() == 1;
+    make(&if is_plain { header.to_owned() } else { (at + 1).to_string() }, &visible(value)).option()
 }

@@ -11,7 +11,7 @@ mod standing;
 use saylau_statement::documented;
 use saylau_tally::message::{Message, ToMessage, say};
 
-pub(crate) use self::column::{LooseColumn, days_in};
+pub(crate) use self::column::{LooseColumn, days_in, filter_option};
 
 pub(crate) use self::standing::outcome_fingerprint;
 use crate::describe::form::range;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use saylau_reading::Verdict;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Header, is_constituency};
 use saylau_reading::{Contest, read};
@@ -12,7 +13,9 @@ use saylau_tally::message::{Message, say};
 use super::Part;
 use crate::amend::refused;
 use crate::describe::heads::Head;
+use crate::describe::words::match_key;
 use crate::describe::words::{has, is_second};
+use crate::draft::options::role;
 use crate::open::{self, OpenTable};
 use crate::plan::Request;
 use crate::register::Register;
@@ -146,6 +149,8 @@ struct VoteTable<'f> {
     path: &'f InputPath,
     sheet: Option<String>,
     are_lists: Option<bool>,
+    /// The candidates or lists, as they are compared.
+    names: BTreeSet<String>,
 }
 
 /// Splits `part` into the constituency vote and the list vote; either may be missing. A register goes with both.
@@ -162,8 +167,23 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
                 return Ok((Some(others), Some(lists)));
             }
             let sheet = open.files[0].sheet().filter(|_| opened.len() > 1).map(str::to_owned);
-            found.extend(are_lists(open).map(|are_lists| VoteTable { path, sheet, are_lists }));
+            let verdict = read(&open.table);
+            let options =
+                verdict.first().into_iter().flat_map(|reading| &reading.contests).flat_map(|contest| &contest.options);
+            let names =
+                options.filter(|(_, name, _)| role(name).is_none()).map(|(_, name, _)| match_key(name)).collect();
+            found.extend(are_lists(open, &verdict).map(|are_lists| VoteTable { path, sheet, are_lists, names }));
         }
+    }
+    // Tables with the same names are of the same vote.
+    for at in 0..found.len() {
+        let alike = || {
+            found
+                .iter()
+                .filter(|other| other.names.intersection(&found[at].names).count() > 1)
+                .find_map(|other| other.are_lists)
+        };
+        found[at].are_lists = found[at].are_lists.or_else(alike);
     }
     let known: BTreeSet<bool> = found.iter().filter_map(|one| one.are_lists).collect();
     let others = match (choices.kind, &Vec::from_iter(known)[..]) {
@@ -231,8 +251,8 @@ fn has_rows_of_lists(open: &OpenTable, area: &Column) -> bool {
 
 /// Whether a table holds the party-list vote: `None` if it has no votes at all, `Some(None)` if it cannot be told.
 #[expect(clippy::option_option, reason = "each of the three is an answer")]
-fn are_lists(open: &OpenTable) -> Option<Option<bool>> {
-    let (table, verdict) = (&open.table, read(&open.table));
+fn are_lists(open: &OpenTable, verdict: &Verdict) -> Option<Option<bool>> {
+    let table = &open.table;
     let headed = |header: Header| table.columns.iter().any(|column| column.header == Some(header));
     if verdict.first().is_none() && !headed(Header::Votes) {
         return None;

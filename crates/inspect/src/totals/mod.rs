@@ -23,6 +23,7 @@ use saylau_tally::message::{Message, say};
 
 pub(crate) use self::names::may_be_same_name;
 use self::papers::Paper;
+pub(crate) use self::places::without_vote;
 pub(crate) use self::said::{invalid_option, same_option, values};
 use crate::ballots::Hints;
 use crate::ballots::lists::Candidate;
@@ -84,6 +85,7 @@ pub(crate) fn check(
         }
         if request.choices.decides() {
             sums::check_places(taken, &mut ledger);
+            sums::check_ways(taken, &mut ledger);
         }
     }
     sums::check_voters(&papers, request, &mut ledger);
@@ -95,6 +97,7 @@ pub(crate) fn check(
         places::check(paper, request, &mut ledger);
         sums::check_candidates(paper, request, &mut ledger);
         sums::check_column_numbers(paper, &mut ledger);
+        sums::check_blank(paper, &mut ledger);
         files::check_for_runoff(paper, &request.choices, &mut ledger);
     }
     Ok(TotalsCheck { again, ledger, listed })

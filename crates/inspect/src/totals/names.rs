@@ -15,11 +15,12 @@ use super::headed::{counts_voting_method, is_mostly_known};
 use super::papers::{Paper, PlaceResult};
 use super::said::{invalid_option, same_option};
 use crate::ballots::lists::List;
-use crate::describe::words::{answer, has};
+use crate::describe::words::{abbreviates, answer, has};
 use crate::draft::options::{AGAINST_ALL, role, visible};
 use crate::ledger::Ledger;
 use crate::near::Sketch;
 use crate::near::{differ_by_label, folded_words};
+use crate::plan::Purpose;
 use crate::plan::Request;
 use crate::shown::{column_word, joined, sanitized};
 use crate::told::RowFilter;
@@ -142,9 +143,31 @@ pub(super) fn check(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
         if request.hints.candidates.is_none() {
             check_similar_names(paper, request, ledger);
             check_non_candidates(paper, request, ledger);
+            check_answers(paper, request, ledger);
         }
     }
     check_word_order(papers, request, ledger);
+    check_other_files(papers, request, ledger);
+}
+
+/// Asks which of two unknown words is the yes, where a question is to be decided.
+fn check_answers(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let [one, other] = paper.names[..] else { return };
+    let is_unknown = |name: &str| answer(name).is_none() && !is_said(name, request);
+    if request.choices.answers()
+        && matches!(request.purpose, Purpose::Outcome | Purpose::Result)
+        && is_unknown(one)
+        && is_unknown(other)
+    {
+        let ways = [(one, other), (other, one)].map(|(yes, no)| {
+            sanitized(&say!(
+                "{} {}    “{yes}” is for, and “{no}” against",
+                same_option(yes, "Yes"),
+                same_option(no, "No")
+            ))
+        });
+        ledger.ask(&paper.file(), say!("Which answer means yes?"), ways);
+    }
 }
 
 fn merge_answers(pairs: &[(&str, &str)]) -> [Message; 2] {
@@ -188,9 +211,7 @@ fn check_similar_names(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     }
     let names = list_pairs(&pairs);
     if paper.has_plain_names() && paper.changes_outcome(&votes, paper.invalid()) {
-        let question =
-            say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?");
-        ledger.ask(&paper.file(), question, merge_answers(&pairs));
+        ask_if_same(paper, &pairs, ledger);
     } else {
         ledger.warn(say!("these names are counted apart, though they are alike and no place has both: {names}"));
     }
@@ -213,11 +234,37 @@ fn check_word_order(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     }
     let pairs: Vec<(&str, &str)> = pairs.into_iter().collect();
     if !pairs.is_empty() && request.choices.decides() {
-        let names = list_pairs(&pairs);
-        let question =
-            say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?");
-        ledger.ask(&papers[0].file(), question, merge_answers(&pairs));
+        ask_if_same(&papers[0], &pairs, ledger);
     }
+}
+
+/// Asks about two files that would each fill the seats, although one has all names of the other in another spelling.
+fn check_other_files(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let untitled: Vec<&Paper> = papers
+        .iter()
+        .filter(|paper| request.choices.decides() && paper.title.is_empty() && paper.has_plain_names())
+        .collect();
+    for (at, paper) in untitled.iter().enumerate() {
+        for first in
+            untitled[..at].iter().filter(|first| first.names.len() > 1 && first.names.len() == paper.names.len())
+        {
+            let like = |name| {
+                Some((name, *first.names.iter().find(|other| **other == name || may_be_same_name(name, other))?))
+            };
+            let mut pairs: Vec<(&str, &str)> =
+                paper.names.iter().copied().map(like).collect::<Option<_>>().unwrap_or_default();
+            pairs.retain(|(name, other)| words::key(name) != words::key(other) && !is_said(name, request));
+            if !pairs.is_empty() {
+                return ask_if_same(paper, &pairs, ledger);
+            }
+        }
+    }
+}
+
+fn ask_if_same(paper: &Paper, pairs: &[(&str, &str)], ledger: &mut Ledger) {
+    let names = list_pairs(pairs);
+    let question = say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?");
+    ledger.ask(&paper.file(), question, merge_answers(pairs));
 }
 
 /// Whether a name seems to be an account of the protocol, or a subset of the votes such as "of which by post", rather
@@ -227,6 +274,7 @@ fn is_account_name(name: &str) -> bool {
     (counts && is_mostly_known(name) && !crate::copy::abstains(name) && !words::is_answer(name))
         || (Word::Remark.begins(name) && has(name, "of-which"))
         || counts_voting_method(&name.to_lowercase())
+        || abbreviates(name, "spoilt")
 }
 
 /// The `--column` or `--skip` option that excludes the figures of the name at index `name` from the count.
@@ -245,11 +293,13 @@ pub(super) fn exclude_option(paper: &Paper, name: usize) -> Option<String> {
 /// Reports names that are counted as candidates but look like a catch-all, an answer, an account or a spoilt ballot.
 fn check_non_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let choices = &request.choices;
-    let is_about_one =
-        paper.places[0].taken.table.columns.iter().any(|column| {
-            column.header == Some(Header::Choice) && column.distinct == 1 && paper.places[0].taken.is_wide()
-        });
-    let elects = !choices.answers() && (choices.kind != DraftKind::Custom || is_about_one);
+    let is_about_one = paper.places[0].taken.table.columns.iter().any(|column| {
+        (column.header == Some(Header::Choice) || has(&column.name, "candidates"))
+            && column.distinct == 1
+            && paper.places[0].taken.is_wide()
+    });
+    let lacks_yes = paper.names.len() > 1 && paper.names.iter().all(|name| role(name) != Some("yes"));
+    let elects = !choices.answers() && (choices.kind != DraftKind::Custom || is_about_one || lacks_yes);
     for (at, name) in
         paper.names.iter().enumerate().filter(|(at, name)| paper.votes[*at] > 0 && !is_said(name, request))
     {

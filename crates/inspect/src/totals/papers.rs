@@ -30,6 +30,8 @@ pub(super) struct PlaceResult<'p> {
     pub row: usize,
     pub figures: Vec<Figure>,
     pub invalid: u64,
+    /// The blank ballots that are taken to be among the invalid ones.
+    pub blank: u64,
     pub on_list: Option<u64>,
 }
 
@@ -103,7 +105,12 @@ impl<'p> Paper<'p> {
                             paper.votes[name] = paper.votes[name].saturating_add(fact.figure);
                         }
                         (None, Some(words::Account::Invalid)) => {
-                            place.invalid = place.invalid.saturating_add(fact.figure);
+                            let lines = &taken.account_rows;
+                            let is_among = lines.get(&facts.choices[fact.choice as usize].text)
+                                == Some(&Account::Blank)
+                                && lines.values().any(|line| *line == Account::Invalid);
+                            let ballots = if is_among { &mut place.blank } else { &mut place.invalid };
+                            *ballots = ballots.saturating_add(fact.figure);
                         }
                         (None, Some(words::Account::Electors)) => place.on_list = place.on_list.max(Some(fact.figure)),
                         _ => {}
@@ -159,10 +166,13 @@ impl<'p> Paper<'p> {
 impl<'p> PlaceResult<'p> {
     fn new(taken: &'p TableReading<'p>, row: usize) -> Self {
         let account = |account| accounts::row_sum(taken.table, taken.accounts.get(&account)?, row);
+        let columns = taken.accounts.get(&Account::Blank).zip(taken.accounts.get(&Account::Invalid));
+        let is_among = columns.is_some_and(|(blank, invalid)| !blank.iter().any(|at| invalid.contains(at)));
         Self {
             taken,
             row,
             figures: Vec::new(),
+            blank: account(Account::Blank).filter(|_| is_among).unwrap_or(0),
             invalid: account(Account::Invalid).unwrap_or(0),
             on_list: account(Account::OnList),
         }

@@ -15,9 +15,11 @@ use super::names::is_said;
 use super::papers::{Paper, PlaceResult, sum};
 use super::said::same_option;
 use crate::accounts::row_sum;
+use crate::describe::words::has;
 use crate::ledger::Ledger;
 use crate::plan::Request;
 use crate::shown::{column_word, joined, option, sanitized};
+use crate::taken::TableReading;
 use crate::told::RowFilter;
 use crate::{DraftKind, Role, given};
 
@@ -41,6 +43,8 @@ const MAX_OFFERED: usize = 12;
 const MAX_NAMED: usize = 5;
 /// Among more places than this, two may well have the same pair of figures by chance.
 const FEW_PLACES: usize = 10;
+/// The most words in the name of a station or its commission, up to and with its number.
+const TITLE_WORDS: usize = 5;
 
 /// Checks the places of `paper` for more ballots than voters and, if an outcome is wanted, for duplicates and missing
 /// rows.
@@ -122,6 +126,7 @@ fn check_against_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
 /// depends on them.
 fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let (mut by_figures, mut by_name) = (FxHashMap::default(), FxHashMap::default());
+    let (mut by_title, mut by_turnout) = (FxHashMap::default(), FxHashMap::default());
     let mut pairs: Vec<(&PlaceResult, &PlaceResult)> = Vec::new();
     for place in &paper.places {
         let mut figures: Vec<(usize, u64)> = place.figures.iter().map(|figure| (figure.name, figure.votes)).collect();
@@ -137,7 +142,16 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         let same_name: &PlaceResult = by_name.entry(name).or_insert(place);
         let same_figures: &PlaceResult = by_figures.entry((figures, place.invalid, place.on_list)).or_insert(place);
         let is_file = station.is_empty() && place.figures.len() > 1 && place.votes() >= MIN_DISTINCTIVE_VOTES;
+        // A corrected protocol has other votes than the first, in a file of another name.
+        let corrected: &PlaceResult = match (is_file.then(|| station_in_title(place)), place.on_list) {
+            (Some(Some(title)), _) => by_title.entry(title).or_insert(place),
+            (Some(None), Some(voters)) => {
+                by_turnout.entry((voters, sum([place.votes(), place.invalid]))).or_insert(place)
+            }
+            _ => place,
+        };
         let first = match () {
+            () if !std::ptr::eq(corrected, place) => corrected,
             () if same_name.station() != station => same_name,
             () if is_telling || is_file || (!station.is_empty() && std::ptr::eq(same_name, same_figures)) => {
                 same_figures
@@ -159,6 +173,12 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     };
     let decides = paper.depends_on(|place, _| are_again.contains(&std::ptr::from_ref(place)));
     if !decides && !pairs.iter().any(is_repeated) {
+        if again.station().is_empty()
+            && station_in_title(again).is_some_and(|title| station_in_title(first) == Some(title))
+        {
+            let (again, first) = (again.called(), first.called());
+            ledger.remark(sanitized(&say!("{again} may be {first} once more; both are counted")));
+        }
         return;
     }
     let question = if decides {
@@ -180,6 +200,22 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         say!("{}    no, each stands alone", own.join(" "))
     };
     ledger.ask(&again.taken.open.called(), question, [yes, no].iter().map(sanitized));
+}
+
+/// The number of the station that the lines above the table of a file name, as in `Polling station no. 62`.
+fn station_in_title(place: &PlaceResult) -> Option<u64> {
+    let (table, (file, first)) = (place.taken.table, place.line());
+    let above = table
+        .others
+        .iter()
+        .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
+    place.taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| {
+        words::norm(&row.text)
+            .split(' ')
+            .skip_while(|word| !words::Word::Poll.has(word) && !has(word, "of-a-station"))
+            .take(TITLE_WORDS)
+            .find_map(|word| word.parse().ok())
+    })
 }
 
 /// Asks about the only place without a number if it outvotes all stations together, as their total does when one of
@@ -305,4 +341,19 @@ fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
     } else if decides || !is_said {
         ledger.warn(say!("{rows}, unlike in the other places; that counts as no votes"));
     }
+}
+
+/// The note that names the options which leave out the stations without any figure.
+pub(crate) fn without_vote(taken: &TableReading) -> Option<Message> {
+    let (table, roles, at) = (taken.table, &taken.reading.roles, *taken.station.last()?);
+    taken.reading.missing.1?;
+    let (station, votes) = (&table.columns[at], if taken.is_wide() { &roles.choices } else { &roles.votes });
+    let mut empty: BTreeSet<&str> =
+        (0..table.rows()).map(|row| station.text(row)).filter(|name| !name.is_empty()).collect();
+    (0..table.rows()).filter(|row| !table.is_blank(votes, *row)).for_each(|row| _ = empty.remove(station.text(row)));
+    let options: Vec<String> =
+        empty.iter().map(|name| RowFilter::skip(&column_word(taken.open, at), name).option()).collect();
+    let is_file = table.file_column().is_some_and(|file| file.at == at);
+    ((1..=MAX_OFFERED).contains(&options.len()) && !is_file)
+        .then(|| sanitized(&say!("If no vote was held where the figures are missing, add {}", options.join(" "))))
 }

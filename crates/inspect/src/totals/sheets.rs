@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::words::Word;
 use saylau_columns::words::{begins_total, ends_in_total, key};
 use saylau_tally::message::{Message, say};
 
 use crate::describe::words::{has, is_second};
+use crate::draft::TotalsLayout;
 use crate::shown::sanitized;
 use crate::tables::label;
 use crate::taken::TableReading;
@@ -30,12 +32,23 @@ fn are_sheets(results: &[TableReading]) -> bool {
 /// referendum questions are not places.
 pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bool {
     let is_referendum = choices.kind == DraftKind::Referendum;
+    let title = |taken: &TableReading| taken.contests().map(|contest| contest.title.clone()).next();
+    // Nobody stands in two constituencies, so sheets with the same candidates are the stations of one.
+    let are_stations = choices.decides()
+        && results.iter().all(|taken| {
+            let label = label(taken);
+            let is_local = matches!(choices.kind, DraftKind::Maslikhat | DraftKind::MajilisConstituency);
+            (Word::Poll.begins(&label) || is_local)
+                && !has(&label, "constituency")
+                && title(taken) == title(&results[0])
+                && TotalsLayout::district(taken).is_none()
+        });
     let is_place = |taken: &TableReading| {
         let label = label(taken);
         let is_round = has(&label, "round") && is_second(&label).is_some();
         taken.contests().count() == 1
             && !is_round
-            && !(is_referendum && (has(&label, "motion") || label.contains(char::is_numeric)))
+            && !(is_referendum && !are_stations && (has(&label, "motion") || label.contains(char::is_numeric)))
     };
     let papers: Vec<BTreeSet<String>> = results.iter().map(|taken| votes(taken).into_keys().collect()).collect();
     let all: BTreeSet<&String> = papers.iter().flatten().collect();
@@ -43,7 +56,7 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     let is_alike =
         |paper: &BTreeSet<String>| paper.len() == all.len() || (paper.len() > 2 && 2 * paper.len() > all.len());
     are_sheets(results)
-        && (super::is_one_contest(choices) || is_referendum)
+        && (super::is_one_contest(choices) || is_referendum || are_stations)
         && results.iter().all(is_place)
         && papers.iter().all(is_alike)
 }

@@ -1,10 +1,9 @@
 //! Checks figures that equal the sum of others, or should. None of this changes the reading.
 
 use rustc_hash::FxHashMap;
-use saylau_reading::column::Figure;
-use saylau_reading::column::Kind;
+use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::words::{is_name, norm};
+use saylau_reading::words::{is_name, is_way, norm};
 use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -152,5 +151,41 @@ pub(super) fn check_column_numbers(paper: &Paper, ledger: &mut Ledger) {
         ledger.remark(say!(
             "line {line} is taken for the numbers of the columns; if it is station 1, move it below another station"
         ));
+    }
+}
+
+/// Warns if the outcome depends on whether the blank ballots are among the invalid ones, and no sum shows it.
+pub(super) fn check_blank(paper: &Paper, ledger: &mut Ledger) {
+    let lacks_sum = |place: &&PlaceResult| {
+        place.taken.accounts.keys().chain(place.taken.account_rows.values()).all(|line| *line != Account::InBoxes)
+    };
+    let blank = sum(paper.places.iter().filter(|place| place.blank > 0).filter(lacks_sum).map(|place| place.blank));
+    if blank > 0 && paper.changes_outcome(&paper.votes, sum([paper.invalid(), blank])) {
+        ledger.remark(say!("the blank ballots ({blank}) are taken to be among the invalid ones, and the outcome depends on it; if they are not, add them to the invalid ones"));
+    }
+}
+
+/// Warns of a row whose votes are not the sum of its ways of voting, where most rows' are.
+pub(super) fn check_ways(taken: &TableReading, ledger: &mut Ledger) {
+    let (table, &[at]) = (taken.table, &taken.reading.roles.votes[..]) else { return };
+    let ways: Vec<&Column> = table
+        .columns
+        .iter()
+        .filter(|column| column.at != at && column.kind == Kind::Figure && is_way(&column.name))
+        .collect();
+    if ways.len() < 2 {
+        return;
+    }
+    let (same, others): (Vec<usize>, Vec<usize>) = (0..table.rows())
+        .filter(|row| ways.sum_in(*row) > 0)
+        .partition(|row| ways.sum_in(*row) == table.columns[at].number(*row));
+    if let Some(&row) = others.first().filter(|_| same.len() > 2 * others.len()) {
+        let ((file, line), votes, parts) =
+            (table.place(table.lines[row]), table.columns[at].number(row), ways.sum_in(row));
+        let place = format!("{}:{line}", taken.open.files[file].name);
+        ledger.remark(sanitized(&say!(
+            "{place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})",
+            others.len()
+        )));
     }
 }

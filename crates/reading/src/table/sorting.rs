@@ -306,7 +306,16 @@ impl<'g> RowClassifier<'g> {
         let is_head = |row: usize| {
             let same =
                 |header: usize| (0..self.width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(header));
-            self.width > 0 && head.iter().any(|&header| same(header))
+            // A protocol may have its voters and ballots first, and a header only above the candidates.
+            let heads_votes = || {
+                numeric.iter().all(|at| !looks_like_number(grid.stores[*at].text(row)))
+                    && [words::Header::Choice, words::Header::Votes]
+                        .iter()
+                        .all(|wanted| grid.row(row, self.width).iter().any(|cell| words::header(cell) == Some(*wanted)))
+            };
+            self.width > 0
+                && (head.iter().any(|&header| same(header))
+                    || (head.is_empty() && !numeric.is_empty() && heads_votes()))
         };
         let notes = self.others.iter().filter(|(_, class)| *class == Class::Note);
         let mut title = notes

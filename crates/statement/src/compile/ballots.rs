@@ -128,7 +128,7 @@ impl Toml {
         if source.layout() == "choice" {
             self.line("trim = true");
         } else if source.layout() == "cvr" {
-            self.line("revision = 2");
+            self.line("revision = 3");
         }
         if let Some(form) = form {
             self.form(form);

@@ -537,8 +537,8 @@ impl Take for CvrCounter<'_> {
         Ok(true)
     }
 
-    fn is_revised(&self) -> bool {
-        self.source.is_revised()
+    fn revision(&self) -> u64 {
+        self.source.ballots.revision.unwrap_or(1)
     }
 
     fn needs_digest(&self) -> bool {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
+use saylau_columns::words::Word;
 use saylau_sheets::form::{Holds, Position};
 use saylau_statement::documented;
 use saylau_tally::message::say;
@@ -60,7 +61,17 @@ impl LooseEnds<'_> {
             let columns: Vec<usize> =
                 question.map_or_else(|| vec![at], |question| question.columns.iter().map(|at| at.0).collect());
             let are_preferences = question.is_some_and(|question| question.holds == Holds::Preferences);
-            ledger.role(&columns, &files.headers[columns[0]], if are_preferences { Role::Preference } else { *role });
+            ledger.role(
+                &columns,
+                &files.headers[columns[0]],
+                if are_preferences {
+                    Role::Preference
+                } else if self.asking.has_two_votes() && used.contains(&Role::Contest) {
+                    Role::Contest
+                } else {
+                    *role
+                },
+            );
         }
         let role = match used.first() {
             _ if filters.contains_key(&at) => Some(Role::Beside),
@@ -108,15 +119,49 @@ impl LooseEnds<'_> {
         }
         let loose =
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
-        ledger.column(&loose, &|value| self.changes_outcome(table, column, value), self.request);
+        let decides = |value: &str| self.changes_outcome(table, &|group| column.values[column.code(group)] == value);
+        if used.is_empty() && column.hint != Some(Role::Choice) {
+            self.check_remarks(table, column, ledger);
+        }
+        ledger.column(&loose, &decides, self.request);
         if used.is_empty() && column.hint == Some(Role::Choice) {
             self.check_namesakes(table, column, ledger);
         }
     }
 
-    /// Whether leaving out the rows with `value` in `column` would change the outcome of any contest.
-    fn changes_outcome(&self, table: usize, column: &Column, value: &str) -> bool {
-        let left_out = column.values.iter().position(|other| other == value);
+    /// Reports ballots that count for somebody although a `column` of remarks calls them invalid.
+    fn check_remarks(&self, table: usize, column: &Column, ledger: &mut Ledger) {
+        let read @ BallotSet { roles, .. } = &self.all[table];
+        let is_remark =
+            column.header.is_empty() || words::has(&column.header, "remarks") || Word::Notes.heads(&column.header);
+        if !is_remark || !column.spoilt.contains(&Some(Spoilt::Invalid)) {
+            return;
+        }
+        let is_disputed = |group: usize| {
+            let mut choices = roles.choices.iter().map(|at| &read.table.columns[*at]);
+            column.spoilt[column.code(group)] == Some(Spoilt::Invalid)
+                && !read.is_spoilt(group)
+                && choices.all(|choice| choice.spoilt[choice.code(group)].is_none())
+        };
+        let rows: u64 =
+            read.table.groups().filter(|group| is_disputed(*group)).map(|group| read.table.rows[group]).sum();
+        let (header, at) = (column.display_name(), column.option());
+        if self.asking.choices.decides() && self.changes_outcome(table, &is_disputed) {
+            let question = say!(
+                "“{header}” calls ballots with a choice invalid ({rows}), and the outcome depends on it. Are they?"
+            );
+            ledger.ask(
+                &read.files.display_name,
+                question,
+                [say!("--column status={at}    yes"), say!("{}    count all rows", format!("--column none={at}"))],
+            );
+        } else if rows > 0 {
+            ledger.warn(say!("ballots that “{header}” calls invalid ({rows}) are counted as votes; --column status={at} makes them invalid"));
+        }
+    }
+
+    /// Whether the outcome of any contest would change without the groups that are `left_out`.
+    fn changes_outcome(&self, table: usize, left_out: &dyn Fn(usize) -> bool) -> bool {
         self.election.contests.iter().any(|contest| {
             let are_lists = contest.vote == Vote::List || self.asking.elects_lists();
             let stands = |votes: &BTreeMap<Option<&String>, [u64; 2]>, at: usize| {
@@ -130,7 +175,7 @@ impl LooseEnds<'_> {
                     self.asking.law,
                 )
             };
-            let is_out = |own: usize, group: usize| own == table && Some(column.code(group)) == left_out;
+            let is_out = |own: usize, group: usize| own == table && left_out(group);
             let papers = self.votes(contest, &is_out);
             papers
                 .values()

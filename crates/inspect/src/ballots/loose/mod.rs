@@ -4,10 +4,13 @@ mod columns;
 mod copies;
 mod namesakes;
 
+use saylau_columns::words::norm;
 use saylau_tally::message::say;
 
 use super::contests::Election;
 use super::{BallotContext, BallotSet, Stop};
+use crate::DraftKind;
+use crate::describe::words::{has, is_second};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::ledger::{self, Ledger};
@@ -39,6 +42,7 @@ impl LooseEnds<'_> {
                 }
             }
             self.check_parties(table, ledger);
+            self.check_rounds(read, ledger);
             read.check_copies(&self.within[table], ledger);
 
             read.check_thousands_in_weights(ledger);
@@ -87,6 +91,49 @@ impl LooseEnds<'_> {
         );
         for (_, option) in options.filter(|(cell, _)| !is_found(cell.trim())) {
             ledger.note(say!("{option} changes nothing: no ballot has this value."));
+        }
+    }
+
+    /// Reports a file that may be the runoff of those that it is added to: by its name, or by having two names only.
+    fn check_rounds(&self, read: &BallotSet, ledger: &mut Ledger) {
+        let BallotSet { table, roles, files, .. } = read;
+        let (names, choices) = (&table.columns[table.file()], self.asking.choices);
+        let has_runoff = choices.kind != DraftKind::Custom || choices.rule == Some(DraftRule::Majority);
+        if !has_runoff
+            || choices.answers()
+            || self.asking.elects_lists()
+            || names.is_told
+            || files.is_second
+            || roles.round.is_some()
+            || self.request.hints.is_runoff
+        {
+            return;
+        }
+        let is_second = |name: &String| {
+            // The name may go on with the number of a station.
+            let words = norm(name);
+            let words: Vec<&str> = words.split(' ').collect();
+            let said = |wanted| {
+                words
+                    .windows(words.len().min(2))
+                    .map(|pair| pair.join(" "))
+                    .any(|pair| has(&pair, "round") && is_second(&pair) == Some(wanted))
+            };
+            said(true) && !said(false)
+        };
+        let has_first =
+            self.all.iter().flat_map(|read| &read.table.columns[read.table.file()].values).any(|name| !is_second(name));
+        let has_two =
+            |at: &usize| names.values.len() == 2 && roles.is_runoff(table, table.file(), &[*at == 0, *at == 1]);
+        let is_one = self.election.contests.len() == 1 && self.election.contests[0].papers.len() == 1;
+        if let Some(name) = names.values.iter().find(|name| has_first && is_second(name)) {
+            let ways = [
+                say!("--second-round FILE --second-date DAY    yes: name it here, and not among the other files"),
+                say!("If not, rename it."),
+            ];
+            ledger.ask(&files.display_name, say!("Is “{}” the second round?", visible(name)), ways);
+        } else if let Some(at) = (0..2).filter(|_| is_one).find(has_two) {
+            ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));
         }
     }
 }

@@ -7,17 +7,20 @@ use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::distance;
+use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::quoted_word;
 
 use super::{Meaning, NameResolver, PriorKnowledge};
 use crate::DraftKind;
+use crate::RowFilter;
 use crate::ballots::lists::Candidate;
 use crate::ballots::{BallotContext, Stop, lines};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
+use crate::ledger::filter_option;
 use crate::ledger::{Ledger, outcome_fingerprint};
-use crate::near::Sketch;
+use crate::near::{Sketch, folded_words};
 use crate::near::differ_by_label;
 use crate::near::meant_by;
 
@@ -188,13 +191,13 @@ impl NameResolver<'_> {
             let sketches: Vec<Sketch> = names.iter().map(|name| Sketch::new(name)).collect();
             let contending = votes.iter().max().map_or(0, |most| most / 2).max(LONE_RARITY);
             let pairs = (0..names.len()).flat_map(|rare| (0..names.len()).map(move |usual| (rare, usual)));
-            for (rare, usual) in pairs.filter(|(rare, usual)| votes[*rare].saturating_mul(STRAY_RARITY) < votes[*usual])
-            {
+            for (rare, usual) in pairs.filter(|(rare, usual)| (votes[*rare], rare) < (votes[*usual], usual)) {
                 let (name, meant) = (names[rare], names[usual]);
+                let is_rare = votes[rare].saturating_mul(STRAY_RARITY) < votes[usual];
                 let is_slip = sketches[rare].may_be(&sketches[usual])
                     && name.chars().count() >= SHORT_NAME
                     && !has_digit(name)
-                    && is_one_slip(name, meant)
+                    && ((is_rare && is_one_slip(name, meant)) || (!are_lists && differ_by_initials(name, meant)))
                     && !differ_by_label(name, meant);
                 let is_lone = looks_for_lone && votes[rare] == 1 && votes[usual] >= contending && role(name).is_none();
                 if !(is_slip || is_lone) || is_said(name) {
@@ -246,7 +249,25 @@ impl NameResolver<'_> {
         let invalid = say!("--invalid {}    a spoilt ballot", quoted_word(name));
         let mut ways = if meant.is_some() { [spelling, vec![invalid]] } else { [vec![invalid], spelling] }.concat();
         ways.extend(may_stand.then(|| say!("--same {}    a candidate or list of this name", same(name))));
+        ways.extend(self.skip_options(name).map(|options| say!("{}    leave these rows out", options)));
         lines(ways)
+    }
+
+    /// The options that leave out the rows with `name`, if it fills a whole cell there.
+    fn skip_options(&self, name: &str) -> Option<String> {
+        let mut options = BTreeSet::new();
+        for part in &self.contest.parts {
+            let read = &self.all[part.table];
+            let choice = &read.table.columns[part.choice];
+            let ColumnSource::Cell(at) = choice.at else { return None };
+            let is_it = |cell: &&str| matches!(self.meanings.get(*cell), Some(Meaning::Name(own)) if own == name);
+            options.extend(
+                part.values(choice)
+                    .filter(is_it)
+                    .map(|cell| filter_option(&read.files.headers, at, cell, RowFilter::skip)),
+            );
+        }
+        (!options.is_empty()).then(|| Vec::from_iter(options).join(" "))
     }
 
     /// The location, as `file:line`, of the first ballot for `name`.
@@ -373,12 +394,21 @@ impl NameResolver<'_> {
         let is_everywhere = self.votes[name].len() > 2.max(constituencies / WIDESPREAD_ONE_IN)
             || (self.votes[name].len() == constituencies && constituencies > 1);
         let has_code = || self.values.values().any(|found| found.name == Some(name));
+        let outvotes_people = || {
+            self.asking.choices.decides()
+                && self.votes.keys().all(|other| role(other) != Some("yes"))
+                && people().map(|other| self.ballots(other)).max().is_some_and(|most| most <= self.ballots(name))
+        };
         let why = match role(name) {
             None if is_spreadsheet_error(name) => say!("it is a spreadsheet's error"),
             Some("write-in") if is_by_law => say!("the law has no names written in"),
-            Some("yes" | "no") if is_by_law => say!("it is an answer, and no name"),
+            Some(answer @ ("yes" | "no")) if is_by_law || (answer == "no" && outvotes_people()) => {
+                say!("it is an answer, and no name")
+            }
             None if is_by_law && Word::Rest.is(name) => say!("it stands for several, and none of them is named"),
-            None if words::has(name, "doubtful") && (is_by_law || words::is(name, "doubtful")) => {
+            None if words::abbreviates(name, "spoilt")
+                || (words::has(name, "doubtful") && (is_by_law || words::is(name, "doubtful"))) =>
+            {
                 say!("it sounds like a spoilt ballot")
             }
             None if name.chars().all(|letter| letter == 'X') && most_are(&|other| other.chars().count() > 2) => {
@@ -432,6 +462,14 @@ fn is_one_slip(one: &str, other: &str) -> bool {
         ([first, second], swapped) => swapped == [*second, *first],
         _ => false,
     }
+}
+
+/// Whether one name is the other with initials added.
+fn differ_by_initials(one: &str, other: &str) -> bool {
+    let (one, other) = (folded_words(one), folded_words(other));
+    one.len() != other.len()
+        && !one.is_disjoint(&other)
+        && one.symmetric_difference(&other).all(|word| word.chars().count() == 1 && !has_digit(word))
 }
 
 /// Splits a name into words, folded for comparison.
