@@ -365,3 +365,26 @@ fn the_library_alone_builds_no_command_line() {
     let run = Run::from(tree.current_dir(env!("CARGO_MANIFEST_DIR")).args(line.split(' ')).output().unwrap());
     assert!(run.stdout.contains("saylau-job") && !run.stdout.contains("clap"), "{}{}", run.stdout, run.stderr);
 }
+
+#[test]
+fn every_answer_about_a_fixture_is_taken_and_settles_its_question() {
+    let (mut followed, mut faults) = (0, Vec::new());
+    for (name, bytes) in files_in(&fixtures().join("inputs"))
+        .iter()
+        .filter(|(name, _)| Path::new(name).extension() == Some("csv".as_ref()))
+    {
+        let election = || president().ballots(Input::bytes("a.csv", bytes.to_vec()));
+        let Some(error) = election().certify().err().filter(|error| !error.is_undecided()) else { continue };
+        for question in error.questions() {
+            for answer in question.answers().iter().filter(|answer| answer.is_complete()) {
+                followed += 1;
+                let Err(next) = election().answer(answer).certify() else { continue };
+                let is_refused = next.text(English).starts_with("`--");
+                if is_refused || next.questions().iter().any(|again| again.text(English) == question.text(English)) {
+                    faults.push(format!("{name} {:?}: {next}", answer.options().collect::<Vec<_>>()));
+                }
+            }
+        }
+    }
+    assert!(followed > 10 && faults.is_empty(), "{followed} answers\n{}", faults.join("\n"));
+}

@@ -11,7 +11,7 @@ use saylau_reading::facts::{Fact, Places};
 use saylau_reading::invariants::Misfit;
 use saylau_reading::{Contest, Reading, Table, words};
 use saylau_tally::count::{Account, Count};
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 use saylau_tally::text::{Id, is_control};
 
 use crate::attempt::{Attempt, is_countable};
@@ -76,7 +76,7 @@ pub(crate) fn count_copy(
         let question = say!(
             "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/guides/describing.md shows"
         );
-        return Err(DraftError::Unclear { file: long.open.called(), question, readings: Message::default() }.into());
+        return Err(DraftError::ask(long.open.called(), question, []).into());
     }
     let mut figures = Figures::from_tables(results);
     if crate::totals::sheets::are_places(results, &request.choices) {

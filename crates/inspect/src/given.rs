@@ -32,7 +32,7 @@ impl AssignedRole {
     }
 
     pub(crate) fn refused(&self, why: Message) -> DraftError {
-        DraftError::Unclear { file: format!("`--column {}`", self.text), question: why, readings: Message::default() }
+        DraftError::ask(format!("`--column {}`", self.text), why, [])
     }
 }
 

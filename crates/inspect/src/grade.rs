@@ -11,6 +11,7 @@ use saylau_reading::words::{self, Header, Word};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
 
+use crate::ask::Argument;
 use crate::draft::column_names;
 use crate::given::role_of;
 use crate::shown::{self, column_word, joined, sanitized};
@@ -96,12 +97,12 @@ impl<'t> ContestGrouping<'t> {
 
     /// The `--column` option that would give a separate result for each of the largest places. `None` if those are
     /// polling stations that share their choices.
-    fn split_option(&self, taken: &TableReading) -> Option<String> {
+    fn split_option(&self, taken: &TableReading) -> Option<Argument> {
         if Word::Poll.heads(&self.over.first()?.name) && uneven_choices_warning(taken, &self.over).is_none() {
             return None;
         }
         let columns = self.apart.iter().chain([self.over.first()?]).map(|column| column_word(taken.open, column.at));
-        Some(shown::option("contest", &columns.collect::<Vec<_>>().join(",")))
+        Some(Argument::column("contest", columns.collect::<Vec<_>>().join(",")))
     }
 }
 
@@ -155,7 +156,7 @@ pub(crate) fn describe_grouping(taken: &TableReading, choices: &DraftChoices) ->
         let columns: Vec<String> = apart.iter().map(|column| column_word(taken.open, column.at)).collect();
         lines.push(say!(
             "  All have the same choices. One result for all: {}",
-            shown::option("place", &columns.join(","))
+            Argument::column("place", columns.join(","))
         ));
     }
     lines.iter().map(sanitized).collect()

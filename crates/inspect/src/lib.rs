@@ -23,6 +23,8 @@
 
 mod accounts;
 mod amend;
+#[doc(hidden)]
+pub mod ask;
 mod attempt;
 mod ballots;
 mod beginning;

@@ -14,10 +14,10 @@ use saylau_tally::message::say;
 
 use self::sitting::Sitting;
 use crate::amend::{Election, refused};
+use crate::ask::Argument;
 use crate::ballots::Hints;
 use crate::plan::{Plan, Request, plan_files};
 use crate::told::RowFilter;
-use crate::totals::{invalid_option, same_option};
 use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, TallyError, ballots, files};
 
 /// A subset of the input that is read on its own: certain files, sheets or rows.
@@ -37,7 +37,7 @@ struct PartReader<'r> {
     is_split: bool,
     parts: usize,
     /// For each option that some part could not use: how many parts could not, and the first error.
-    unmet: BTreeMap<String, (usize, DraftError)>,
+    unmet: BTreeMap<Argument, (usize, DraftError)>,
 }
 
 /// Plans the election for the request's files, splitting them into parts if needed, and applies all amendments.
@@ -145,19 +145,17 @@ impl PartReader<'_> {
                 planned => return planned,
             };
             let option = match &error {
-                DraftError::Unclear { file, .. } => file.trim_matches('`').to_owned(),
-                DraftError::NoColumn { given, .. } => format!("--column {given}"),
-                DraftError::NoReading(_) => "--reading".to_owned(),
+                DraftError::Unmet { option, .. } => option.clone(),
+                DraftError::NoColumn { given, .. } => Argument::new("column", given),
+                DraftError::NoReading(number) => Argument::new("reading", number),
                 _ => return Err(error.into()),
             };
             let before = (choices.clone(), hints.clone(), filters.len());
             filters.retain(|filter| filter.option() != option);
-            hints.same.retain(|(written, name)| same_option(written, name) != option);
-            hints.invalid.retain(|name| invalid_option(name) != option);
-            choices
-                .columns
-                .retain(|given| !matches!(error, DraftError::NoColumn { .. }) || format!("--column {given}") != option);
-            choices.reading = choices.reading.filter(|_| option != "--reading");
+            hints.same.retain(|(written, name)| Argument::same(written, name) != option);
+            hints.invalid.retain(|name| Argument::invalid(name) != option);
+            choices.columns.retain(|given| Argument::new("column", given) != option);
+            choices.reading = choices.reading.filter(|_| option.name != "reading");
             if before == (choices.clone(), hints.clone(), filters.len()) {
                 return Err(error.into());
             }

@@ -9,6 +9,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use crate::ask::{Answer, Argument};
 use crate::draft::in_memory_input;
 use crate::shown::Shown;
 use crate::{Controls, law_toml};
@@ -228,7 +229,10 @@ impl Plan {
     fn check_strict(&self, Request { paths, look, choices, hints, .. }: &Request) -> Result<(), DraftError> {
         let mut ledger = Ledger::default();
         if hints.candidates.is_none() && !choices.answers() && (self.is_closed != Some(true) || self.groups.is_some()) {
-            ledger.guess(say!("--candidates FILE    the ballot paper, which is taken from the files otherwise"));
+            ledger.guess(Answer::new(
+                [Argument::new("candidates", "FILE")],
+                say!("the ballot paper, which is taken from the files otherwise"),
+            ));
         }
         // `--encoding` is for the ballots first, so it cannot settle a side table alone.
         let is_side_table = |name: &str| hints.tables().any(|table| table.file_name() == Path::new(name).file_name());
@@ -238,11 +242,11 @@ impl Plan {
             .filter_map(|source| source.read_as.as_ref()?.encoding.as_ref())
             .filter(|name| !name.starts_with("utf-"))
         {
-            ledger.guess(say!("--encoding {encoding}    the letters are not UTF-8"));
+            ledger.guess(Answer::new([Argument::new("encoding", encoding)], say!("the letters are not UTF-8")));
         }
         for table in hints.tables().filter(|_| choices.encoding.is_none()) {
             if List::read(&table, look).is_ok_and(|list| !list.dialect.is_unicode()) {
-                ledger.guess(say!("Save {} as UTF-8: its encoding was guessed.", table.display()));
+                ledger.guess(Answer::advice(say!("Save {} as UTF-8: its encoding was guessed.", table.display())));
             }
         }
         ledger.ensure_settled(&paths[0].display().to_string(), true)

@@ -12,10 +12,11 @@ use saylau_statement::{Role, documented};
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
+use crate::ask::{self, Answer, Argument};
 use crate::given;
 use crate::open::OpenTable;
 use crate::register::Register;
-use crate::shown::{self, joined, sanitized};
+use crate::shown::{self, sanitized};
 use crate::taken::TableReading;
 use crate::{DraftChoices, DraftError, DraftKind, TallyError, stated};
 
@@ -172,16 +173,19 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         [column] if are_columns => say!("“{}”", column.name),
         _ => reading.says.clone(),
     };
-    let mut lines: Vec<Message> = offered
+    let mut answers: Vec<Answer> = offered
         .iter()
         .map(|(number, reading)| {
-            say!("  --reading {number}    {}: {}", sanitized(&says(reading)), sanitized(&reading.leaders()))
+            Answer::new(
+                [Argument::new("reading", number)],
+                say!("{}: {}", sanitized(&says(reading)), sanitized(&reading.leaders())),
+            )
         })
         .collect();
-    lines.extend(crate::totals::joined::skip_duplicates_advice(open));
+    answers.extend(crate::totals::joined::skip_duplicates_advice(open));
     // List the columns only if a single reading is to be confirmed, or none is offered.
     let is_choice = offered.len() > 1;
-    lines.extend((!is_choice).then(Message::default));
+    let mut lines = Vec::from_iter((!is_choice).then(Message::default));
     match offered.into_iter().next().map(|(number, reading)| (number, TableReading::new(open, reading, false))) {
         Some((_, taken)) if is_choice => lines.push(shown::advice(&taken, choices)),
         Some((number, taken)) => lines.extend(shown::explain_offer(&taken, number, choices)),
@@ -197,8 +201,9 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
             ));
         }
     }
-    let readings = joined([Message::default()].into_iter().chain(lines), "\n");
-    DraftError::Unclear { file, question: sanitized(&say!("{} [{check}]", question.text)), readings }
+    DraftError::Asked(vec![
+        ask::Question::new(file, sanitized(&say!("{} [{check}]", question.text)), answers).with_details(lines),
+    ])
 }
 
 /// Whether a reading is worth offering: somebody has votes, and few rows are set aside.
@@ -212,13 +217,18 @@ fn is_plausible(open: &OpenTable, reading: &Reading) -> bool {
 /// would then be missing altogether. It is not needed if the user names the vote columns.
 pub(crate) fn formulas_question(open: &OpenTable) -> Option<DraftError> {
     let (file, said) = open.files.iter().find_map(|file| Some((file, file.unseen().without_values()?)))?;
-    Some(DraftError::Unclear {
-        file: file.path.display().to_string(),
-        question: say!("{said}. Are votes among them?"),
-        readings: say!(
-            "\n  If so, open the workbook in a spreadsheet program and save it, so that they are calculated.\n  If not, name the columns of the votes: --column option=N-N, or --column choice=N --column votes=N."
-        ),
-    })
+    Some(DraftError::ask(
+        file.path.display().to_string(),
+        say!("{said}. Are votes among them?"),
+        [
+            Answer::advice(say!(
+                "If so, open the workbook in a spreadsheet program and save it, so that they are calculated."
+            )),
+            Answer::advice(say!(
+                "If not, name the columns of the votes: --column option=N-N, or --column choice=N --column votes=N."
+            )),
+        ],
+    ))
 }
 
 /// The question to ask if a table of ballots has a column that may be weights, as in votes of shareholders or owners.
@@ -231,13 +241,20 @@ pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<Dr
     };
     let column = open.table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;
     let (choice, at) = (reading.roles.choices[0] + 1, column.at + 1);
-    Some(DraftError::Unclear {
-        file: open.called(),
-        question: sanitized(&say!("Are the ballots weighted by “{}”?", column.name)),
-        readings: say!(
-            "\n  --column choice={choice} --column votes={at}    yes; weights must be whole numbers\n  --column choice={choice} --column none={at}     no, each is one vote"
-        ),
-    })
+    Some(DraftError::ask(
+        open.called(),
+        sanitized(&say!("Are the ballots weighted by “{}”?", column.name)),
+        [
+            Answer::new(
+                [Argument::column("choice", choice), Argument::column("votes", at)],
+                say!("yes; weights must be whole numbers"),
+            ),
+            Answer::new(
+                [Argument::column("choice", choice), Argument::column("none", at)],
+                say!("no, each is one vote"),
+            ),
+        ],
+    ))
 }
 
 /// The error for a row with an unclosed quotation mark. Such a row looks like a note, but may hide the votes of a
@@ -270,15 +287,13 @@ fn second_table_question(taken: &TableReading) -> Option<DraftError> {
     let (line, row) = rows.into_iter().find(|(_, row)| begins(&row.cells))?;
     let ((file, line), text) =
         (taken.table.place(line), row.text.trim().chars().take(MAX_QUOTED_CHARS).collect::<String>());
-    Some(DraftError::Unclear {
-        file: taken.open.files[file].name.clone(),
-        question: sanitized(&say!(
-            "Another table begins at line {line}: “{text}”. Are its votes for another election?"
-        )),
-        readings: say!(
-            "\n  No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one election."
-        ),
-    })
+    Some(DraftError::ask(
+        taken.open.files[file].name.clone(),
+        sanitized(&say!("Another table begins at line {line}: “{text}”. Are its votes for another election?")),
+        [Answer::advice(say!(
+            "No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one election."
+        ))],
+    ))
 }
 
 /// The error for a row that is so much shorter than its documented header that one of the two looks like a note.

@@ -7,8 +7,9 @@ use saylau_ingest::Loaded;
 use saylau_reading::grid::Class;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
-use saylau_tally::text::{is_control, shell_word};
+use saylau_tally::text::is_control;
 
+use crate::ask::Argument;
 use crate::draft::TotalsLayout;
 use crate::draft::options::visible;
 use crate::export::{Export, Members};
@@ -359,17 +360,16 @@ fn equivalent_options(taken: &TableReading, choices: &DraftChoices) -> Option<St
         _ => run.iter().map(|at| position(taken.open, *at)).collect(),
     };
     let option = |(name, columns): &(&str, Vec<usize>)| {
-        option(name, &columns.chunk_by(|one, next| one + 1 == *next).flat_map(range).collect::<Vec<_>>().join(","))
+        Argument::column(
+            name,
+            columns.chunk_by(|one, next| one + 1 == *next).flat_map(range).collect::<Vec<_>>().join(","),
+        )
     };
     let sheet = taken.open.files[0]
         .sheet()
         .filter(|_| choices.sheet.is_none())
-        .map(|sheet| format!("--sheet {}", shell_word(&visible(sheet))));
-    Some(sheet.into_iter().chain(roles.iter().map(option)).collect::<Vec<_>>().join(" "))
-}
-
-pub(crate) fn option(role: &str, columns: &str) -> String {
-    format!("--column {role}={columns}")
+        .map(|sheet| Argument::new("sheet", visible(sheet)));
+    Some(Argument::typed(&sheet.into_iter().chain(roles.iter().map(option)).collect::<Vec<_>>()))
 }
 
 /// The position of the zero-based column `at` as `--column` takes it: `N`, or `N-N` if some header is that number.

@@ -13,6 +13,7 @@ use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::message::{Message, say};
 
+use crate::ask::Answer;
 use crate::attempt::{self, Attempt};
 use crate::ballots::lists::List;
 use crate::draft::reported::Remarks;
@@ -115,7 +116,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
     if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
         let plan = ballots::plan_exports(lists, &[], &[], request);
-        if let Err(TallyError::Draft(DraftError::Unclear { .. })) = plan {
+        if let Err(TallyError::Draft(DraftError::Asked(_) | DraftError::Unmet { .. })) = plan {
             return plan;
         }
         let counted = plan.as_ref().ok().and_then(|plan| plan.count.as_ref().ok());
@@ -332,7 +333,7 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
             }
             // `--reading` cannot select a reading that exists only after names are merged. The ledger asks about those
             // names instead.
-            Err(error) if error.to_string().contains("--reading") && hints.candidates.is_none() => {}
+            Err(TallyError::Draft(error)) if error.offers("reading") && hints.candidates.is_none() => {}
             Err(error) => return Err(error),
         }
     }
@@ -340,7 +341,7 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
         ledger.warn(warning);
     }
     for left_out in &sorted.left_out {
-        ledger.guess(left_out.clone());
+        ledger.guess(Answer::advice(left_out.clone()));
     }
     ledger.ensure_settled(&first.open.called(), request.is_strict)?;
     sorted
@@ -505,11 +506,7 @@ fn have_same_choices(results: &[TableReading]) -> bool {
 /// Converts result tables into sources that are used only to check the count of ballots.
 fn check_sources(results: &[TableReading], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
     let source = |taken: &TableReading| {
-        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::Unclear {
-            file: taken.open.called(),
-            question: say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""),
-            readings: Message::default(),
-        })?;
+        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::ask(taken.open.called(), say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""), []))?;
         Ok(Source::of_table(taken.open, Remarks::default(), Contents::Results(described.listed().into())))
     };
     results.iter().map(source).collect()

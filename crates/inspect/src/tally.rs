@@ -41,6 +41,12 @@ pub enum TallyError {
     Draft(#[from] DraftError),
 }
 
+impl TallyError {
+    fn released(self) -> Self {
+        if let Self::Draft(error) = &self { error.as_released().into() } else { self }
+    }
+}
+
 impl From<Error> for TallyError {
     fn from(error: Error) -> Self {
         Self::File(Box::new(error))
@@ -56,7 +62,8 @@ pub fn tally(
 ) -> Result<Tally, TallyError> {
     // The kind of election and its rule do not affect the sums.
     let choices = DraftChoices { kind: DraftKind::Custom, rule: None, ..choices.clone() };
-    let mut plan = plan(&Request::new(&Store::default().all(paths), look, &choices, options))?;
+    let mut plan =
+        plan(&Request::new(&Store::default().all(paths), look, &choices, options)).map_err(TallyError::released)?;
     let loaded = plan.sums()?;
     Ok(Tally { loaded, proven: plan.are_tables.then(Proven::default), draft: plan.draft })
 }
@@ -72,7 +79,8 @@ pub fn settled(
     let plan = plan(&Request {
         purpose: Purpose::Draft,
         ..Request::new(&Store::default().all(paths), look, choices, options)
-    })?;
+    })
+    .map_err(TallyError::released)?;
     Ok((plan.draft, plan.count.ok()))
 }
 

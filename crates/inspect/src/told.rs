@@ -6,6 +6,7 @@ use saylau_sheets::sheet::one_line;
 use saylau_statement::role_names;
 use saylau_tally::message::{Message, say};
 
+use crate::ask::Argument;
 use crate::{DraftChoices, DraftError, Role};
 
 /// One parsed `--column` option, whose columns have not yet been looked up in a file.
@@ -31,7 +32,7 @@ impl<'t> ColumnOption<'t> {
 
     /// The error for when this option cannot be applied.
     pub(crate) fn refused(&self, why: Message) -> DraftError {
-        DraftError::Unclear { file: format!("`--column {}`", self.text), question: why, readings: Message::default() }
+        DraftError::ask(format!("`--column {}`", self.text), why, [])
     }
 
     /// Resolves the option's columns to zero-based indices. `names` has each column's name and full header.
@@ -83,9 +84,9 @@ impl RowFilter {
     }
 
     /// The filter as a command-line option, such as `--skip status=void`.
-    pub(crate) fn option(&self) -> String {
+    pub(crate) fn option(&self) -> Argument {
         let Self { column, value, is_only, .. } = self;
-        format!("--{} {}", if *is_only { "only" } else { "skip" }, shell_word(&format!("{column}={value}")))
+        Argument::new(if *is_only { "only" } else { "skip" }, format_args!("{column}={value}"))
     }
 
     /// The zero-based index of the filter's column, if the file has it. `names` has each column's name and full header.
@@ -112,7 +113,7 @@ impl RowFilter {
             Some(values) => say!("no row has this value; the column has {values}"),
             None => say!("there is no such column; `saylau inspect` lists them with their positions"),
         };
-        DraftError::Unclear { file: format!("`{}`", self.option()), question, readings: Message::default() }
+        DraftError::Unmet { option: self.option(), why: question }
     }
 }
 

@@ -10,6 +10,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::message::{Message, say};
 
 use super::Election;
+use crate::ask::{Answer, Argument};
 use crate::ballots::quoted_names;
 use crate::describe::words::suggested_role;
 use crate::draft::options::visible;
@@ -67,10 +68,10 @@ fn check_stations_against_voters(contest: &Contest, count: &ContestCount, file: 
     });
     let above: Vec<_> = figures.filter(|(_, ballots, voters)| (1..*ballots).contains(voters)).collect();
     if !above.is_empty() {
-        let accepted = say!(
+        let accepted = Answer::advice(say!(
             "If the commission lets the figures stand, use `saylau init` in the place of `saylau certify`, and certify the folder that it writes."
-        );
-        ledger.ask(file, excess_ballots_question(&above), [say!("Correct the file."), accepted]);
+        ));
+        ledger.ask(file, excess_ballots_question(&above), [Answer::advice(say!("Correct the file.")), accepted]);
     }
 }
 
@@ -97,7 +98,7 @@ fn check_single_region(loaded: &Loaded, contest: &Contest, count: &ContestCount,
     let each = regions
         .iter()
         .take(MAX_NAMED)
-        .map(|region| say!("{}    count this one", RowFilter::only(header, region).option()));
-    let all = say!("{}    yes, each elects its own", crate::shown::option("constituency", header));
+        .map(|region| Answer::new([RowFilter::only(header, region).option()], say!("count this one")));
+    let all = Answer::new([Argument::column("constituency", header)], say!("yes, each elects its own"));
     ledger.ask(file, question, each.chain([all]));
 }

@@ -150,7 +150,7 @@ fn ensure_all_stations(plan: &Plan, count: &Loaded) -> Result<(), DraftError> {
     {
         let file = plan.draft.files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
         let question = say!("this table says that not all stations are counted; give it once they are");
-        return Err(DraftError::Unclear { file, question, readings: Message::default() });
+        return Err(DraftError::ask(file, question, []));
     }
     Ok(())
 }

@@ -56,7 +56,7 @@ pub(crate) struct Election<'r> {
 
 /// The error for a command-line option that cannot be applied.
 pub(crate) fn refused(option: &str, why: Message) -> DraftError {
-    DraftError::Unclear { file: format!("`{option}`"), question: why, readings: Message::default() }
+    DraftError::ask(format!("`{option}`"), why, [])
 }
 
 impl<'r> Election<'r> {

@@ -15,11 +15,11 @@ use super::text::is_of_totals;
 use super::text::{self, ElectionText, day, inner, number, tables};
 use super::withdrawals::withdrawn_option;
 use super::{Election, has_gaps, is_second, refused};
-use crate::ballots::{lines, quoted_names};
+use crate::ask::{Answer, Argument};
+use crate::ballots::quoted_names;
 use crate::describe::words::match_key;
 use crate::plan::Plan;
-use crate::told::shell_word;
-use crate::totals::{may_be_same_name, same_option};
+use crate::totals::may_be_same_name;
 use crate::{DraftChoices, DraftError, DraftKind, DraftRule, TallyError};
 
 /// The subfolder of the election's folder that holds the files of the second round.
@@ -88,7 +88,7 @@ impl Election<'_> {
                 let why = say!(
                     "these candidates stood together nowhere in the first round; name what is elected as its files do"
                 );
-                DraftError::Unclear { file: file.clone(), question: why, readings: Message::default() }
+                DraftError::ask(file.clone(), why, [])
             })?;
             let id = numbered(&format!("{}-2", first.id), |id| contests.iter().all(|other| other.id.as_str() != id));
             let places = text.adopt_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
@@ -183,7 +183,7 @@ impl Election<'_> {
             );
             return Err(refused("--second-round", why).into());
         }
-        let withdrawn: Vec<String> =
+        let withdrawn: Vec<Argument> =
             lacking.iter().map(|one| withdrawn_option(&contests, (first, place), name(one))).collect();
         // A table may keep a column of zeros for whoever did not reach the runoff.
         let fits = strangers.iter().all(|one| !self.has_votes(contest, place, &one.id))
@@ -195,12 +195,10 @@ impl Election<'_> {
                 names(&only_in(expected, &[])),
                 names(&only_in(found, &[]))
             );
-            let way =
-                (!lacking.is_empty()).then(|| say!("{}    the next by votes took the place", withdrawn.join(" ")));
-            let ways = way.into_iter().chain([say!("If nobody did, these are not the files of this runoff.")]);
-            return Err(
-                DraftError::Unclear { file: "`--second-round`".to_owned(), question, readings: lines(ways) }.into()
-            );
+            let way = (!lacking.is_empty()).then(|| Answer::new(withdrawn, say!("the next by votes took the place")));
+            let ways =
+                way.into_iter().chain([Answer::advice(say!("If nobody did, these are not the files of this runoff."))]);
+            return Err(DraftError::ask("`--second-round`".to_owned(), question, ways).into());
         };
         for paper in second.constituencies.iter_mut().filter(|paper| paper.id == *place) {
             paper.options.retain(|one| strangers.iter().all(|stranger| stranger.id != one.id));
@@ -213,7 +211,7 @@ impl Election<'_> {
         self.assume(say!(
             "{} stood in the runoff and got no vote; otherwise say {}",
             names(&lacking),
-            withdrawn.join(" ")
+            Argument::typed(&withdrawn)
         ))?;
         Ok(())
     }
@@ -310,13 +308,13 @@ impl ElectionText {
         file: &str,
         has_gaps: bool,
     ) -> Result<Vec<Id>, DraftError> {
-        let ask = |question, readings| DraftError::Unclear { file: file.to_owned(), question, readings };
+        let ask = |question, ways| DraftError::ask(file.to_owned(), question, ways);
         let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
         for paper in &mut renamed.constituencies {
             let earlier = first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
                 let known = quoted_names(first.constituencies.iter().map(|one| one.id.as_str()));
                 let why = say!("“{}” is no constituency of the first round, which has {known}; give the file a column that names them so", paper.id.as_str());
-                ask(why, Message::default())
+                ask(why, [])
             })?;
             for option in &mut paper.options {
                 let is_it = |other: &&BallotOption| {
@@ -408,14 +406,14 @@ fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> Draft
     let meant = names().find(|other| may_be_same_name(written, other)).or_else(|| nearest(written, names()));
     let ways = [
         match meant {
-            Some(meant) => say!("{}    another spelling of this name", same_option(written, meant)),
-            None => say!("{}    another spelling of NAME", same_option(written, "NAME")),
+            Some(meant) => Answer::new([Argument::same(written, meant)], say!("another spelling of this name")),
+            None => Answer::new([Argument::same(written, "NAME")], say!("another spelling of NAME")),
         },
-        say!("{}    a spoilt ballot", format!("--invalid {}", shell_word(written))),
+        Answer::new([Argument::invalid(written)], say!("a spoilt ballot")),
     ];
     let question =
         say!("What is “{written}”? It did not stand in the first round, which has {}.", quoted_names(names()));
-    DraftError::Unclear { file: file.to_owned(), question, readings: lines(ways) }
+    DraftError::ask(file.to_owned(), question, ways)
 }
 
 /// Rewrites the option ids in a `[[source]]` table. `ids` maps old ids to new ones.

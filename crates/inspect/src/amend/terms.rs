@@ -7,8 +7,9 @@ use saylau_tally::message::say;
 
 use super::Election;
 use super::text::{ElectionText, name};
+use crate::ask::{Answer, Argument};
 use crate::describe::words::has;
-use crate::{DraftKind, Role, TallyError, shown};
+use crate::{DraftKind, Role, TallyError};
 
 /// How the identifier of a term's contest begins.
 const TERM: &str = "term-";
@@ -60,10 +61,13 @@ impl Election<'_> {
         );
 
         let apart = match column {
-            Some(header) => say!("{}    different electors who fill one seat", shown::option("station", header)),
-            None => say!("If not, give each file a column that names its station."),
+            Some(header) => {
+                Answer::new([Argument::column("station", header)], say!("different electors who fill one seat"))
+            }
+            None => Answer::advice(say!("If not, give each file a column that names its station.")),
         };
-        let seats = say!("If they fill two seats, put them into one table whose column “term” says 6 or 3.");
+        let seats =
+            Answer::advice(say!("If they fill two seats, put them into one table whose column “term” says 6 or 3."));
         self.ledger.ask(&request.paths[0].display().to_string(), question, [seats, apart]);
         Ok(())
     }

@@ -10,8 +10,9 @@ use super::candidates::name;
 use super::runoff::{has_dropped_out, has_name, kind_of_runoff, runoff_in};
 use super::text::{tables, text_of};
 use super::{Election, is_second, refused};
+use crate::ask::{Answer, Argument};
 use crate::ballots::lists::Candidate;
-use crate::ballots::{lines, quoted_names};
+use crate::ballots::quoted_names;
 use crate::describe::words::match_key;
 use crate::told::shell_word;
 use crate::{DraftError, TallyError};
@@ -46,11 +47,11 @@ fn called<'c>(contests: &'c [Contest], written: &str) -> Vec<Runner<'c>> {
 }
 
 /// The option that says that this candidate withdrew, and no namesake.
-pub(super) fn withdrawn_option(contests: &[Contest], (first, paper): (&Id, &Id), name: &str) -> String {
+pub(super) fn withdrawn_option(contests: &[Contest], (first, paper): (&Id, &Id), name: &str) -> Argument {
     let named = called(contests, name);
     let own = named.iter().find(|one| named.len() > 1 && (&one.first.id, &one.paper.id) == (first, paper));
     let value = own.map_or_else(|| name.to_owned(), |own| format!("{}={name}", own.place()));
-    format!("--withdrawn {}", shell_word(&value))
+    Argument::new("withdrawn", value)
 }
 
 impl Election<'_> {
@@ -119,20 +120,16 @@ impl Election<'_> {
             (_, [only]) if is_given => Ok(Some(**only)),
             ([first, ..], _) => {
                 let way = |one: &Runner| {
-                    say!(
-                        "{}    this one withdrew",
-                        withdrawn_option(contests, (&one.first.id, &one.paper.id), name(one.option))
+                    Answer::new(
+                        [withdrawn_option(contests, (&one.first.id, &one.paper.id), name(one.option))],
+                        say!("this one withdrew"),
                     )
                 };
                 let question = say!(
                     "Several candidates are called “{}”. In which constituency did one withdraw?",
                     name(first.option)
                 );
-                Err(DraftError::Unclear {
-                    file: format!("`{option}`"),
-                    question,
-                    readings: lines(named.iter().map(way)),
-                })
+                Err(DraftError::ask(format!("`{option}`"), question, named.iter().map(way)))
             }
         }
     }

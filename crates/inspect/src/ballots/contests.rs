@@ -14,8 +14,9 @@ use super::lists::{Candidate, List};
 use super::names::{self, Meaning, Paper};
 use super::table::Column;
 use super::table::{ALL, NEARLY_ALL};
-use super::{BallotContext, BallotSet, Stop, areas, lines, quoted_names, roles};
+use super::{BallotContext, BallotSet, Stop, areas, quoted_names, roles};
 use crate::Role;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{self, suggested_role};
 use crate::draft::options::{can_be_id, visible};
 use crate::draft::{Assumed, DraftError, DraftKind, DraftRule};
@@ -296,18 +297,16 @@ fn select_contest(mut cells: Vec<ContestSlice>, asking: &BallotContext) -> Resul
         && !asking.choices.has_both_votes(asking.law)
         && !matches!(kind, DraftKind::Custom | DraftKind::Referendum | DraftKind::Maslikhat)
     {
-        let each = names
-            .iter()
-            .take(10)
-            .map(|name| say!("--contest {}    only this one", saylau_tally::text::quoted_word(name)));
+        let each =
+            names.iter().take(10).map(|name| Answer::new([Argument::new("contest", name)], say!("only this one")));
         let both = matches!(kind, DraftKind::MajilisList | DraftKind::MajilisConstituency)
-            .then(|| say!("--kind majilis    the lists and the constituencies"));
+            .then(|| Answer::new([Argument::new("kind", "majilis")], say!("the lists and the constituencies")));
         return Err(asking.ask(
             say!(
                 "the ballots are of several votes ({}). Which is meant?",
                 quoted_names(names.iter().map(String::as_str))
             ),
-            lines(both.into_iter().chain(each)),
+            both.into_iter().chain(each),
         ));
     }
     // With a single contest name, files that give it and files that don't belong to the same contest.
@@ -432,7 +431,7 @@ fn check_votes_and_rounds(
         };
         return Err(asking.ask(
             say!("a Majilis is elected by lists and in constituencies, and only one of these votes was found ({found}). Where is the other?"),
-            say!("\n  --column choice=N,N    in two columns, at these positions\n  --column contest=N     in rows of its own, which this column names\n  --kind {kind}    nowhere: certify this vote alone"),
+            [Answer::new([Argument::column("choice", "N,N")], say!("in two columns, at these positions")), Answer::new([Argument::column("contest", "N")], say!("in rows of its own, which this column names")), Answer::new([Argument::new("kind", kind)], say!("nowhere: certify this vote alone"))],
         ));
     }
     if has(Vote::List) && asking.choices.kind == DraftKind::Maslikhat && asking.choices.seats.is_none() {
@@ -460,7 +459,13 @@ fn check_votes_and_rounds(
     match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
         Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(
             say!("“{}” has the same stations again, with two names in each. Is it the second round?", visible(&file)),
-            say!("\n  --second-round FILE --second-date DAY    yes: name it here, and not among the other files\n  Otherwise put the ballots of both files into one."),
+            [
+                Answer::new(
+                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
+                    say!("yes: name it here, and not among the other files"),
+                ),
+                Answer::advice(say!("Otherwise put the ballots of both files into one.")),
+            ],
         )),
         _ => Ok(()),
     }
@@ -473,19 +478,22 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
     if asking.choices.kind == DraftKind::Custom || contest.follows.is_some() {
         return Ok(());
     }
-    let offered = || match roles::column_suggestions(table, "constituency", &roles.places) {
-        _ if !contest.in_constituencies => say!(
-            "\n  --kind majilis-constituency, senate or maslikhat    they are constituencies\n  --candidates FILE    all stand on one ballot paper, which this file lists"
-        ),
-        places => super::joined(
-            [
-                places,
-                say!(
-                    "\n  --column constituency=file    each file is one\n  Otherwise add a column of constituencies to the files."
-                ),
-            ],
-            "",
-        ),
+    let offered = || -> Vec<Answer> {
+        if contest.in_constituencies {
+            let others = [
+                Answer::new([Argument::column("constituency", "file")], say!("each file is one")),
+                Answer::advice(say!("Otherwise add a column of constituencies to the files.")),
+            ];
+            roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(others).collect()
+        } else {
+            let kinds = ["majilis-constituency", "senate", "maslikhat"]
+                .map(|kind| Answer::new([Argument::new("kind", kind)], say!("they are constituencies")));
+            let paper = Answer::new(
+                [Argument::new("candidates", "FILE")],
+                say!("all stand on one ballot paper, which this file lists"),
+            );
+            kinds.into_iter().chain([paper]).collect()
+        }
     };
     if let Some([one, other]) =
         names::disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies)
@@ -511,8 +519,18 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
         Some(Part { table, area: Some(area), .. }) => {
             let column = &all[*table].table.columns[*area];
             Err(asking.ask(
-                say!("“{}” is headed as the constituency, but the same names stand in all of them. Is it one?", column.display_name()),
-                say!("\n  --column constituency={at}    yes, each elects its own\n  --column none={at}    no, the ballots are of one constituency\n  --kind majilis-list    these are party lists", at = column.option()),
+                say!(
+                    "“{}” is headed as the constituency, but the same names stand in all of them. Is it one?",
+                    column.display_name()
+                ),
+                [
+                    Answer::new([Argument::column("constituency", column.option())], say!("yes, each elects its own")),
+                    Answer::new(
+                        [Argument::column("none", column.option())],
+                        say!("no, the ballots are of one constituency"),
+                    ),
+                    Answer::new([Argument::new("kind", "majilis-list")], say!("these are party lists")),
+                ],
             ))
         }
         _ => Ok(()),

@@ -12,7 +12,8 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 use saylau_tally::rules::ranked::{End, Path};
 
-use super::{BallotContext, BallotSet, Hints, Stop, lines};
+use super::{BallotContext, BallotSet, Hints, Stop};
+use crate::ask::{Answer, Argument};
 use crate::attempt::is_countable;
 use crate::draft::{self, Draft, DraftChoices, DraftKind};
 use crate::ledger::Ledger;
@@ -115,13 +116,20 @@ fn check_spoilt_rankings(loaded: &Loaded, all: &[BallotSet], asking: &BallotCont
             let question = say!(
                 "{spoilt} of {marked} {marked|ballot|ballots} {spoilt|has|have} several first preferences. Is 1 the best rank?"
             );
-            (question, vec![say!("--overvote ends    yes, these ballots are invalid")])
+            (question, vec![Answer::new([Argument::new("overvote", "ends")], say!("yes, these ballots are invalid"))])
         } else if let Some(spoilt) = spoilt(End::Skipped, "skipped_ranks") {
             let question = say!(
                 "{spoilt} of {marked} {marked|ballot|ballots} {spoilt|has|have} no first preference. Is 1 the best rank?"
             );
-            let counted = say!("--skipped-ranks any    yes, and the best rank on a ballot counts");
-            (question, vec![counted, say!("--skipped-ranks 0    yes, and a ballot ends at an empty rank")])
+            let counted =
+                Answer::new([Argument::new("skipped-ranks", "any")], say!("yes, and the best rank on a ballot counts"));
+            (
+                question,
+                vec![
+                    counted,
+                    Answer::new([Argument::new("skipped-ranks", "0")], say!("yes, and a ballot ends at an empty rank")),
+                ],
+            )
         } else {
             continue;
         };
@@ -130,12 +138,16 @@ fn check_spoilt_rankings(loaded: &Loaded, all: &[BallotSet], asking: &BallotCont
             columns.flat_map(move |at| rows.iter().filter_map(|row| row[at.0].parse::<u8>().ok()))
         });
         let numbers: BTreeSet<u8> = numbers.filter(|number| *number > 0).collect();
-        let reversed: Vec<String> =
-            numbers.iter().rev().zip(1..).map(|(number, rank)| format!("--same {number}={rank}")).collect();
+        let reversed: Vec<Argument> = numbers
+            .iter()
+            .rev()
+            .zip(1..)
+            .map(|(number, rank)| Argument::new("same", format_args!("{number}={rank}")))
+            .collect();
         if reversed.len() > 1 && asking.hints.same.is_empty() {
-            ways.insert(0, say!("{}    no, the highest number is the best", reversed.join(" ")));
+            ways.insert(0, Answer::new(reversed, say!("no, the highest number is the best")));
         }
-        return Err(asking.ask(question, lines(ways)));
+        return Err(asking.ask(question, ways));
     }
     Ok(())
 }
@@ -152,11 +164,13 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
         again.len()
     );
     let ways = [
-        say!("--keep first    the first of each voter"),
-        say!("--keep last     the last of each voter"),
-        say!("--keep every    all of them"),
+        Answer::new([Argument::new("keep", "first")], say!("the first of each voter")),
+        Answer::new([Argument::new("keep", "last")], say!("the last of each voter")),
+        Answer::new([Argument::new("keep", "every")], say!("all of them")),
     ];
     let may_join = all.iter().any(|read| read.files.form.as_ref().is_some_and(|guess| guess.may_join));
-    let joined = may_join.then(|| say!("--votes-each N  the rows of a voter are one ballot with up to N votes"));
-    Err(BallotContext { file, ..asking.clone() }.ask(question, lines(ways.into_iter().chain(joined))))
+    let joined = may_join.then(|| {
+        Answer::new([Argument::new("votes-each", "N")], say!("the rows of a voter are one ballot with up to N votes"))
+    });
+    Err(BallotContext { file, ..asking.clone() }.ask(question, ways.into_iter().chain(joined)))
 }

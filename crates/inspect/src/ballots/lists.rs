@@ -22,6 +22,7 @@ use self::facts::FactColumns;
 pub(crate) use self::facts::{Facts, Withdrawal};
 use crate::InspectOptions;
 use crate::Role;
+use crate::ask::Answer;
 use crate::describe::heads::{self, Head};
 use crate::describe::words::{self, has_digit, suggested_role};
 use crate::draft::options::visible;
@@ -152,7 +153,7 @@ impl List {
                 ledger.ask(
                     &file,
                     question,
-                    [say!("If not, take the row out of the table. If it does, take the column out.")],
+                    [Answer::advice(say!("If not, take the row out of the table. If it does, take the column out."))],
                 );
             } else if documented(&header).is_none() {
                 ledger.note(say!("{}: the column “{header}” is not used.", visible(&file)));

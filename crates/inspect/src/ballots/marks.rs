@@ -3,6 +3,7 @@
 use super::table::{Column, Table};
 use super::{BallotContext, Stop};
 use crate::Role;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{self, Spoilt};
 use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
@@ -82,10 +83,17 @@ pub(super) fn add_choice_columns(
                 "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?",
                 all = total
             );
-            return Err(asking.unclear(question, say!(
-                "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
-                most = asking.choices.likely_votes(paper.len())
-            )));
+            return Err(asking.unclear(
+                question,
+                [
+                    Answer::new(
+                        [Argument::new("votes-each", asking.choices.likely_votes(paper.len()))],
+                        say!("every mark counts; give a smaller number if there is a limit"),
+                    ),
+                    Answer::new([Argument::new("votes-each", "1")], say!("these ballots are invalid")),
+                    Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
+                ],
+            ));
         }
         choice.hint = Some(Role::Option);
         table.columns.push(choice);

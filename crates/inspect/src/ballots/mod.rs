@@ -44,6 +44,7 @@ pub(crate) use self::names::PaperOption;
 use self::roles::Roles;
 use self::surveyed::Survey;
 use self::table::Table;
+use crate::ask::Answer;
 use crate::describe::{self, DescribedFiles, FileSet, serial};
 use crate::draft::{self, Assumed, DraftChoices, DraftError, DraftKind, DraftRule, place};
 use crate::export::Export;
@@ -144,20 +145,20 @@ pub(crate) struct BallotContext<'a> {
 }
 
 impl BallotContext<'_> {
-    /// Builds the error that asks the user `question` about the current file; `readings` lists the possible answers.
-    fn ask(&self, question: Message, readings: Message) -> Stop {
-        DraftError::Unclear { file: self.file.clone(), question, readings }.into()
+    /// Builds the error that asks the user `question` about the current file, with the `ways` to answer it.
+    fn ask(&self, question: Message, ways: impl IntoIterator<Item = Answer>) -> Stop {
+        DraftError::ask(self.file.clone(), question, ways).into()
     }
 
     /// Asks `question` if the user's options imply ballots; otherwise returns [`Stop::NoBallots`], so that another
     /// reader can try.
-    pub(crate) fn unclear(&self, question: Message, readings: Message) -> Stop {
-        if self.insists { self.ask(question, readings) } else { Stop::NoBallots }
+    pub(crate) fn unclear(&self, question: Message, ways: impl IntoIterator<Item = Answer>) -> Stop {
+        if self.insists { self.ask(question, ways) } else { Stop::NoBallots }
     }
 
     /// Builds the error that rejects the user's options or files, with the reason `why` and no answers to choose from.
     pub(crate) fn refuse(&self, why: Message) -> Stop {
-        self.ask(why, Message::default())
+        self.ask(why, [])
     }
 
     /// Whether a voter may have a ballot for a list and one for a candidate.
@@ -376,7 +377,7 @@ fn plan_grouped(
     if counted::has_repeats(&count) && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export())
     {
         ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
-        all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.note(option));
+        all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.note(say!("{option}")));
     }
     let is_form = |read: &&BallotSet| read.files.form.is_some();
     let mut reading = shown::reading(&election, &all, &within);
@@ -393,11 +394,6 @@ fn plan_grouped(
         forms: all.iter().filter(is_form).filter_map(|read| Some(read.survey.as_ref()?.export.clone())).collect(),
         ..Plan::new(draft, count)
     })
-}
-
-/// Formats the possible answers to a question, each on its own indented line.
-pub(crate) fn lines(ways: impl IntoIterator<Item = Message>) -> Message {
-    joined([Message::default()].into_iter().chain(ways), "\n  ")
 }
 
 /// Formats the first few names in quotes, with an ellipsis if there are more.

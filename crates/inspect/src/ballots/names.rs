@@ -16,6 +16,7 @@ use saylau_tally::message::{Message, say};
 use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
 use super::lists::{Candidate, Facts};
 use super::{BallotContext, BallotSet, Stop, quoted_names};
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{self, Spoilt, match_key};
 use crate::draft::options::{AGAINST_ALL, can_be_id, role, visible};
 use crate::draft::{Assumed, DraftKind};
@@ -427,10 +428,26 @@ impl NameResolver<'_> {
             let question = say!(
                 "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?"
             );
-            return Err(self.asking.unclear(question, say!(
-                "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
-                most = choices.likely_votes(self.meanings.keys().map(|value| value.split(ALL_SEPARATORS).count()).max().unwrap_or(2))
-            )));
+            return Err(self.asking.unclear(
+                question,
+                [
+                    Answer::new(
+                        [Argument::new(
+                            "votes-each",
+                            choices.likely_votes(
+                                self.meanings
+                                    .keys()
+                                    .map(|value| value.split(ALL_SEPARATORS).count())
+                                    .max()
+                                    .unwrap_or(2),
+                            ),
+                        )],
+                        say!("every mark counts; give a smaller number if there is a limit"),
+                    ),
+                    Answer::new([Argument::new("votes-each", "1")], say!("these ballots are invalid")),
+                    Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
+                ],
+            ));
         }
         Ok(())
     }
@@ -612,7 +629,7 @@ impl NameResolver<'_> {
                     "nobody is chosen on the ballots of “{}”; list who stands there with --candidates FILE",
                     visible(constituency)
                 );
-                return Err(self.asking.unclear(why, Message::default()));
+                return Err(self.asking.unclear(why, []));
             }
             let standing = |name: &str| PaperOption {
                 id: ids.id_for(name),

@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_ingest::grouped::Grouped;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::BallotSet;
 use super::contests::Election;
 use super::table::ALL;
 use crate::Role;
+use crate::ask::{Answer, Argument};
 
 /// For each ballot set, finds the columns within whose values the ballot numbers restart; none if they run through.
 pub(super) fn restart_columns(all: &[BallotSet], election: &Election, grouped: Option<&Grouped>) -> Vec<Vec<usize>> {
@@ -72,15 +73,14 @@ impl BallotSet {
 
     /// The option that lets the numbers begin anew in a column that is no place, such as a scanner's batch. It is only
     /// offered, since ballots that were scanned twice look the same.
-    pub(super) fn restart_option(&self) -> Option<Message> {
+    pub(super) fn restart_option(&self) -> Option<Answer> {
         let number = self.files.serial.scanned().filter(|_| self.survey.is_none())? + 1;
         let is_unused =
             |at: &usize| self.table.columns[*at].hint == Some(Role::Beside) && self.table.columns[*at].varies();
         let at = (0..self.table.file()).filter(is_unused).find(|at| self.restarts_in(None, *at))?;
-        Some(say!(
-            "  --column ballot={},{number}    if the numbers begin anew with each “{}”",
-            at + 1,
-            self.table.columns[at].display_name()
+        Some(Answer::new(
+            [Argument::column("ballot", format!("{},{number}", at + 1))],
+            say!("if the numbers begin anew with each “{}”", self.table.columns[at].display_name()),
         ))
     }
 

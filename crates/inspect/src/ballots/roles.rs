@@ -10,12 +10,13 @@ use rustc_hash::FxHashMap;
 use saylau_columns::words::norm;
 use saylau_sheets::alike::fold;
 use saylau_statement::compile::ColumnSource;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::table::{Column, NEARLY_ALL, Table};
-use super::{BallotContext, Stop, lines, marks};
+use super::{BallotContext, Stop, marks};
 use crate::DraftKind;
 use crate::Role;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{self, has_digit, suggested_role};
 
 /// With this many ballots, a pattern such as everyone in a station choosing alike is not chance.
@@ -363,10 +364,13 @@ impl Roles {
             let odd =
                 || say!("“{}” is headed as the round, and does not hold 1 and 2. What is it?", column.display_name());
             let way_out = || {
-                say!(
-                    "\n  --column contest={at}    each value has a result of its own\n  --column none={at}    nothing to count by",
-                    at = column.option()
-                )
+                [
+                    Answer::new(
+                        [Argument::column("contest", column.option())],
+                        say!("each value has a result of its own"),
+                    ),
+                    Answer::new([Argument::column("none", column.option())], say!("nothing to count by")),
+                ]
             };
             self.round = Some((at, rounds(column).ok_or_else(|| asking.unclear(odd(), way_out()))?));
         } else {
@@ -433,7 +437,16 @@ impl Roles {
         if asking.choices.answers() {
             if let Some(at) = open.find(|at| !column(at).is_coded() || self.is_balanced(table, **at)) {
                 let question = say!("Does “{}” say which question a ballot answers?", column(at).display_name());
-                return Err(asking.unclear(question, say!("\n  --column contest={at}    each value has a result of its own\n  --column none={at}    nothing to count by", at = column(at).option())));
+                return Err(asking.unclear(
+                    question,
+                    [
+                        Answer::new(
+                            [Argument::column("contest", column(at).option())],
+                            say!("each value has a result of its own"),
+                        ),
+                        Answer::new([Argument::column("none", column(at).option())], say!("nothing to count by")),
+                    ],
+                ));
             }
         } else if self.stations.is_some() || !asking.has_constituencies() {
             self.paper =
@@ -596,20 +609,19 @@ fn rounds(column: &Column) -> Option<Vec<bool>> {
 }
 
 /// Formats a `--column ROLE=N` suggestion for each of `columns`, with its header and sample values.
-pub(super) fn column_suggestions(table: &Table, role: &str, columns: &[usize]) -> Message {
-    lines(columns.iter().map(|at| {
-        let column = &table.columns[*at];
-        let values = column
-            .values
-            .iter()
-            .filter(|value| !value.is_empty())
-            .take(3)
-            .map(|value| crate::draft::options::visible(value));
-        Message::same(format!(
-            "--column {role}={}    {}: {}",
-            column.option(),
-            column.display_name(),
-            values.collect::<Vec<_>>().join(", ")
-        ))
-    }))
+pub(super) fn column_suggestions(table: &Table, role: &str, columns: &[usize]) -> Vec<Answer> {
+    columns
+        .iter()
+        .map(|at| {
+            let column = &table.columns[*at];
+            let values = column
+                .values
+                .iter()
+                .filter(|value| !value.is_empty())
+                .take(3)
+                .map(|value| crate::draft::options::visible(value));
+            let values = values.collect::<Vec<_>>().join(", ");
+            Answer::new([Argument::column(role, column.option())], say!("{}: {values}", column.display_name()))
+        })
+        .collect()
 }

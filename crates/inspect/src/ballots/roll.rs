@@ -11,6 +11,7 @@ use super::BallotSet;
 use super::lists::List;
 use crate::InspectOptions;
 use crate::amend::roll;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::match_key;
 use crate::ledger::Ledger;
 use crate::told::RowFilter;
@@ -57,7 +58,7 @@ pub(super) fn check_voters(
             ledger.note(say!("The roll gives the number of voters. Whether all who voted are on it is not checked."));
         }
         if !strangers.is_empty() && strangers.len() < voters.len() {
-            let skips: Vec<String> = strangers
+            let skips: Vec<Argument> = strangers
                 .iter()
                 .take(OFFERED)
                 .map(|voter| RowFilter::skip(&(own + 1).to_string(), voter).option())
@@ -70,7 +71,10 @@ pub(super) fn check_voters(
             ledger.ask(
                 &files.display_name,
                 question,
-                [say!("{}    leave these rows out", skips.join(" ")), say!("If they do, add them to the roll.")],
+                [
+                    Answer::new(skips, say!("leave these rows out")),
+                    Answer::advice(say!("If they do, add them to the roll.")),
+                ],
             );
         }
     }

@@ -8,6 +8,7 @@ use saylau_tally::message::say;
 use super::BallotSet;
 use crate::Role;
 use crate::amend::whole_number;
+use crate::ask::{Answer, Argument};
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
 use crate::plan::Request;
@@ -55,8 +56,11 @@ impl BallotSet {
                 let question =
                     say!("The total is {total}, and the file has {ballots} {ballots|ballot|ballots}. Which is right?");
                 let ways = [
-                    say!("Correct the file."),
-                    say!("--expect ballots=N    the rows; give the number of all ballots from the protocol"),
+                    Answer::advice(say!("Correct the file.")),
+                    Answer::new(
+                        [Argument::new("expect", "ballots=N")],
+                        say!("the rows; give the number of all ballots from the protocol"),
+                    ),
                 ];
                 ledger.ask(&path.display().to_string(), question, ways);
             } else {

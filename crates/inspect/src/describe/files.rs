@@ -22,6 +22,7 @@ use super::serial::{GroupingColumns, SampledRows};
 use super::stated;
 use super::voters::Voters;
 use super::words::{is_address, is_marked, suggested_role};
+use crate::ask::{Answer, Argument};
 use crate::ballots::{BallotContext, Stop};
 use crate::draft::reported::Remarks;
 use crate::source::{Contents, Opening, Source, SourceFile};
@@ -130,7 +131,9 @@ impl FileSet {
         reject_published_addresses(&sample, &asked)?;
         if choices.counts_rounds() && !insists && sample.has_voters_in_columns() {
             let question = say!("This table has a column for each voter, and ballots are read from rows.");
-            let way = say!("Copy it in a spreadsheet, paste it transposed into a new file, and count that one.");
+            let way = Answer::advice(say!(
+                "Copy it in a spreadsheet, paste it transposed into a new file, and count that one."
+            ));
             return Err(asked.ask(question, [way]).into());
         }
         let guess = if may_be_form(&sample) { form::detect(&mut answers, &asked)? } else { None };
@@ -344,7 +347,7 @@ fn reject_published_addresses(sample: &Sample, asked: &FormContext) -> Result<()
     match sample.columns.iter().position(|column| is_published(column.kind) && column.mostly(is_address)) {
         Some(at) => Err(asked.ask(
             say!("Column {} names voters, and a result must not tell how somebody voted.", at + 1),
-            [say!("--column voter={}    finds who answered twice, and names nobody", at + 1)],
+            [Answer::new([Argument::column("voter", at + 1)], say!("finds who answered twice, and names nobody"))],
         )),
         None => Ok(()),
     }

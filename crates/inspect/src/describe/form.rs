@@ -15,10 +15,10 @@ use super::header::Numbered;
 use super::questions::{self, RanksOrScores, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
-use crate::ballots::{Hints, lines};
+use crate::ask::{Answer, Argument};
+use crate::ballots::Hints;
 use crate::describe::words::{counts, has, is_all, suggested_role};
 use crate::draft::options::{role, visible};
-use crate::shown::option;
 use crate::{DraftChoices, DraftError};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
@@ -71,8 +71,8 @@ pub(super) struct FormContext<'a> {
 
 impl FormContext<'_> {
     /// Builds the error that asks the user `question`, with the `ways` to answer it.
-    pub(super) fn ask(&self, question: Message, ways: impl IntoIterator<Item = Message>) -> DraftError {
-        DraftError::Unclear { file: self.file.to_owned(), question, readings: lines(ways) }
+    pub(super) fn ask(&self, question: Message, ways: impl IntoIterator<Item = Answer>) -> DraftError {
+        DraftError::ask(self.file.to_owned(), question, ways)
     }
 }
 
@@ -228,8 +228,8 @@ fn distributed_weight(
             return Err(asked.ask(
                 say!("Most rows have spread their “{name}” over the candidates. Are the numbers weighted already?"),
                 [
-                    say!("--column none={at}    yes, add them up as they are"),
-                    say!("--column weight={at}    no, multiply them by it"),
+                    Answer::new([Argument::column("none", at)], say!("yes, add them up as they are")),
+                    Answer::new([Argument::column("weight", at)], say!("no, multiply them by it")),
                 ],
             ));
         }
@@ -319,7 +319,10 @@ fn check_count_columns(
             let (question, at) = (say!("Are the ballots weighted by “{}”?", visible(heading(at))), at + 1);
             Err(asked.ask(
                 question,
-                [say!("--column weight={at}    yes"), say!("--column none={at}    no, each is one vote")],
+                [
+                    Answer::new([Argument::column("weight", at)], say!("yes")),
+                    Answer::new([Argument::column("none", at)], say!("no, each is one vote")),
+                ],
             ))
         }
         _ => Ok(votes.is_empty() || asked.insists),
@@ -339,7 +342,7 @@ fn build_form(
         voter.clone_from(&sample.together);
     } else if asked.choices.counts_rounds() && questions.iter().any(has_later_ranks) {
         let question = say!("Each row has one rank. Which column says whose ballot it is?");
-        return Err(asked.ask(question, [say!("--column voter=N    this one does")]));
+        return Err(asked.ask(question, [Answer::new([Argument::column("voter", "N")], say!("this one does"))]));
     } else if voter.is_empty() && is_ranked_by_rows {
         voter.extend(sample.first(Kind::Is(Role::Ballot)).map(Position));
     }
@@ -447,11 +450,15 @@ fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: 
         (crate::ballots::quoted_names(columns.iter().map(|at| sample.columns[*at].candidate())), range(columns));
     let ways = [
         are_numbered.then(|| {
-            say!("{}    candidates: the first column has the first preference", option("preference", &columns))
+            Answer::new(
+                [Argument::column("preference", &columns)],
+                say!("candidates: the first column has the first preference"),
+            )
         }),
-        Some(say!("{}    ranks: 1 is the first preference", option("rank", &columns))),
-        Some(say!("{}    points, which are added up", option("score", &columns))),
-        (!has_voters).then(|| say!("{}    votes: each row is a polling station", option("option", &columns))),
+        Some(Answer::new([Argument::column("rank", &columns)], say!("ranks: 1 is the first preference"))),
+        Some(Answer::new([Argument::column("score", &columns)], say!("points, which are added up"))),
+        (!has_voters)
+            .then(|| Answer::new([Argument::column("option", &columns)], say!("votes: each row is a polling station"))),
     ];
     asked.ask(say!("What are the numbers under {names}?"), ways.into_iter().flatten())
 }
@@ -460,12 +467,12 @@ fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: 
 fn ranks_or_choices(sample: &Sample, question: &Question, asked: &FormContext) -> DraftError {
     let columns = range(&question.positions().collect::<Vec<_>>());
     let ways = [
-        say!("{}    ranks: the first name is the first preference", option("rank", &columns)),
-        say!("{}    several votes, all of the same worth", option("choice", &columns)),
+        Answer::new([Argument::column("rank", &columns)], say!("ranks: the first name is the first preference")),
+        Answer::new([Argument::column("choice", &columns)], say!("several votes, all of the same worth")),
     ];
-    let weights = figures(sample)
-        .take(2)
-        .map(|at| say!("Add --column weight={} if that column says how many ballots a row stands for.", at + 1));
+    let weights = figures(sample).take(2).map(|at| {
+        Answer::advice(say!("Add --column weight={} if that column says how many ballots a row stands for.", at + 1))
+    });
     asked.ask(say!("The same names stand in columns {columns}. What are they?"), ways.into_iter().chain(weights))
 }
 
@@ -477,12 +484,10 @@ fn no_question(sample: &Sample, asked: &FormContext) -> DraftError {
             && !sample.columns[*at].has_figures()
     });
     let ways = open.take(12).map(|at| {
-        Message::same(format!(
-            "{}    {}",
-            option("choice", &(at + 1).to_string()),
-            visible(&sample.columns[at].heading.text)
-        ))
+        Answer::new([Argument::column("choice", at + 1)], Message::same(visible(&sample.columns[at].heading.text)))
     });
-    let others = say!("If each candidate has a column, add --column option=N-N for marks, rank=N-N or score=N-N.");
+    let others = Answer::advice(say!(
+        "If each candidate has a column, add --column option=N-N for marks, rank=N-N or score=N-N."
+    ));
     asked.ask(say!("Which column holds the votes?"), ways.chain([others]))
 }

@@ -30,6 +30,7 @@ use saylau_tally::message::say;
 
 pub(crate) use self::files::FileSet;
 use self::heads::Head;
+use crate::ask::{Answer, Argument};
 use crate::ballots::{BallotContext, Stop};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
@@ -172,7 +173,12 @@ impl DescribedFiles {
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
             return Err(BallotContext { file, ..asking.clone() }.unclear(
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
-                say!("\n  --voters FILE        how many may vote\n  --candidates FILE    who stands\n  --column choice=N    ballots too, with the choice in column N\n  Otherwise leave it out."),
+                [
+                    Answer::new([Argument::new("voters", "FILE")], say!("how many may vote")),
+                    Answer::new([Argument::new("candidates", "FILE")], say!("who stands")),
+                    Answer::new([Argument::column("choice", "N")], say!("ballots too, with the choice in column N")),
+                    Answer::advice(say!("Otherwise leave it out.")),
+                ],
             ));
         }
         self.others = sources;

@@ -11,6 +11,7 @@ use super::columns::{Column, Kind, Sample, Voter};
 use super::form::FormContext;
 use super::words::{has, suggested_role};
 use super::{grids, times};
+use crate::ask::{Answer, Argument};
 use crate::draft::options::visible;
 use crate::{DraftError, Role};
 
@@ -61,7 +62,7 @@ impl Voters {
         let keep = match asked.hints.keep {
             Some(_) if columns.is_empty() => {
                 let question = say!("--keep needs a column that names the voter.");
-                return Err(asked.ask(question, [say!("--column voter=N    this one does")]));
+                return Err(asked.ask(question, [Answer::new([Argument::column("voter", "N")], say!("this one does"))]));
             }
             Some(keep @ (Keep::First | Keep::Last)) if sample.is_newest_first(&columns, asked)? => {
                 assumed.push(say!("the times show that the latest answer stands first in the file"));
@@ -86,8 +87,8 @@ fn weight_format(
     let name = visible(&column.heading.text);
     let weight = grids::weight(sample, at, asked.delimiter).map_err(|cell| {
         asked.ask(say!("“{}” under “{}” cannot be counted as a weight.", visible(cell), name), [
-            say!("Write every weight as a number with at most six decimals; fractions such as 1/3 become whole if all are multiplied alike."),
-            say!("--column none={}    each ballot is one vote", at + 1),
+            Answer::advice(say!("Write every weight as a number with at most six decimals; fractions such as 1/3 become whole if all are multiplied alike.")),
+            Answer::new([Argument::column("none", at + 1)], say!("each ballot is one vote")),
         ])
     })?;
     let example = column.values.keys().max_by_key(|cell| cell.len()).copied().unwrap_or_default();
@@ -173,7 +174,10 @@ impl Sample<'_> {
             let heading = visible(&self.columns[at].heading.text);
             return Err(asked.ask(
                 say!("The times under “{heading}” cannot be put in order. Does the earliest answer stand first?"),
-                [say!("--column none={}    yes; otherwise sort the file so, and add this option too", at + 1)],
+                [Answer::new(
+                    [Argument::column("none", at + 1)],
+                    say!("yes; otherwise sort the file so, and add this option too"),
+                )],
             ));
         }
         let mut last = BTreeMap::new();
@@ -187,7 +191,10 @@ impl Sample<'_> {
         match (again.contains(&Ordering::Greater), again.contains(&Ordering::Less)) {
             (true, true) => Err(asked.ask(
                 say!("The rows are not in the order of their times, and --keep goes by the order of the rows."),
-                [say!("Sort the file by “{}”, and run the command again.", visible(&self.columns[at].heading.text))],
+                [Answer::advice(say!(
+                    "Sort the file by “{}”, and run the command again.",
+                    visible(&self.columns[at].heading.text)
+                ))],
             )),
             (false, false) => Ok(all(Ordering::Greater) > all(Ordering::Less)),
             (is_newest_first, _) => Ok(is_newest_first),

@@ -19,6 +19,8 @@ use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, visible};
 
+use crate::ask;
+
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
 pub(crate) use self::described::{TotalsLayout, headers, number_format, standing};
 pub(crate) use self::write::{
@@ -254,6 +256,14 @@ pub enum DraftError {
     /// Standard input has no name and cannot be read twice.
     #[error("standard input cannot be copied into an election's folder; save it to a file first")]
     StandardInput,
+    /// The files leave these questions open.
+    #[doc(hidden)]
+    #[error("{}", ask::shown(_0))]
+    Asked(Vec<ask::Question>),
+    /// An option names something that the files do not have.
+    #[doc(hidden)]
+    #[error("`{option}`: {why}")]
+    Unmet { option: ask::Argument, why: Message },
 }
 
 /// An option of the ballot paper.

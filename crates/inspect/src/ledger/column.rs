@@ -4,13 +4,14 @@
 use jiff::civil::Date;
 use saylau_columns::words::{Word, is_way};
 use saylau_statement::documented;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::{Ledger, value_counts};
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{has, is_all, is_flag, is_marked};
 use crate::draft::options::visible;
 use crate::plan::Request;
-use crate::told::{RowFilter, shell_word};
+use crate::told::RowFilter;
 use crate::{DraftKind, Role};
 
 /// The most distinct values that a column may have to count as a category of rows.
@@ -80,7 +81,11 @@ impl Ledger {
             } else if is_by_law {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Which is right?");
                 let day = other_days.iter().filter_map(|(value, _)| days_in(value).next()).max().unwrap_or(date);
-                self.ask(column.file, question, [say!("--date {day}    the file"), column.keep_answer()]);
+                self.ask(
+                    column.file,
+                    question,
+                    [Answer::new([Argument::new("date", day)], say!("the file")), column.keep_answer()],
+                );
             } else {
                 self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
             }
@@ -102,7 +107,7 @@ impl Ledger {
             ));
         } else if column.values.is_empty() || column.values.len() > MAX_CATEGORIES {
             // No note is needed: the reading already lists it among the columns.
-            self.guess(say!("“{header}” is not used ({}).", column.option()));
+            self.guess(Answer::advice(say!("“{header}” is not used ({}).", column.option())));
         } else {
             self.note(say!("“{header}” is not used ({}); it has {values}.", column.option()));
         }
@@ -219,38 +224,39 @@ impl<'c> LooseColumn<'c> {
     }
 
     /// The `--column` option that confirms the column's current role.
-    fn option(&self) -> String {
+    fn option(&self) -> Argument {
         let position = (self.at + 1).to_string();
         // Another column may have this number for its header.
         let column = if self.headers.contains(&position) { format!("{position}-{position}") } else { position };
-        format!("--column {}", shell_word(&format!("{}={column}", self.role.unwrap_or(Role::Beside).option())))
+        Argument::column(self.role.unwrap_or(Role::Beside).option(), column)
     }
 
-    fn filter(&self, value: &str, make: fn(&str, &str) -> RowFilter) -> String {
+    fn filter(&self, value: &str, make: fn(&str, &str) -> RowFilter) -> Argument {
         filter_option(self.headers, self.at, value, make)
     }
 
-    fn skip_answer(&self, values: &[(&str, u64)]) -> Message {
+    fn skip_answer(&self, values: &[(&str, u64)]) -> Answer {
         let others = self.values_where(|value| values.iter().all(|(other, _)| *other != value));
-        let options: Vec<String> = if values.len() > MAX_NAMED && others.len() < values.len() {
+        let options: Vec<Argument> = if values.len() > MAX_NAMED && others.len() < values.len() {
             others.iter().map(|(value, _)| self.filter(value, RowFilter::only)).collect()
         } else {
             values.iter().map(|(value, _)| self.filter(value, RowFilter::skip)).collect()
         };
-        say!("{}    leave these rows out", options.join(" "))
+        Answer::new(options, say!("leave these rows out"))
     }
 
-    fn keep_answer(&self) -> Message {
-        say!("{}    count all rows", self.option())
+    fn keep_answer(&self) -> Answer {
+        Answer::new([self.option()], say!("count all rows"))
     }
 
     /// For each of the first values, the option that counts its rows alone.
-    fn only_answers(&self) -> impl Iterator<Item = Message> {
-        let only = |(value, _): &(&str, u64)| say!("{}    count this one", self.filter(value, RowFilter::only));
+    fn only_answers(&self) -> impl Iterator<Item = Answer> {
+        let only =
+            |(value, _): &(&str, u64)| Answer::new([self.filter(value, RowFilter::only)], say!("count this one"));
         self.values.iter().take(MAX_NAMED).map(only)
     }
 
-    fn answers(&self, values: &[(&str, u64)]) -> [Message; 2] {
+    fn answers(&self, values: &[(&str, u64)]) -> [Answer; 2] {
         [self.skip_answer(values), self.keep_answer()]
     }
 }
@@ -279,7 +285,7 @@ fn is_other_day(cell: &str, request: &Request) -> bool {
 }
 
 /// The `--skip` or `--only` option for the rows with `value` in column `at`.
-pub(crate) fn filter_option(headers: &[String], at: usize, value: &str, make: fn(&str, &str) -> RowFilter) -> String {
+pub(crate) fn filter_option(headers: &[String], at: usize, value: &str, make: fn(&str, &str) -> RowFilter) -> Argument {
     let header = headers[at].as_str();
     let is_plain = header.contains(char::is_alphabetic)
         && !header.contains(['=', ','])

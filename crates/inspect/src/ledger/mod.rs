@@ -9,11 +9,12 @@ mod column;
 mod standing;
 
 use saylau_statement::documented;
-use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::message::{Message, say};
 
 pub(crate) use self::column::{LooseColumn, days_in, filter_option};
 
 pub(crate) use self::standing::outcome_fingerprint;
+use crate::ask::{Answer, Argument, Question};
 use crate::describe::form::range;
 use crate::draft::Assumed;
 use crate::draft::options::visible;
@@ -26,28 +27,33 @@ const MAX_QUESTIONS: usize = 3;
 /// The questions, warnings, notes and guesses collected from all files and options.
 #[derive(Clone, Default)]
 pub(crate) struct Ledger {
-    questions: Vec<DraftError>,
+    questions: Vec<Question>,
     /// The questions about names that are not on the ballot paper, by name. All are asked at once.
-    unlisted: Vec<(String, DraftError)>,
+    unlisted: Vec<(String, Question)>,
     has_guessed_roles: bool,
     warnings: Vec<Message>,
     remarks: Vec<Message>,
     lines: Vec<Message>,
     /// The guesses, which only `--strict` rejects, each with the option that settles it.
-    guesses: Vec<Message>,
+    guesses: Vec<Answer>,
 }
 
 impl Ledger {
     /// Records a question about `file`, with the possible answers.
-    pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Message>) {
-        let readings = crate::ballots::lines(ways);
-        self.questions.push(DraftError::Unclear { file: file.to_owned(), question, readings });
+    pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Answer>) {
+        self.questions.push(Question::new(file.to_owned(), question, ways));
     }
 
     /// Records a question about a name that is not on the ballot paper. One answer holds wherever it stands.
-    pub(crate) fn ask_about_name(&mut self, name: &str, file: String, question: Message, readings: Message) {
+    pub(crate) fn ask_about_name(
+        &mut self,
+        name: &str,
+        file: String,
+        question: Message,
+        ways: impl IntoIterator<Item = Answer>,
+    ) {
         if self.unlisted.iter().all(|(known, _)| known != name) {
-            self.unlisted.push((name.to_owned(), DraftError::Unclear { file, question, readings }));
+            self.unlisted.push((name.to_owned(), Question::new(file, question, ways)));
         }
     }
 
@@ -71,8 +77,8 @@ impl Ledger {
         self.lines.extend(Some(line).filter(|line| !self.lines.contains(line)));
     }
 
-    /// Records a guess. The message includes the option that would confirm it.
-    pub(crate) fn guess(&mut self, guess: Message) {
+    /// Records a guess, with the option that would confirm it.
+    pub(crate) fn guess(&mut self, guess: Answer) {
         self.guesses.extend(Some(guess).filter(|guess| !self.guesses.contains(guess)));
     }
 
@@ -82,9 +88,9 @@ impl Ledger {
         if documented(header) != Some(role) {
             self.has_guessed_roles = true;
             let (position, role) = (range(columns), role.option());
-            self.guess(say!(
-                "--column {role}={position}    “{}” is no documented header of this role",
-                visible(header)
+            self.guess(Answer::new(
+                [Argument::column(role, position)],
+                say!("“{}” is no documented header of this role", visible(header)),
             ));
         }
     }
@@ -92,16 +98,17 @@ impl Ledger {
     /// Fails with the first few questions, if any. If `is_strict`, also fails on any guess, warning or note, naming
     /// `file`.
     pub(crate) fn ensure_settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
-        let open = || self.guesses.iter().chain(&self.warnings).chain(&self.lines).cloned();
+        let open =
+            || self.guesses.iter().cloned().chain(self.warnings.iter().chain(&self.lines).cloned().map(Answer::advice));
         all_at_once(
             self.unlisted.iter().map(|(_, question)| question).chain(self.questions.iter().take(MAX_QUESTIONS)),
         )?;
         if is_strict && open().next().is_some() {
-            return Err(DraftError::Unclear {
-                file: file.to_owned(),
-                question: say!("--strict allows no guess and no loose end. Settle each of these:"),
-                readings: crate::ballots::lines(open()),
-            });
+            return Err(DraftError::ask(
+                file.to_owned(),
+                say!("--strict allows no guess and no loose end. Settle each of these:"),
+                open(),
+            ));
         }
         Ok(())
     }
@@ -133,12 +140,9 @@ impl Ledger {
 }
 
 /// Fails with these questions, one below the other, if there are any.
-fn all_at_once<'q>(mut questions: impl Iterator<Item = &'q DraftError>) -> Result<(), DraftError> {
-    let Some(mut first) = questions.next().cloned() else { return Ok(()) };
-    if let DraftError::Unclear { readings, .. } = &mut first {
-        *readings = joined([readings.clone()].into_iter().chain(questions.map(ToMessage::to_message)), "\n");
-    }
-    Err(first)
+fn all_at_once<'q>(questions: impl Iterator<Item = &'q Question>) -> Result<(), DraftError> {
+    let questions: Vec<Question> = questions.cloned().collect();
+    if questions.is_empty() { Ok(()) } else { Err(DraftError::Asked(questions)) }
 }
 
 /// Formats the most frequent values with their row counts, such as `“a” (12), empty (3)`.

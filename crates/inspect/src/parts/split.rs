@@ -8,10 +8,11 @@ use saylau_reading::words::{Header, is_constituency};
 use saylau_reading::{Contest, read};
 use saylau_sheets::input::InputPath;
 use saylau_tally::law::Edition;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::Part;
 use crate::amend::refused;
+use crate::ask::{Answer, Argument};
 use crate::describe::heads::Head;
 use crate::describe::words::match_key;
 use crate::describe::words::{has, is_second};
@@ -123,7 +124,7 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
             let why = say!(
                 "these are ballots of a second round; give those of the first too, and name these with --second-round, or add --round 2"
             );
-            Err(DraftError::Unclear { file: opened[0].called(), question: why, readings: Message::default() }.into())
+            Err(DraftError::ask(opened[0].called(), why, []).into())
         }
         None => Ok((first, None)),
     }
@@ -216,13 +217,15 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
 }
 
 fn which_vote_question(path: &InputPath) -> DraftError {
-    DraftError::Unclear {
-        file: path.display().to_string(),
-        question: say!("Are these the votes of party lists or of candidates?"),
-        readings: say!(
-            "\n  --kind majilis-list            of lists\n  --kind majilis-constituency    of candidates\n  For both votes, head the names “party” in one table, and “candidate” in the other."
-        ),
-    }
+    DraftError::ask(
+        path.display().to_string(),
+        say!("Are these the votes of party lists or of candidates?"),
+        [
+            Answer::new([Argument::new("kind", "majilis-list")], say!("of lists")),
+            Answer::new([Argument::new("kind", "majilis-constituency")], say!("of candidates")),
+            Answer::advice(say!("For both votes, head the names “party” in one table, and “candidate” in the other.")),
+        ],
+    )
 }
 
 /// Splits a table that holds both votes into its list rows and its other rows. List rows are recognised by a word in

@@ -13,11 +13,12 @@ use saylau_tally::message::say;
 use super::headed::is_flag;
 use super::papers::{Figure, Paper, PlaceResult};
 use super::said::values;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{has, is_address, is_all};
 use crate::given::role_of;
 use crate::ledger::{Ledger, LooseColumn};
 use crate::plan::Request;
-use crate::shown::{column_word, option, sanitized};
+use crate::shown::{column_word, sanitized};
 use crate::taken::TableReading;
 use crate::{DraftKind, Role};
 
@@ -45,12 +46,12 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if request.choices.decides() && !is_sum && lacks_header(taken, column) {
             let question = say!("Column {} has figures and no header. Whose are they?", column.at + 1);
             let unused =
-                say!("{option}    no votes of its own", option = option("none", &column_word(open, column.at)));
+                Answer::new([Argument::column("none", column_word(open, column.at))], say!("no votes of its own"));
             let (_, line) = table.place(table.head_line.unwrap_or(1));
             ledger.ask(
                 &format!("{}:{line}", open.files[0].path.display()),
                 question,
-                [say!("Correct the file."), unused],
+                [Answer::advice(say!("Correct the file.")), unused],
             );
         }
         if request.choices.decides() && open.statement.is_some() && stated.is_none() {
@@ -69,7 +70,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
 fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mut Ledger) {
     let (name, choices) = (&column.name, &taken.reading.roles.choices);
     if role == Role::Option && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at)) {
-        let option = option("none", &column_word(taken.open, column.at));
+        let option = Argument::column("none", column_word(taken.open, column.at));
         ledger.remark(sanitized(&say!(
             "“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out"
         )));
@@ -146,12 +147,11 @@ fn ask_about_namesakes(taken: &TableReading, ids: &Column, rows: &[usize], paper
     let both: Vec<String> = taken.reading.roles.choices.iter().chain([&ids.at]).map(word).collect();
     let votes: Vec<String> = taken.reading.roles.votes.iter().map(word).collect();
     let ways = [
-        say!(
-            "{} {}    yes, each number is a candidate or list",
-            option("choice", &both.join(",")),
-            option("votes", &votes.join(","))
+        Answer::new(
+            [Argument::column("choice", both.join(",")), Argument::column("votes", votes.join(","))],
+            say!("yes, each number is a candidate or list"),
         ),
-        say!("{}    no, add them up", option("none", &word(&ids.at))),
+        Answer::new([Argument::column("none", word(&ids.at))], say!("no, add them up")),
     ];
     let question = say!("One name has two numbers under “{}”. Are they two of one name?", ids.name);
     ledger.ask(&taken.open.called(), sanitized(&question), ways);

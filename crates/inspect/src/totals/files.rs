@@ -9,12 +9,12 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
+use crate::ask::{Answer, Argument};
 use crate::draft::options::role;
 use crate::ledger::Ledger;
 use crate::open::{File, OpenTable};
 use crate::shown::sanitized;
 use crate::taken::TableReading;
-use crate::told::shell_word;
 use crate::{DraftChoices, DraftKind, tables};
 
 /// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
@@ -61,7 +61,7 @@ fn report_no_rows(file: &File, ledger: &mut Ledger) {
     if let Some(sheet) = file.sheet() {
         ledger.warn(sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
     } else {
-        let way = say!("If so, get the whole file. If not, leave it out of the command.");
+        let way = Answer::advice(say!("If so, get the whole file. If not, leave it out of the command."));
         ledger.ask(&file.path.display().to_string(), say!("The file has a header and no rows. Are they lost?"), [way]);
     }
 }
@@ -106,7 +106,9 @@ fn check_zero_formulas(taken: &TableReading, at: usize, ledger: &mut Ledger) {
     match file.unseen().saved_as_zero(holds_votes) {
         Some(said) if table.turned => ledger.warn(said),
         Some(said) => {
-            let way = say!("Open the workbook in a spreadsheet program, have it calculate them, and save it.");
+            let way = Answer::advice(say!(
+                "Open the workbook in a spreadsheet program, have it calculate them, and save it."
+            ));
             ledger.ask(&file.path.display().to_string(), say!("{said}, in the place of votes."), [way]);
         }
         None => {}
@@ -130,11 +132,11 @@ pub(super) fn check_single_contest(
     if !super::is_one_contest(choices) || titles.len() < 2 {
         return;
     }
-    let option = |name: &str, value: &str| say!("{}    count this one", format!("--{name} {}", shell_word(value)));
-    let mut ways: Vec<Message> = if together {
-        titles.iter().filter(|title| !title.is_empty()).map(|title| option("contest", title)).collect()
+    let only = |name, value: &str| Answer::new([Argument::new(name, value)], say!("count this one"));
+    let mut ways: Vec<Answer> = if together {
+        titles.iter().filter(|title| !title.is_empty()).map(|title| only("contest", title)).collect()
     } else if results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path) {
-        results.iter().map(|taken| option("sheet", &tables::label(taken))).collect()
+        results.iter().map(|taken| only("sheet", &tables::label(taken))).collect()
     } else {
         Vec::new()
     };
@@ -142,12 +144,12 @@ pub(super) fn check_single_contest(
     let apart: Vec<String> =
         results[0].reading.roles.contests.iter().map(|at| crate::shown::column_word(results[0].open, *at)).collect();
     ways.push(if together && !apart.is_empty() {
-        say!("{}    they are places of one election", crate::shown::option("place", &apart.join(",")))
+        Answer::new([Argument::column("place", apart.join(","))], say!("they are places of one election"))
     } else {
-        say!("To add tables up, save each as a file, with the same candidates under the same names.")
+        Answer::advice(say!("To add tables up, save each as a file, with the same candidates under the same names."))
     });
     let question = say!("The tables hold {} separate votes, and this election has one. Which is meant?", titles.len());
-    ledger.ask(&results[0].open.called(), question, ways.iter().map(sanitized));
+    ledger.ask(&results[0].open.called(), question, ways);
 }
 
 /// Asks whether one of two files is a runoff: it has just two of the other's candidates, for the same places. Otherwise
@@ -168,8 +170,11 @@ pub(super) fn check_for_runoff(paper: &Paper, choices: &DraftChoices, ledger: &m
             &path.display().to_string(),
             say!("It has only two of the candidates of the other file. Is it the second round?"),
             [
-                say!("--second-round FILE --second-date DAY    yes: name it here, and not among the other files"),
-                say!("If not, give it a row for each candidate, with 0 for those without votes."),
+                Answer::new(
+                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
+                    say!("yes: name it here, and not among the other files"),
+                ),
+                Answer::advice(say!("If not, give it a row for each candidate, with 0 for those without votes.")),
             ],
         );
     }

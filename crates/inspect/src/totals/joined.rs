@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use saylau_reading::column::{Column, Groups, Kind};
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
+use crate::ask::{Answer, Argument};
 use crate::open::OpenTable;
-use crate::shown::{column_word, sanitized};
+use crate::shown::column_word;
 use crate::told::RowFilter;
 
 /// The limit on rows × columns², the cost of the search for duplicates. Larger tables are not searched.
@@ -17,7 +18,7 @@ const MAX_OFFERED: usize = 12;
 
 /// Suggests `--skip` options for rows that duplicate others in all but one column, if that column's values single out
 /// exactly the duplicates.
-pub(crate) fn skip_duplicates_advice(open: &OpenTable) -> Option<Message> {
+pub(crate) fn skip_duplicates_advice(open: &OpenTable) -> Option<Answer> {
     let table = &open.table;
     let has_figures = table.columns.iter().any(|column| column.kind == Kind::Figure && !column.coded());
     if !has_figures || table.rows() * table.columns.len() * table.columns.len() > MAX_SEARCH_COST {
@@ -32,15 +33,9 @@ pub(crate) fn skip_duplicates_advice(open: &OpenTable) -> Option<Message> {
         let tells = again.len() > 1
             && values.len() <= MAX_OFFERED
             && first.iter().all(|row| !values.contains(column.text(*row)));
-        let options: Vec<String> =
+        let options: Vec<Argument> =
             values.iter().map(|value| RowFilter::skip(&column_word(open, column.at), value).option()).collect();
-        tells.then(|| {
-            sanitized(&say!(
-                "  {}    leave out the rows that repeat others but for “{}”",
-                options.join(" "),
-                column.name
-            ))
-        })
+        tells.then(|| Answer::new(options, say!("leave out the rows that repeat others but for “{}”", column.name)))
     };
     table.columns.iter().filter(|column| column.kind == Kind::Text && column.header.is_none()).find_map(way)
 }

@@ -8,9 +8,8 @@ use saylau_tally::message::say;
 
 use super::names::{exclude_option, may_be_same_name};
 use super::papers::Paper;
-use super::said::{invalid_option, same_option};
 use crate::TallyError;
-use crate::ballots::lines;
+use crate::ask::{Answer, Argument};
 use crate::ballots::lists::{Candidate, List, Withdrawal};
 use crate::draft::options::role;
 use crate::ledger::Ledger;
@@ -90,12 +89,12 @@ pub(super) fn spellings(
 fn ask_about_unlisted(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &mut Ledger) {
     let (name, names) = (paper.names[at], || listed.iter().map(|one| one.name.as_str()));
     let same = match meant_by(name, names()) {
-        Some(meant) => say!("{}    another spelling of this name", same_option(name, meant)),
-        None => say!("{}    another spelling of NAME", same_option(name, "NAME")),
+        Some(meant) => Answer::new([Argument::same(name, meant)], say!("another spelling of this name")),
+        None => Answer::new([Argument::same(name, "NAME")], say!("another spelling of NAME")),
     };
-    let out = exclude_option(paper, at).map(|option| say!("{option}    no votes of its own"));
-    let ways = [same, say!("{}    a spoilt ballot", invalid_option(name))].into_iter().chain(out);
+    let out = exclude_option(paper, at).map(|option| Answer::new([option], say!("no votes of its own")));
+    let ways = [same, Answer::new([Argument::invalid(name)], say!("a spoilt ballot"))].into_iter().chain(out);
     let question =
         say!("What is “{name}”? It has {} {0|vote|votes}, and is not in the list of candidates.", paper.votes[at]);
-    ledger.ask_about_name(name, paper.file(), sanitized(&question), lines(ways.map(|way| sanitized(&way))));
+    ledger.ask_about_name(name, paper.file(), sanitized(&question), ways);
 }

@@ -24,7 +24,7 @@ use saylau_tally::message::{Message, say};
 pub(crate) use self::names::may_be_same_name;
 use self::papers::Paper;
 pub(crate) use self::places::without_vote;
-pub(crate) use self::said::{invalid_option, same_option, values};
+pub(crate) use self::said::values;
 use crate::ballots::Hints;
 use crate::ballots::lists::Candidate;
 use crate::ledger::Ledger;
@@ -132,7 +132,7 @@ pub(crate) fn refuse_separate_counts(results: &[TableReading], choices: &DraftCh
     let question = say!(
         "These tables cannot be added up as they are, and this election has one result. If they report the same places, leave one out. If not, give them the same columns."
     );
-    Err(DraftError::Unclear { file: files.join(", "), question, readings: Message::default() })
+    Err(DraftError::ask(files.join(", "), question, []))
 }
 
 /// Fails if `--keep` was given: it applies only to ballots, and must not be ignored silently.

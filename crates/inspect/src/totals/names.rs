@@ -13,7 +13,7 @@ use saylau_tally::message::{Message, say};
 
 use super::headed::{counts_voting_method, is_mostly_known};
 use super::papers::{Paper, PlaceResult};
-use super::said::{invalid_option, same_option};
+use crate::ask::{Answer, Argument};
 use crate::ballots::lists::List;
 use crate::describe::words::{abbreviates, answer, has};
 use crate::draft::options::{AGAINST_ALL, role, visible};
@@ -160,21 +160,20 @@ fn check_answers(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         && is_unknown(other)
     {
         let ways = [(one, other), (other, one)].map(|(yes, no)| {
-            sanitized(&say!(
-                "{} {}    “{yes}” is for, and “{no}” against",
-                same_option(yes, "Yes"),
-                same_option(no, "No")
-            ))
+            Answer::new(
+                [Argument::same(yes, "Yes"), Argument::same(no, "No")],
+                say!("“{yes}” is for, and “{no}” against"),
+            )
         });
         ledger.ask(&paper.file(), say!("Which answer means yes?"), ways);
     }
 }
 
-fn merge_answers(pairs: &[(&str, &str)]) -> [Message; 2] {
-    let options = |option: fn(&(&str, &str)) -> String| pairs.iter().map(option).collect::<Vec<_>>().join(" ");
+fn merge_answers(pairs: &[(&str, &str)]) -> [Answer; 2] {
+    let options = |option: fn(&(&str, &str)) -> Argument| pairs.iter().map(option);
     [
-        sanitized(&say!("{}    yes, add them up", options(|(one, other)| same_option(one, other)))),
-        sanitized(&say!("{}    no, each stands alone", options(|(one, _)| same_option(one, one)))),
+        Answer::new(options(|(one, other)| Argument::same(one, other)), say!("yes, add them up")),
+        Answer::new(options(|(one, _)| Argument::same(one, one)), say!("no, each stands alone")),
     ]
 }
 
@@ -278,13 +277,13 @@ fn is_account_name(name: &str) -> bool {
 }
 
 /// The `--column` or `--skip` option that excludes the figures of the name at index `name` from the count.
-pub(super) fn exclude_option(paper: &Paper, name: usize) -> Option<String> {
+pub(super) fn exclude_option(paper: &Paper, name: usize) -> Option<Argument> {
     let has_it = |place: &&PlaceResult| place.figures.iter().any(|figure| figure.name == name);
     let PlaceResult { taken, figures, .. } = paper.places.iter().find(has_it)?;
     let columns = taken.table.at(&taken.reading.roles.choices);
     if taken.is_wide() {
         let column = columns.iter().find(|column| column.name == paper.names[name])?;
-        return Some(crate::shown::option("none", &column_word(taken.open, column.at)));
+        return Some(Argument::column("none", column_word(taken.open, column.at)));
     }
     let (column, figure) = (columns.last()?, figures.iter().find(|figure| figure.name == name)?);
     Some(RowFilter::skip(&column_word(taken.open, column.at), &visible(column.text(figure.row))).option())
@@ -306,45 +305,49 @@ fn check_non_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         let mut others = paper.votes.clone();
         let own = std::mem::take(&mut others[at]);
         let wins = || paper.changes_outcome(&others, paper.invalid().saturating_add(own));
-        let stands = || say!("{}    a candidate or list of this name", same_option(name, name));
+        let stands = || Answer::new([Argument::same(name, name)], say!("a candidate or list of this name"));
         if is_spreadsheet_error(name) {
             let place = paper.places.iter().find(|place| place.figures.iter().any(|figure| figure.name == at));
             let question = say!(
                 "“{name}” is a spreadsheet's error. Whose votes does it have in {}?",
                 place.map(PlaceResult::called).unwrap_or_default()
             );
-            ledger.ask(&paper.file(), sanitized(&question), [say!("Correct the file."), sanitized(&stands())]);
+            ledger.ask(&paper.file(), sanitized(&question), [Answer::advice(say!("Correct the file.")), stands()]);
         } else if Word::Rest.is(name) && wins() {
             let question =
                 say!("“{name}” would be elected or take part in a runoff. Is it several who are counted together?");
-            let way = say!("{}    yes: the ballots were cast, and elect nobody", invalid_option(name));
-            ledger.ask(&paper.file(), sanitized(&question), [way, stands()].iter().map(sanitized));
+            let way = Answer::new([Argument::invalid(name)], say!("yes: the ballots were cast, and elect nobody"));
+            ledger.ask(&paper.file(), sanitized(&question), [way, stands()]);
         } else if elects && matches!(role(name), Some("yes" | "no")) && wins() {
             let question =
                 say!("“{name}” would be elected or take part in a runoff, but it is an answer. What was voted on?");
             let ways = [
-                say!("--rule question    for or against one person; leave out --kind and any other --rule"),
+                Answer::new(
+                    [Argument::new("rule", "question")],
+                    say!("for or against one person; leave out --kind and any other --rule"),
+                ),
                 match paper.names.iter().find(|other| answer(other).is_some() && answer(other) != answer(name)) {
                     Some(other) if paper.names.len() == 2 => {
                         let (yes, no) = if answer(name) == Some(true) { (name, other) } else { (other, name) };
-                        let both = format!("{} {}", same_option(yes, "NAME"), same_option(no, AGAINST_ALL));
-                        say!("{both}    for and against NAME, who stands alone")
+                        let both = [Argument::same(yes, "NAME"), Argument::same(no, AGAINST_ALL)];
+                        Answer::new(both, say!("for and against NAME, who stands alone"))
                     }
-                    _ => say!("{}    votes against all candidates", same_option(name, AGAINST_ALL)),
+                    _ => Answer::new([Argument::same(name, AGAINST_ALL)], say!("votes against all candidates")),
                 },
                 stands(),
             ];
-            ledger.ask(&paper.file(), sanitized(&question), ways.iter().map(sanitized));
+            ledger.ask(&paper.file(), sanitized(&question), ways);
         } else if is_account_name(name) && paper.changes_outcome(&others, paper.invalid()) {
             let question =
                 say!("“{name}” is counted as a candidate or list, and the outcome depends on it. What is it?");
-            let out = exclude_option(paper, at).map(|option| say!("{option}    no votes of its own"));
-            let ways = out.into_iter().chain([say!("{}    a spoilt ballot", invalid_option(name)), stands()]);
-            ledger.ask(&paper.file(), sanitized(&question), ways.map(|way| sanitized(&way)));
+            let out = exclude_option(paper, at).map(|option| Answer::new([option], say!("no votes of its own")));
+            let ways =
+                out.into_iter().chain([Answer::new([Argument::invalid(name)], say!("a spoilt ballot")), stands()]);
+            ledger.ask(&paper.file(), sanitized(&question), ways);
         } else if choices.decides() && crate::describe::words::is(name, "doubtful") {
             let question = say!("“{name}” sounds like a spoilt ballot. What is it?");
-            let ways = [say!("{}    a spoilt ballot", invalid_option(name)), stands()];
-            ledger.ask(&paper.file(), sanitized(&question), ways.iter().map(sanitized));
+            let ways = [Answer::new([Argument::invalid(name)], say!("a spoilt ballot")), stands()];
+            ledger.ask(&paper.file(), sanitized(&question), ways);
         } else if is_account_name(name) {
             ledger.warn(sanitized(&say!(
                 "“{name}” is counted as a candidate or list, though it sounds like a line of the protocol"

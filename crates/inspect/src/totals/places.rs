@@ -13,12 +13,12 @@ use saylau_tally::message::{Message, say};
 
 use super::names::is_said;
 use super::papers::{Paper, PlaceResult, sum};
-use super::said::same_option;
 use crate::accounts::row_sum;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::has;
 use crate::ledger::Ledger;
 use crate::plan::Request;
-use crate::shown::{column_word, joined, option, sanitized};
+use crate::shown::{column_word, joined, sanitized};
 use crate::taken::TableReading;
 use crate::told::RowFilter;
 use crate::{DraftKind, Role, given};
@@ -110,13 +110,13 @@ fn check_against_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     {
         let columns = first.taken.accounts.get(&Account::OnList).into_iter().flatten();
         let unused = columns.map(|at| {
-            say!(
-                "{}    the column does not count those who may vote",
-                option("none", &column_word(first.taken.open, *at))
+            Answer::new(
+                [Argument::column("none", column_word(first.taken.open, *at))],
+                say!("the column does not count those who may vote"),
             )
         });
         let question = say!("More people have voted than may vote. Which figure is wrong? {places}");
-        ledger.ask(&paper.file(), question, [say!("Correct the file.")].into_iter().chain(unused));
+        ledger.ask(&paper.file(), question, [Answer::advice(say!("Correct the file."))].into_iter().chain(unused));
     } else {
         ledger.warn(say!("there are more ballots than voters on the list: {places}"));
     }
@@ -188,18 +188,18 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     };
     let pairs = &pairs[..pairs.len().min(MAX_OFFERED)];
     let cells = || pairs.iter().filter_map(|(_, again)| again.station().pop());
-    let skips: Option<Vec<String>> = pairs.iter().map(|(_, again)| skip_option(paper, again)).collect();
+    let skips: Option<Vec<Argument>> = pairs.iter().map(|(_, again)| skip_option(paper, again)).collect();
     let yes = match skips {
-        Some(skips) => say!("{}    leave these rows out", skips.join(" ")),
-        None => say!("If so, take the second out of its file, or leave that file out of the command."),
+        Some(skips) => Answer::new(skips, say!("leave these rows out")),
+        None => Answer::advice(say!("If so, take the second out of its file, or leave that file out of the command.")),
     };
-    let own: Vec<String> = cells().map(|cell| same_option(cell, cell)).collect();
+    let own: Vec<Argument> = cells().map(|cell| Argument::same(cell, cell)).collect();
     let no = if own.is_empty() {
-        say!("If not, give each file a column that names its station.")
+        Answer::advice(say!("If not, give each file a column that names its station."))
     } else {
-        say!("{}    no, each stands alone", own.join(" "))
+        Answer::new(own, say!("no, each stands alone"))
     };
-    ledger.ask(&again.taken.open.called(), question, [yes, no].iter().map(sanitized));
+    ledger.ask(&again.taken.open.called(), question, [yes, no]);
 }
 
 /// The number of the station that the lines above the table of a file name, as in `Polling station no. 62`.
@@ -234,12 +234,12 @@ fn check_unnumbered(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if let Some(label) = label.filter(|_| others().all(is_numbered)) {
         let question =
             say!("{} has no number, and more votes than all stations together. Is it a total?", largest.called());
-        let skip = skip_option(paper, largest).map(|option| say!("{}    leave these rows out", option));
+        let skip = skip_option(paper, largest).map(|option| Answer::new([option], say!("leave these rows out")));
         let ways = [
-            say!("If so, add the stations that it sums and the file lacks."),
-            say!("{}    no, each stands alone", same_option(label, label)),
+            Answer::advice(say!("If so, add the stations that it sums and the file lacks.")),
+            Answer::new([Argument::same(label, label)], say!("no, each stands alone")),
         ];
-        ledger.ask(&paper.file(), question, ways.into_iter().chain(skip).map(|way| sanitized(&way)));
+        ledger.ask(&paper.file(), question, ways.into_iter().chain(skip));
     }
 }
 
@@ -266,7 +266,7 @@ fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
 }
 
 /// The `--skip` option that excludes `place` and no other place, if there is one.
-fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<String> {
+fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<Argument> {
     let PlaceResult { taken, row, .. } = place;
     let is_own = |at: &&usize| {
         let column = &taken.table.columns[**at];
@@ -333,11 +333,11 @@ fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
     // A single other place does not show who stands everywhere.
     if decides && !is_said && places.len() > 2 {
         let question = say!("{rows}, unlike in the other places, and the outcome may depend on it. Is a row lost?");
-        let none = say!(
-            "{}    no: where a row is lacking, there are no votes",
-            option("votes", &column_word(taken.open, column))
+        let none = Answer::new(
+            [Argument::column("votes", column_word(taken.open, column))],
+            say!("no: where a row is lacking, there are no votes"),
         );
-        ledger.ask(&taken.open.called(), question, [say!("If so, add it to the file."), none]);
+        ledger.ask(&taken.open.called(), question, [Answer::advice(say!("If so, add it to the file.")), none]);
     } else if decides || !is_said {
         ledger.warn(say!("{rows}, unlike in the other places; that counts as no votes"));
     }
@@ -351,9 +351,10 @@ pub(crate) fn without_vote(taken: &TableReading) -> Option<Message> {
     let mut empty: BTreeSet<&str> =
         (0..table.rows()).map(|row| station.text(row)).filter(|name| !name.is_empty()).collect();
     (0..table.rows()).filter(|row| !table.is_blank(votes, *row)).for_each(|row| _ = empty.remove(station.text(row)));
-    let options: Vec<String> =
+    let options: Vec<Argument> =
         empty.iter().map(|name| RowFilter::skip(&column_word(taken.open, at), name).option()).collect();
     let is_file = table.file_column().is_some_and(|file| file.at == at);
-    ((1..=MAX_OFFERED).contains(&options.len()) && !is_file)
-        .then(|| sanitized(&say!("If no vote was held where the figures are missing, add {}", options.join(" "))))
+    ((1..=MAX_OFFERED).contains(&options.len()) && !is_file).then(|| {
+        sanitized(&say!("If no vote was held where the figures are missing, add {}", Argument::typed(&options)))
+    })
 }

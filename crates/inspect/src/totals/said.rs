@@ -12,11 +12,12 @@ use saylau_tally::message::{Message, say};
 
 use super::headed;
 use crate::amend::refused;
+use crate::ask::Argument;
 use crate::ballots::Hints;
 use crate::given::{self, AssignedRole};
 use crate::ledger::value_counts;
 use crate::open::OpenTable;
-use crate::told::{RowFilter, leaves_out, shell_word};
+use crate::told::{RowFilter, leaves_out};
 use crate::{DraftError, Role};
 
 /// The most line numbers listed for the rows that a filter leaves out.
@@ -40,24 +41,16 @@ pub(crate) struct RowOptionEffects {
     pub skipped: RowMarkers,
     pub left_out: Vec<Message>,
     /// The options that matched something in the table, as typed.
-    met: BTreeSet<String>,
+    met: BTreeSet<Argument>,
     /// For each filter that matched no row, the values that its column has.
-    unmet: BTreeMap<String, Message>,
+    unmet: BTreeMap<Argument, Message>,
 }
 
 impl RowOptionEffects {
     /// Whether `--same X=X` says that a place stands for itself.
     pub(crate) fn confirms(&self, label: &str) -> bool {
-        !self.met.is_empty() && self.met.contains(&same_option(label, label))
+        !self.met.is_empty() && self.met.contains(&Argument::same(label, label))
     }
-}
-
-pub(crate) fn same_option(written: &str, name: &str) -> String {
-    format!("--same {}", shell_word(&format!("{written}={name}")))
-}
-
-pub(crate) fn invalid_option(name: &str) -> String {
-    format!("--invalid {}", shell_word(name))
 }
 
 /// A copy of `hints` with `spellings` added as `--same` pairs. Existing pairs that point to one of those spellings are
@@ -170,13 +163,13 @@ impl<'s> RowOptions<'s> {
         let has = |name: &str| if has_names { cells.contains(&key(name)) } else { key(name) == key(&column.name) };
         let same =
             self.same.iter().filter(|(written, name)| has(written) || (written == name && cells.contains(&key(name))));
-        applied.met.extend(same.map(|(written, name)| same_option(written, name)));
-        applied.met.extend(self.invalid.iter().filter(|name| has(name)).map(|name| invalid_option(name)));
+        applied.met.extend(same.map(|(written, name)| Argument::same(written, name)));
+        applied.met.extend(self.invalid.iter().filter(|name| has(name)).map(|name| Argument::invalid(name)));
     }
 
     /// Fails if an option matched nothing in these tables, or if a filter was given for a table too long for memory.
     pub(crate) fn ensure_matched(self, tables: &[&OpenTable]) -> Result<(), DraftError> {
-        let is_met = |option: &String| tables.iter().any(|open| open.applied.met.contains(option));
+        let is_met = |option: &Argument| tables.iter().any(|open| open.applied.met.contains(option));
         if let Some(filter) = self.filters.iter().find(|filter| !is_met(&filter.option())) {
             return Err(filter.unmet(tables.iter().find_map(|open| open.applied.unmet.get(&filter.option()))));
         }
@@ -184,11 +177,13 @@ impl<'s> RowOptions<'s> {
             let why = say!(
                 "the table is too long to be held in memory; choose its rows by `keep` or `drop`, as docs/guides/describing.md shows"
             );
-            return Err(refused(&filter.option(), why));
+            return Err(refused(&filter.option().to_string(), why));
         }
-        let same = self.same.iter().map(|(written, name)| same_option(written, name));
-        let unmet = same.chain(self.invalid.iter().map(|name| invalid_option(name))).find(|option| !is_met(option));
-        unmet.map_or(Ok(()), |option| Err(refused(&option, say!("no row and no column of these tables has this name"))))
+        let same = self.same.iter().map(|(written, name)| Argument::same(written, name));
+        let unmet = same.chain(self.invalid.iter().map(|name| Argument::invalid(name))).find(|option| !is_met(option));
+        unmet.map_or(Ok(()), |option| {
+            Err(DraftError::Unmet { option, why: say!("no row and no column of these tables has this name") })
+        })
     }
 }
 
@@ -203,8 +198,8 @@ fn left_out(table: &Table, filters: &[&RowFilter], rows: &[usize]) -> Message {
         .map(place)
         .chain((rows.len() > MAX_LISTED_LINES).then(|| "…".to_owned()))
         .collect();
-    let options: Vec<String> = filters.iter().map(|filter| filter.option()).collect();
-    let (options, lines, rows, all) = (options.join(" "), lines.join(", "), rows.len(), table.rows());
+    let options: Vec<Argument> = filters.iter().map(|filter| filter.option()).collect();
+    let (options, lines, rows, all) = (Argument::typed(&options), lines.join(", "), rows.len(), table.rows());
     crate::shown::sanitized(&if table.turned {
         say!("{options} leaves out {rows} of {all} {all|column|columns} ({lines}).")
     } else {

@@ -6,12 +6,12 @@ use saylau_columns::words::Word;
 use saylau_columns::words::{begins_total, ends_in_total, key};
 use saylau_tally::message::{Message, say};
 
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{has, is_second};
 use crate::draft::TotalsLayout;
 use crate::shown::sanitized;
 use crate::tables::label;
 use crate::taken::TableReading;
-use crate::told::shell_word;
 use crate::{DraftChoices, DraftError, DraftKind};
 
 /// The vote totals of a table, by normalised option name.
@@ -97,16 +97,16 @@ pub(crate) fn remove_summary(
         results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options).map(|(_, name, _)| name);
     let of = |votes: &BTreeMap<String, u64>, name: &str| votes.get(&key(name)).copied().unwrap_or(0);
     let name = names.into_iter().find(|name| of(&all[at], name) != of(&others, name)).map_or("", String::as_str);
-    Err(DraftError::Unclear {
-        file: results[at].open.called(),
-        question: sanitized(&say!(
+    Err(DraftError::ask(
+        results[at].open.called(),
+        sanitized(&say!(
             "The sheet “{label}” gives “{name}” {} {0|vote|votes}, and the other sheets together {}. Which is right?",
             of(&all[at], name),
             of(&others, name)
         )),
-        readings: crate::ballots::lines([
-            say!("Correct the file."),
-            say!("{}    count this one", format!("--sheet {}", shell_word(&label))),
-        ]),
-    })
+        [
+            Answer::advice(say!("Correct the file.")),
+            Answer::new([Argument::new("sheet", &label)], say!("count this one")),
+        ],
+    ))
 }

@@ -10,12 +10,12 @@ use saylau_tally::message::say;
 
 use super::names::{exclude_option, is_said};
 use super::papers::{Paper, PlaceResult, sum};
-use super::same_option;
 use crate::DraftKind;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::has_digit;
 use crate::ledger::Ledger;
 use crate::plan::Request;
-use crate::shown::{column_word, option, sanitized};
+use crate::shown::{column_word, sanitized};
 use crate::taken::TableReading;
 use crate::told::RowFilter;
 
@@ -74,14 +74,14 @@ pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
     let Some((row, total, votes)) = short.filter(|(_, total, votes)| total < votes).min() else { return };
     let names = &table.columns[taken.reading.roles.choices[0]];
     let unused = match column {
-        Some(column) => option("none", &column_word(taken.open, column.at)),
+        Some(column) => Argument::column("none", column_word(taken.open, column.at)),
         None => RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option(),
     };
     let (file, line) = table.place(table.lines[row]);
     ledger.ask(
         &format!("{}:{line}", taken.open.files[file].path.display()),
         say!("The total is {total}, and the votes add up to {votes}. Which is right?"),
-        [say!("Correct the file."), sanitized(&say!("{unused}    the votes"))],
+        [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
     );
 }
 
@@ -100,8 +100,14 @@ pub(super) fn check_voters(papers: &[Paper], request: &Request, ledger: &mut Led
         && places.all(|place| place.on_list == Some(sum([place.votes(), place.invalid])))
     {
         let ways = [
-            say!("--voters NUMBER    those who came; give the number of those who may vote, or a table of them"),
-            say!("{}    those who may vote, and all of them came", option("on_list", &column_word(taken.open, at))),
+            Answer::new(
+                [Argument::new("voters", "NUMBER")],
+                say!("those who came; give the number of those who may vote, or a table of them"),
+            ),
+            Answer::new(
+                [Argument::column("on_list", column_word(taken.open, at))],
+                say!("those who may vote, and all of them came"),
+            ),
         ];
         let question =
             say!("“{header}” equals the ballots in every row, and the quorum depends on it. Whom does it count?");
@@ -120,7 +126,7 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
     let mut labels = totals.filter_map(|(line, _)| Some(place.text(table.lines.binary_search(line).ok()?)));
     let is_name = |label: &&str| !label.is_empty() && !says_total(label) && is_name(label);
     if let Some(label) = labels.find(is_name).filter(|_| !place.texts.iter().any(|label| has_digit(label))) {
-        let option = same_option(label, label);
+        let option = Argument::same(label, label);
         ledger.remark(sanitized(&say!(
             "“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}"
         )));

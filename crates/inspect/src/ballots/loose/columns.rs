@@ -10,6 +10,7 @@ use saylau_tally::message::say;
 
 use super::LooseEnds;
 use crate::Role;
+use crate::ask::{Answer, Argument};
 use crate::ballots::BallotSet;
 use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::names::Meaning;
@@ -89,7 +90,10 @@ impl LooseEnds<'_> {
             return ledger.ask(
                 &files.display_name,
                 question,
-                [say!("--column weight={at}    yes"), say!("--column none={at}    no, each is one vote")],
+                [
+                    Answer::new([Argument::column("weight", at)], say!("yes")),
+                    Answer::new([Argument::column("none", at)], say!("no, each is one vote")),
+                ],
             );
         }
         let mut rows = vec![0; column.values.len()];
@@ -153,7 +157,10 @@ impl LooseEnds<'_> {
             ledger.ask(
                 &read.files.display_name,
                 question,
-                [say!("--column status={at}    yes"), say!("{}    count all rows", format!("--column none={at}"))],
+                [
+                    Answer::new([Argument::column("status", &at)], say!("yes")),
+                    Answer::new([Argument::column("none", &at)], say!("count all rows")),
+                ],
             );
         } else if rows > 0 {
             ledger.warn(say!("ballots that “{header}” calls invalid ({rows}) are counted as votes; --column status={at} makes them invalid"));
@@ -286,7 +293,7 @@ impl BallotSet {
             ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));
         } else if let Some(cell) = cells().find(|cell| is_ambiguous(cell, thousands)).filter(|_| pointed.is_empty()) {
             let plain = cell.replace(['.', ','], "");
-            ledger.guess(say!("Write the weight {cell} as {plain}, unless it is a decimal number."));
+            ledger.guess(Answer::advice(say!("Write the weight {cell} as {plain}, unless it is a decimal number.")));
         }
     }
 }

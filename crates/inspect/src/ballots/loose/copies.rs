@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
+use crate::ask::{Answer, Argument};
 use crate::ballots::{BallotSet, quoted_names};
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
@@ -61,8 +62,8 @@ impl BallotSet {
             {
                 let question = say!("“{}” has the same ballots as “{}”. Is it a copy?", name(*input), name(first));
                 let ways = [
-                    say!("If so, leave it out."),
-                    say!("--column station=file    no, each file is a station of its own"),
+                    Answer::advice(say!("If so, leave it out.")),
+                    Answer::new([Argument::column("station", "file")], say!("no, each file is a station of its own")),
                 ];
                 return ledger.ask(&files.display_name, question, ways);
             }

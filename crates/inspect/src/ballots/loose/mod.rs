@@ -10,6 +10,7 @@ use saylau_tally::message::say;
 use super::contests::Election;
 use super::{BallotContext, BallotSet, Stop};
 use crate::DraftKind;
+use crate::ask::{Answer, Argument};
 use crate::describe::words::{has, is_second};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
@@ -38,7 +39,10 @@ impl LooseEnds<'_> {
                 [(file, "file"), (file + 1, "folder")].into_iter().filter(|(at, _)| read.files.told[*at].is_none())
             {
                 if let Some((role, _)) = read.roles_of(at, table, self.election, &self.within[table]).first() {
-                    ledger.guess(say!("--column {}={name}    the name of a file counts as a place", role.option()));
+                    ledger.guess(Answer::new(
+                        [Argument::column(role.option(), name)],
+                        say!("the name of a file counts as a place"),
+                    ));
                 }
             }
             self.check_parties(table, ledger);
@@ -128,8 +132,11 @@ impl LooseEnds<'_> {
         let is_one = self.election.contests.len() == 1 && self.election.contests[0].papers.len() == 1;
         if let Some(name) = names.values.iter().find(|name| has_first && is_second(name)) {
             let ways = [
-                say!("--second-round FILE --second-date DAY    yes: name it here, and not among the other files"),
-                say!("If not, rename it."),
+                Answer::new(
+                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
+                    say!("yes: name it here, and not among the other files"),
+                ),
+                Answer::advice(say!("If not, rename it.")),
             ];
             ledger.ask(&files.display_name, say!("Is “{}” the second round?", visible(name)), ways);
         } else if let Some(at) = (0..2).filter(|_| is_one).find(has_two) {

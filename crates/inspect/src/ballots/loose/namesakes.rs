@@ -7,6 +7,7 @@ use saylau_tally::message::say;
 
 use super::LooseEnds;
 use crate::Role;
+use crate::ask::{Answer, Argument};
 use crate::ballots::quoted_names;
 use crate::ballots::table::Column;
 use crate::draft::options::visible;
@@ -31,8 +32,8 @@ impl LooseEnds<'_> {
                 let question =
                     say!("“{name}” has two codes under “{}”. Are these two candidates?", codes.display_name());
                 let ways = [
-                    say!("--column choice={at}    yes: count by the codes"),
-                    say!("--column none={at}    no, it is one"),
+                    Answer::new([Argument::column("choice", &at)], say!("yes: count by the codes")),
+                    Answer::new([Argument::column("none", at)], say!("no, it is one")),
                 ];
                 ledger.ask(&read.files.display_name, question, ways);
             }

@@ -9,20 +9,20 @@ use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::distance;
 use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::{Message, say};
-use saylau_tally::text::quoted_word;
 
 use super::{Meaning, NameResolver, PriorKnowledge};
 use crate::DraftKind;
 use crate::RowFilter;
+use crate::ask::{Answer, Argument};
 use crate::ballots::lists::Candidate;
-use crate::ballots::{BallotContext, Stop, lines};
+use crate::ballots::{BallotContext, Stop};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
 use crate::ledger::filter_option;
 use crate::ledger::{Ledger, outcome_fingerprint};
-use crate::near::{Sketch, folded_words};
 use crate::near::differ_by_label;
 use crate::near::meant_by;
+use crate::near::{Sketch, folded_words};
 
 /// The most doubtful values that are reported at once.
 const MOST_REPORTED: usize = 8;
@@ -150,9 +150,10 @@ impl NameResolver<'_> {
         // ballot.
         if let Some(count) = self.swallowed_lines(first.name) {
             let question = say!("A quote in this row makes one cell of {count} lines. Is it a stray one?");
-            let way =
-                say!("If so, remove it from the file: no option can settle this. Otherwise put the name on one line.");
-            return Err(BallotContext { file, ..self.asking.clone() }.ask(question, lines(vec![way])));
+            let way = Answer::advice(say!(
+                "If so, remove it from the file: no option can settle this. Otherwise put the name on one line."
+            ));
+            return Err(BallotContext { file, ..self.asking.clone() }.ask(question, vec![way]));
         }
         let files = [file].into_iter().chain(std::iter::repeat(self.asking.file.clone()));
         for (doubt @ Doubt { name, why, .. }, file) in doubts.iter().zip(files) {
@@ -231,30 +232,30 @@ impl NameResolver<'_> {
         cells.find(has_rows).map(|cell| cell.lines().count())
     }
 
-    /// The command-line options that would resolve a doubt, one per line.
-    fn ways(&self, Doubt { name, meant, may_stand, .. }: &Doubt) -> Message {
-        let same = |meant: &str| quoted_word(&format!("{name}={meant}"));
-        let answers = ["Yes", "No"].map(|answer| say!("--same {}    another word for this answer", same(answer)));
+    /// The command-line options that would resolve a doubt.
+    fn ways(&self, Doubt { name, meant, may_stand, .. }: &Doubt) -> Vec<Answer> {
+        let same = |meant: &str| Argument::same(name, meant);
+        let answers = ["Yes", "No"].map(|answer| Answer::new([same(answer)], say!("another word for this answer")));
         let spelling = match meant {
             _ if self.asking.choices.answers() => answers.to_vec(),
             _ if words::answer(name) == Some(true) => {
-                vec![say!("--same {}    votes for NAME, who stands alone", same("NAME"))]
+                vec![Answer::new([same("NAME")], say!("votes for NAME, who stands alone"))]
             }
             _ if words::answer(name) == Some(false) => {
-                vec![say!("{}    votes against all candidates", format!("--same {}", same(AGAINST_ALL)))]
+                vec![Answer::new([same(AGAINST_ALL)], say!("votes against all candidates"))]
             }
-            Some(meant) => vec![say!("--same {}    another spelling of this name", same(meant))],
-            None => vec![say!("--same {}    another spelling of NAME", same("NAME"))],
+            Some(meant) => vec![Answer::new([same(meant)], say!("another spelling of this name"))],
+            None => vec![Answer::new([same("NAME")], say!("another spelling of NAME"))],
         };
-        let invalid = say!("--invalid {}    a spoilt ballot", quoted_word(name));
+        let invalid = Answer::new([Argument::invalid(name)], say!("a spoilt ballot"));
         let mut ways = if meant.is_some() { [spelling, vec![invalid]] } else { [vec![invalid], spelling] }.concat();
-        ways.extend(may_stand.then(|| say!("--same {}    a candidate or list of this name", same(name))));
-        ways.extend(self.skip_options(name).map(|options| say!("{}    leave these rows out", options)));
-        lines(ways)
+        ways.extend(may_stand.then(|| Answer::new([same(name)], say!("a candidate or list of this name"))));
+        ways.extend(self.skip_options(name).map(|options| Answer::new(options, say!("leave these rows out"))));
+        ways
     }
 
     /// The options that leave out the rows with `name`, if it fills a whole cell there.
-    fn skip_options(&self, name: &str) -> Option<String> {
+    fn skip_options(&self, name: &str) -> Option<BTreeSet<Argument>> {
         let mut options = BTreeSet::new();
         for part in &self.contest.parts {
             let read = &self.all[part.table];
@@ -267,7 +268,7 @@ impl NameResolver<'_> {
                     .map(|cell| filter_option(&read.files.headers, at, cell, RowFilter::skip)),
             );
         }
-        (!options.is_empty()).then(|| Vec::from_iter(options).join(" "))
+        (!options.is_empty()).then_some(options)
     }
 
     /// The location, as `file:line`, of the first ballot for `name`.

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use saylau_cvr::votes_in;
 use saylau_statement::compile::{BallotSource, CsvDialect, list, text};
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 use saylau_tally::text::Language;
 
 use super::super::options::can_be_id;
@@ -44,11 +44,7 @@ pub(crate) fn from_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hint
         let question = say!(
             "protocols can check the ballots of one contest only; leave this file out, or add it to election.toml with use = \"check\""
         );
-        return Err(DraftError::Unclear {
-            file: file.path.display().to_string(),
-            question,
-            readings: Message::default(),
-        });
+        return Err(DraftError::ask(file.path.display().to_string(), question, []));
     }
     let files = [found.files, &placed.files].concat();
     let mut writer = Writer { has_ballots: true, ..Writer::default() };
