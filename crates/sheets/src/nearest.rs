@@ -31,17 +31,7 @@ const PART: usize = 4;
 /// How many characters must be inserted, removed or replaced to make `b` of `a`.
 #[doc(hidden)]
 pub fn distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut previous: Vec<usize> = (0..=b.len()).collect();
-    for (row, from) in a.chars().enumerate() {
-        let mut current = vec![row + 1];
-        for (column, to) in b.iter().enumerate() {
-            let replaced = previous[column] + usize::from(from != *to);
-            current.push(replaced.min(previous[column + 1] + 1).min(current[column] + 1));
-        }
-        previous = current;
-    }
-    previous[b.len()]
+    strsim::levenshtein(a, b)
 }
 
 #[cfg(test)]
