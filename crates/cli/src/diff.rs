@@ -18,8 +18,7 @@ use crate::arguments::Lang;
 use crate::drafting::{WithOptions, of_files};
 use crate::exit::{Exit, Failure};
 use crate::inspect::{Opening, Told};
-use crate::messages::readable_json;
-use crate::messages::{MessageFormat, say_rows};
+use crate::messages::{MessageFormat, readable_json, say_rows};
 use crate::tally::say_what_was_read;
 
 const EXAMPLE: &str = "\

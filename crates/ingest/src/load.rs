@@ -26,12 +26,11 @@ use crate::doubts::{
 };
 use crate::grouped::{Digests, DraftHints, Grouped};
 use crate::inputs::{Inputs, RowCounts};
-use crate::premises;
 use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
-use crate::{below, corrections, described, register, unstated, withdrawals};
+use crate::{below, corrections, described, premises, register, unstated, withdrawals};
 use saylau_ballots::Scanner;
 use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
 use saylau_sheets::error::{Error, ErrorKind};

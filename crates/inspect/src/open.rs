@@ -21,7 +21,6 @@ use saylau_statement::{Paper, Statement};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
-use crate::Role;
 use crate::export::Export;
 use crate::given::{self, AssignedRole};
 use crate::profiles::with_display_names;
@@ -29,7 +28,7 @@ use crate::questions::stray_quote;
 use crate::register::Register;
 use crate::totals::headed;
 use crate::totals::said::{RowOptionEffects, RowOptions};
-use crate::{BYTES, DraftChoices, InspectOptions, LONG_TABLE_SAMPLE_BYTES, TallyError, files, stated};
+use crate::{BYTES, DraftChoices, InspectOptions, LONG_TABLE_SAMPLE_BYTES, Role, TallyError, files, stated};
 
 /// How many bytes at the start of a file are used to detect its type.
 const HEAD_BYTES: u64 = 256 << 10;

@@ -12,7 +12,10 @@ use std::path::{Path, PathBuf};
 use crate::ask::{Answer, Argument};
 use crate::draft::in_memory_input;
 use crate::shown::Shown;
-use crate::{Controls, law_toml};
+use crate::{
+    Controls, Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, law_toml, parts,
+    shown, tables,
+};
 use jiff::civil::Date;
 use saylau_ingest::grouped::{Digests, Grouped};
 use saylau_ingest::{Loaded, Options};
@@ -32,9 +35,6 @@ use crate::ledger::Ledger;
 use crate::originals::Originals;
 use crate::taken::TableRoles;
 use crate::told::{ColumnOption, RowFilter};
-use crate::{
-    Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, parts, shown, tables,
-};
 
 /// The input files together with all the user's options.
 #[derive(Clone)]

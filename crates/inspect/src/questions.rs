@@ -13,12 +13,11 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
 use crate::ask::{self, Answer, Argument};
-use crate::given;
 use crate::open::OpenTable;
 use crate::register::Register;
 use crate::shown::{self, sanitized};
 use crate::taken::TableReading;
-use crate::{DraftChoices, DraftError, DraftKind, TallyError, stated};
+use crate::{DraftChoices, DraftError, DraftKind, TallyError, given, stated};
 
 /// The most characters of a row that a question quotes.
 const MAX_QUOTED_CHARS: usize = 60;

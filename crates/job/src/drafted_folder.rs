@@ -20,8 +20,7 @@ use saylau_tally::message::say;
 
 use crate::election_folder::{Copies, NewParents, TOML, fill, link_or_copy};
 use crate::history::{Digests, HISTORY, History};
-use crate::paths::cannot;
-use crate::paths::{nameless, result_beside};
+use crate::paths::{cannot, nameless, result_beside};
 use crate::replaced::results_near;
 use crate::{Counted, Error, continued_folder};
 

@@ -2,11 +2,9 @@
 
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};
-use saylau_inspect::Controls;
-use saylau_inspect::law_toml;
 use saylau_inspect::{
-    ByProfile, Decisions, DraftChoices, DraftError, FirstRows, Hints, InspectOptions, Members, Plan, Profile, Purpose,
-    Request, TallyError, View, Voters, continued, first_rows, plan, view,
+    ByProfile, Controls, Decisions, DraftChoices, DraftError, FirstRows, Hints, InspectOptions, Members, Plan, Profile,
+    Purpose, Request, TallyError, View, Voters, continued, first_rows, law_toml, plan, view,
 };
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
@@ -16,8 +14,7 @@ use crate::election::Holds;
 use crate::election_folder::TOML;
 use crate::history::in_memory;
 use crate::settings::Settings;
-use crate::typed_paper;
-use crate::{Election, Error, edition_named, guards, input};
+use crate::{Election, Error, edition_named, guards, input, typed_paper};
 
 /// A plan, and the store in which its files are.
 pub struct Planned {

@@ -3,8 +3,7 @@
 use std::str::FromStr;
 
 use saylau_ballots::Scanner;
-use saylau_inspect::Controls;
-use saylau_inspect::{Decisions, DraftChoices, DraftKind, DraftRule, Hints, RowFilter, Voters};
+use saylau_inspect::{Controls, Decisions, DraftChoices, DraftKind, DraftRule, Hints, RowFilter, Voters};
 use saylau_sheets::form::Keep;
 use saylau_tally::message::{Message, say};
 

@@ -9,10 +9,9 @@ use rustc_hash::FxHashMap;
 pub use self::groups::Groups;
 use self::written::{NumberFormat, holds_year, is_time, parse_number};
 
-use crate::parties;
 use crate::tolerance::{BULK, HALF, NEARLY_ALL, NEGLIGIBLE, Ratio, THIRD, THREE_QUARTERS, percent, ratio};
 use crate::words::{self, Account, Header, Word};
-use crate::{ROWS, index};
+use crate::{ROWS, index, parties};
 
 /// A cell parsed as a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -17,12 +17,10 @@ use crate::counts::one_count;
 use crate::files::File;
 use crate::grid::{Class, ColumnBuilder, Grid};
 use crate::hints::ColumnHints;
-use crate::parties;
 use crate::tolerance::{ALL_BUT_SLIPS, FEW, THIRD, TWO_THIRDS, Tolerance, ratio};
-use crate::turned;
 use crate::unpivot::side_by_side;
 use crate::words::{self, Account, Header, Word};
-use crate::{ROWS, index};
+use crate::{ROWS, index, parties, turned};
 
 /// What a table counts, according to its title.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

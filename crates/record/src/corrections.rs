@@ -12,8 +12,7 @@ use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::text::Id;
 
-use crate::difference::Difference;
-use crate::difference::{difference, json_difference};
+use crate::difference::{Difference, difference, json_difference};
 use crate::error::Error;
 use crate::record::Record;
 

@@ -9,10 +9,9 @@ use serde_json::{Map, Value, json};
 
 use saylau_tally::law::{self, ContestResult, decide_election};
 
-use crate::canonical;
 use crate::corrections::Corrections;
-use crate::digest;
 use crate::record::{Edition, Record};
+use crate::{canonical, digest};
 
 /// Puts the JSON of an election in today's form.
 pub(crate) fn renew_election(election: &mut Value) {

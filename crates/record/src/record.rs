@@ -20,18 +20,15 @@ use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::text::Id;
 
-use crate::canonical;
 use crate::corrections::Corrections;
 use crate::difference::Difference;
-use crate::digest;
-use crate::earlier;
 use crate::error::Error;
-use crate::fit;
 use crate::previous::Previous;
 use crate::reading::{self, Stored};
 use crate::result_file::result_file;
 use crate::secrecy::Secrecy;
 use crate::tree::Root;
+use crate::{canonical, digest, earlier, fit};
 
 /// What a record calls its own form.
 pub const FORMAT: &str = "saylau-record-1";

@@ -5,11 +5,10 @@
 //! Windows, it goes by their age.
 
 use std::fs::{self, File, TryLockError};
-use std::io;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{io, thread};
 
 use tempfile::TempDir;
 

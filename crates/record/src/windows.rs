@@ -4,10 +4,9 @@
 //! as scanners for viruses and indexers have every new file for a moment. All of this compiles everywhere, and is tested everywhere.
 
 use std::fs::{self, File, OpenOptions};
-use std::io;
 use std::path::Path;
-use std::thread;
 use std::time::Duration;
+use std::{io, thread};
 
 use crate::digest::sha256;
 

@@ -4,17 +4,15 @@
 //! pulls the plug finds the old result, or none, but never half of one; on Linux a former result and the new one change places in one
 //! move.
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use crate::bundle::{Bundle, Form};
-use crate::digest;
 use crate::error::Error;
 use crate::left_behind::is_left_behind;
 use crate::result_file::result_file;
-use crate::signatures;
 use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder, write_file};
+use crate::{digest, signatures};
 use saylau_tally::message::{Message, say};
 
 /// What was written.

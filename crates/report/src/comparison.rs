@@ -15,13 +15,12 @@ use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
 
 use crate::findings_csv;
-use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::record::{Record, record_at};
 use saylau_record::result_file::result_file;
-use saylau_record::results_csv;
 use saylau_record::signatures::{SignatureFiles, Signatures};
 use saylau_record::state::State;
+use saylau_record::{digest, results_csv};
 
 /// What differs between two results.
 #[derive(Clone, Debug, Serialize)]

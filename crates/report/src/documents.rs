@@ -10,22 +10,18 @@ use saylau_tally::finding::{Code, Finding, SetAside, Severity};
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Id;
 
-use crate::findings_csv;
-use crate::html;
+use crate::{findings_csv, html};
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
 use saylau_record::canonical::LARGEST;
 use saylau_record::certification::Certification;
 use saylau_record::corrections::Corrections;
-use saylau_record::digest;
 use saylau_record::disclosure::{self, Disclosed};
 use saylau_record::error::Error;
 use saylau_record::record::{Digests, FORMAT, Record, record_at};
-use saylau_record::rejected_csv;
 use saylau_record::result_file::result_file;
-use saylau_record::results_csv;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
-use saylau_record::tree;
 use saylau_record::write::Written;
+use saylau_record::{digest, rejected_csv, results_csv, tree};
 
 /// What the result of an election looks like in a folder.
 pub(crate) static ELECTION: Form = Form {

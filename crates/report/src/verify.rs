@@ -15,10 +15,9 @@ use saylau_tally::commission::Commission;
 use saylau_tally::count::{ContestCount, ContestSums, StationCount};
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::{Acceptance, Code, Severity, Source};
-use saylau_tally::law;
 use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::relations;
 use saylau_tally::text::{Id, Language, Text, is_of_file_manager};
+use saylau_tally::{law, relations};
 
 use crate::documents::{self, Documents, ELECTION, SECOND_PROGRAM, disclosed};
 use crate::findings_csv::{self, OfStation};
@@ -28,24 +27,17 @@ use crate::signing::signed_by;
 use crate::terminal::summary::who_won;
 use crate::view::titles;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS, outputs};
-use saylau_record::canonical;
-use saylau_record::cell;
 use saylau_record::certification::{self, Certification};
-use saylau_record::corrections;
 use saylau_record::difference::{Difference, difference, json_difference};
-use saylau_record::digest;
 use saylau_record::disclosure::Disclosed;
 use saylau_record::error::Error;
 use saylau_record::known::{Backing, Known};
 use saylau_record::left_behind::is_left_behind;
 use saylau_record::reading::{self, PROGRAM, Stored, Unread};
 use saylau_record::record::{Edition, FindingsRecord, Record};
-use saylau_record::rejected_csv;
 use saylau_record::result_file::result_file;
-use saylau_record::results_csv;
-use saylau_record::secrecy;
 use saylau_record::signatures::{self, SignatureFiles, Signatures};
-use saylau_record::tree;
+use saylau_record::{canonical, cell, corrections, digest, rejected_csv, results_csv, secrecy, tree};
 use saylau_words::Words;
 
 /// What a verification found.

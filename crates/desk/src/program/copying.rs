@@ -1,10 +1,9 @@
 //! The copy of an evening on a stick, say: its files, its results, and the signatures beside them.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
+use std::{fs, io};
 
 use saylau_record::put_files::put_files;
 use saylau_record::staging::parent;

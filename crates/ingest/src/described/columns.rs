@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_definition::{ContestOf, Purpose, Rule};
+use saylau_definition::{ContestOf, ElectionFile, Purpose, Rule};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::Sheet;
@@ -15,7 +15,6 @@ use toml::Spanned;
 use super::interner::Interner;
 use super::rows::Context;
 use super::select::{MatchedColumn, select};
-use saylau_definition::ElectionFile;
 
 /// The indices of the columns that name a row's contest, station, region and constituency.
 #[derive(Clone, Debug)]

@@ -4,8 +4,7 @@ use saylau_ingest::Loaded;
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Id;
-use toml_edit::{InlineTable, Table};
-use toml_edit::{Item, Value, value};
+use toml_edit::{InlineTable, Item, Table, Value, value};
 
 use super::text::{ElectionText, inner, name, number, tables};
 use super::{Election, is_same_file, refused};

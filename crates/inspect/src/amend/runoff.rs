@@ -11,8 +11,7 @@ use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 
 use super::candidates::name;
-use super::text::is_of_totals;
-use super::text::{self, ElectionText, day, inner, number, tables};
+use super::text::{self, ElectionText, day, inner, is_of_totals, number, tables};
 use super::withdrawals::withdrawn_option;
 use super::{Election, has_gaps, is_second, refused};
 use crate::ask::{Answer, Argument};

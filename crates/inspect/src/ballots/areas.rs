@@ -5,9 +5,8 @@ use std::cmp::Reverse;
 use saylau_statement::compile::ColumnSource;
 
 use super::{BallotContext, BallotSet};
-use crate::DraftKind;
-use crate::Role;
 use crate::describe::words;
+use crate::{DraftKind, Role};
 
 /// Per mille of ballots that must choose a name found in one place only, for that place to be a constituency. The rest
 /// allows for namesakes and unrecognised words for spoilt ballots.

@@ -12,8 +12,7 @@ use saylau_tally::message::{Message, say};
 
 use super::lists::{Candidate, List};
 use super::names::{self, Meaning, Paper};
-use super::table::Column;
-use super::table::{ALL, NEARLY_ALL};
+use super::table::{ALL, Column, NEARLY_ALL};
 use super::{BallotContext, BallotSet, Stop, areas, quoted_names, roles};
 use crate::Role;
 use crate::ask::{Answer, Argument};

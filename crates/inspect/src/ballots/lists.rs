@@ -13,21 +13,19 @@ use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::read_whole;
 use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
-use saylau_statement::Paper;
 use saylau_statement::compile::CsvDialect;
-use saylau_statement::documented;
+use saylau_statement::{Paper, documented};
 use saylau_tally::message::{Message, say};
 
 use self::facts::FactColumns;
 pub(crate) use self::facts::{Facts, Withdrawal};
-use crate::InspectOptions;
-use crate::Role;
 use crate::ask::Answer;
 use crate::describe::heads::{self, Head};
 use crate::describe::words::{self, has_digit, suggested_role};
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
 use crate::questions::{stray_quote, wrong_length};
+use crate::{InspectOptions, Role};
 
 /// A small table read fully into memory, such as a list of candidates or a voter roll.
 pub(crate) struct List {

@@ -14,10 +14,9 @@ use saylau_tally::message::say;
 
 use super::table::{Column, NEARLY_ALL, Table};
 use super::{BallotContext, Stop, marks};
-use crate::DraftKind;
-use crate::Role;
 use crate::ask::{Answer, Argument};
 use crate::describe::words::{self, has_digit, suggested_role};
+use crate::{DraftKind, Role};
 
 /// With this many ballots, a pattern such as everyone in a station choosing alike is not chance.
 const MANY: u64 = 20;

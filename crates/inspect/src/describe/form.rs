@@ -14,12 +14,11 @@ use super::grids::{self, Grid};
 use super::header::Numbered;
 use super::questions::{self, RanksOrScores, is_voted_on};
 use super::voters::Voters;
-use crate::Role;
 use crate::ask::{Answer, Argument};
 use crate::ballots::Hints;
 use crate::describe::words::{counts, has, is_all, suggested_role};
 use crate::draft::options::{role, visible};
-use crate::{DraftChoices, DraftError};
+use crate::{DraftChoices, DraftError, Role};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];

@@ -14,10 +14,9 @@ use super::form::ONE_ROW_EACH_PERCENT;
 use super::grids::{self, Cell, Grid};
 use super::header::Numbered;
 use super::ranks::rank_in;
-use crate::DraftChoices;
-use crate::Role;
 use crate::ballots::Hints;
 use crate::describe::words::{counts, has, is, is_all, is_marked, is_unanswered, suggested_role};
+use crate::{DraftChoices, Role};
 
 /// The title used for a contest that has no heading.
 pub(crate) const UNTITLED: &str = "contest";

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use saylau_reading::Verdict;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Header, is_constituency};
-use saylau_reading::{Contest, read};
+use saylau_reading::{Contest, Verdict, read};
 use saylau_sheets::input::InputPath;
 use saylau_tally::law::Edition;
 use saylau_tally::message::say;
@@ -14,8 +13,7 @@ use super::Part;
 use crate::amend::refused;
 use crate::ask::{Answer, Argument};
 use crate::describe::heads::Head;
-use crate::describe::words::match_key;
-use crate::describe::words::{has, is_second};
+use crate::describe::words::{has, is_second, match_key};
 use crate::draft::options::role;
 use crate::open::{self, OpenTable};
 use crate::plan::Request;

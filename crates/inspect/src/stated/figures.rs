@@ -12,8 +12,7 @@ use saylau_reading::grid::{Aside, Class};
 use saylau_reading::invariants::Misfit;
 use saylau_reading::words::Account;
 use saylau_reading::{Contest, Reading};
-use saylau_statement::Meaning;
-use saylau_statement::Vote;
+use saylau_statement::{Meaning, Vote};
 use saylau_tally::message::{Message, say};
 
 use super::rows::Rows;

@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::words::Word;
-use saylau_columns::words::{begins_total, ends_in_total, key};
+use saylau_columns::words::{Word, begins_total, ends_in_total, key};
 use saylau_tally::message::{Message, say};
 
 use crate::ask::{Answer, Argument};

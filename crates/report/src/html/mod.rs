@@ -15,11 +15,10 @@ use std::borrow::Borrow;
 use std::fmt::Write as _;
 
 use askama::Template;
-use saylau_tally::text::is_control;
+use saylau_tally::text::{Id, Language, is_control};
 
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::text::{Id, Language};
 
 use crate::terminal::summary;
 use crate::view::chamber::Chamber;
@@ -38,8 +37,7 @@ use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_record::state::{Progress, State};
-use saylau_words::numbers;
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, numbers};
 
 pub(crate) use proof::{heading as proof_heading, render as render_proof};
 pub use slips::audit_slips;

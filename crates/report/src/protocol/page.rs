@@ -13,12 +13,11 @@ use crate::documents::Documents;
 use crate::signing::first_failure;
 use crate::verify::verify;
 use crate::verify_vote::is_vote;
-use saylau_record::digest;
 use saylau_record::error::Error;
-use saylau_record::reading;
 use saylau_record::record::Record;
 use saylau_record::result_file::result_file;
 use saylau_record::signatures::Signatures;
+use saylau_record::{digest, reading};
 
 #[derive(Template)]
 #[template(path = "protocol.html")]

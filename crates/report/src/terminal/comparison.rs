@@ -9,12 +9,10 @@ use crate::comparison::{
     ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Held,
 };
 use crate::view::corrections::place_in;
-use crate::view::titles;
-use crate::view::{standing, status};
+use crate::view::{standing, status, titles};
 use saylau_record::record::Record;
-use saylau_words::numbers;
 use saylau_words::wording::Names;
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, numbers};
 
 /// How many stations of a contest, or findings, are said one by one.
 pub(super) const IN_FULL: usize = 20;

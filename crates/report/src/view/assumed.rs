@@ -4,11 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_record::record::{ALWAYS_LISTED, Record};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::LaterCode;
-use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
-use saylau_tally::text::visible;
-use saylau_tally::text::{Id, Language};
+use saylau_tally::text::{Id, Language, visible};
 use saylau_words::{Values, Words};
 
 use crate::findings_csv;

@@ -13,18 +13,14 @@ use crate::view::accounts::{self, AccountRow};
 use crate::view::closeness::{self, Certain};
 use crate::view::map::MapView;
 use crate::view::near_bar::{Lens, NearBar};
-use crate::view::palette;
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
 use crate::view::regions::{RegionTable, all_ballots};
-use crate::view::standing;
 use crate::view::steps::{self, Block};
-use crate::view::{rounds, titles};
+use crate::view::{palette, rounds, standing, titles};
 use saylau_record::record::Record;
-use saylau_words::citation;
-use saylau_words::numbers;
 use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, citation, numbers};
 
 /// One contest on the page.
 pub(crate) struct ContestView {

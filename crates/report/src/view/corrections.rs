@@ -12,9 +12,8 @@ use saylau_tally::text::Id;
 use crate::view::titles::place;
 use saylau_record::corrections::Corrections;
 use saylau_record::record::Record;
-use saylau_words::numbers;
 use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, numbers};
 
 /// The corrections of a record.
 pub(crate) struct CorrectionsView {

@@ -6,9 +6,8 @@ use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Severity;
 use saylau_words::{Values, Words, numbers};
 
-use crate::view::accounts;
 use crate::view::decided::LeftOut;
-use crate::view::places;
+use crate::view::{accounts, places};
 
 /// A figure with the words around it.
 pub(crate) struct Fact {

@@ -9,14 +9,12 @@ use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, Que
 
 use crate::view::chamber::Chamber;
 use crate::view::contest::{colour_of, is_open};
-use crate::view::decided;
 use crate::view::near_bar::NearBar;
-use crate::view::{assumed, rounds, standing, titles};
+use crate::view::{assumed, decided, rounds, standing, titles};
 use saylau_record::record::Record;
 use saylau_record::state::State;
-use saylau_words::numbers;
 use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, numbers};
 
 /// The first words of a result.
 #[derive(Default)]

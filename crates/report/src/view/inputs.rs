@@ -10,9 +10,8 @@ use crate::view::assumed;
 use crate::view::mappings::MappingsView;
 use crate::view::titles::place;
 use saylau_record::record::{FindingsRecord, Record};
-use saylau_words::numbers;
 use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, numbers};
 
 /// What the page says about its sources.
 pub(crate) struct InputsView {

@@ -9,9 +9,8 @@ use saylau_tally::finding::Finding;
 use saylau_tally::law::{Certainty, Edition, certainty};
 use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::{Id, Language};
-use saylau_words::Words;
 use saylau_words::wording::{self, Names};
-use saylau_words::{citation, numbers};
+use saylau_words::{Words, citation, numbers};
 
 use crate::terminal::summary;
 use crate::view::{contest, decided, rounds, standing, titles};

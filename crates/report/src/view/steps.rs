@@ -2,9 +2,8 @@
 
 use saylau_tally::outcome::{Step, Value};
 
-use saylau_words::citation;
 use saylau_words::wording::{self, Names};
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, citation};
 
 /// A piece of the way from the count to the outcome.
 pub(crate) enum Block {

@@ -2,11 +2,9 @@
 //! by a procedure set locally (Art. 89(2)).
 
 use super::ballot::{Ballot, Course};
-use super::base::in_boxes;
-use super::base::{decide_on, determined, subjects};
+use super::base::{decide_on, determined, in_boxes, subjects};
 use super::edition::{Provision, SingleList};
-use super::entitled::entitled_since;
-use super::entitled::{entitled, figure_missing};
+use super::entitled::{entitled, entitled_since, figure_missing};
 use super::lists::Lists;
 use super::most_votes::{leading, most_votes};
 use super::referendum::{adopted, enough};

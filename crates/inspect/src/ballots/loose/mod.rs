@@ -9,7 +9,6 @@ use saylau_tally::message::say;
 
 use super::contests::Election;
 use super::{BallotContext, BallotSet, Stop};
-use crate::DraftKind;
 use crate::ask::{Answer, Argument};
 use crate::describe::words::{has, is_second};
 use crate::draft::Assumed;
@@ -17,7 +16,7 @@ use crate::draft::options::visible;
 use crate::ledger::{self, Ledger};
 use crate::plan::Request;
 use crate::told::shell_word;
-use crate::{DraftRule, Role};
+use crate::{DraftKind, DraftRule, Role};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(super) struct LooseEnds<'l> {

@@ -11,18 +11,14 @@ use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::{Message, say};
 
 use super::{Meaning, NameResolver, PriorKnowledge};
-use crate::DraftKind;
-use crate::RowFilter;
 use crate::ask::{Answer, Argument};
 use crate::ballots::lists::Candidate;
 use crate::ballots::{BallotContext, Stop};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
-use crate::ledger::filter_option;
-use crate::ledger::{Ledger, outcome_fingerprint};
-use crate::near::differ_by_label;
-use crate::near::meant_by;
-use crate::near::{Sketch, folded_words};
+use crate::ledger::{Ledger, filter_option, outcome_fingerprint};
+use crate::near::{Sketch, differ_by_label, folded_words, meant_by};
+use crate::{DraftKind, RowFilter};
 
 /// The most doubtful values that are reported at once.
 const MOST_REPORTED: usize = 8;
