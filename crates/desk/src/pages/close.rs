@@ -150,6 +150,13 @@ pub struct Written {
     pub pdf: bool,
 }
 
+impl Written {
+    /// Until somebody signs with a key, the commission may be one that signs by hand.
+    fn has_signatures(&self) -> bool {
+        self.members.iter().any(|(_, has_signed)| *has_signed)
+    }
+}
+
 /// A sheet by one name, as a form has it.
 pub fn named(sheet: &SheetId) -> String {
     format!("{} {}", sheet.contest, sheet.station)
