@@ -21,7 +21,8 @@ fn an_unknown_mark_is_never_a_candidate() {
 #[test]
 fn votes_against_a_sole_candidate_elect_nobody() {
     for table in [&ballots(&[("Ash", 4), ("Against", 7)]), "candidate,votes\nAsh,4\nAgainst,7\n"] {
-        let election = Election::of(&CLUB, table);
+        Election::of(&CLUB, table).asks(&[], "use --rule majority");
+        let election = Election::of(&MAJORITY, table);
         election.asks(&[], "Against=Against all");
         let run = election.certify(&["--same=Against=Against all"]).run;
         assert!(run.code == Some(0) && !run.stdout.contains("Ash is elected"), "{}", run.said());
@@ -142,6 +143,8 @@ fn forms_are_read_by_their_ticks_alone() {
         "Who should chair?,Who should chair? - Display Order",
         &[("Ash,Ash|Elm", 3), ("Ash,Elm|Ash", 4), ("Elm,Elm|Ash", 2), ("Elm,Ash|Elm", 1)],
     );
+    let shown =
+        shown.trim_end().replace("ballot", "Timestamp,ResponseId").replace('\n', "\n1999-01-10 09:00:00,R_") + "\n";
     assert_eq!(Election::of(&CLUB, &shown).votes(&[]), "Ash 7, Elm 3");
 }
 

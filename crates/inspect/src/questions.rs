@@ -13,11 +13,12 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
 use crate::ask::{self, Answer, Argument};
+use crate::describe::words::answer;
 use crate::open::OpenTable;
 use crate::register::Register;
 use crate::shown::{self, sanitized};
 use crate::taken::TableReading;
-use crate::{DraftChoices, DraftError, DraftKind, TallyError, given, stated};
+use crate::{DraftChoices, DraftError, DraftKind, DraftRule, TallyError, given, stated};
 
 /// The most characters of a row that a question quotes.
 const MAX_QUOTED_CHARS: usize = 60;
@@ -331,4 +332,14 @@ pub(crate) fn lost_cells(open: &OpenTable) -> Option<Error> {
 pub(crate) fn wrong_length(path: &InputPath, line: u64, cells: usize, expected: usize) -> Error {
     let why = say!("the row has {cells} {cells|cell|cells}, and the header has {expected}");
     Error::new(ErrorKind::Syntax, format!("{}:{line}", path.display()), why).help(say!("Correct the file."))
+}
+
+/// The advice beside a question about votes against, if the rule would elect somebody in spite of them.
+pub(crate) fn veto_advice(name: &str, choices: &DraftChoices) -> Option<Answer> {
+    let advice = || {
+        Answer::advice(say!(
+            "Under --rule plurality, votes against all stop nobody. If they should, use --rule majority."
+        ))
+    };
+    (choices.rule == Some(DraftRule::Plurality) && answer(name) == Some(false)).then(advice)
 }

@@ -1735,8 +1735,8 @@ saylau_tally::message::texts! {
     "the blank ballots ({blank}) are taken to be among the invalid ones, and the outcome depends on it; if they are not, add them to the invalid ones"
         "бос бюллетеньдер ({blank}) жарамсыздардың ішінде деп есептелді, ал нәтиже осыған байланысты; олай болмаса, оларды жарамсыздарға қосыңыз"
         "пустые бюллетени ({blank}) сочтены частью недействительных, а от этого зависит итог; если это не так, прибавьте их к недействительным"
-    "{place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})"
-        "{place} жолында {votes} есептелді, ал дауыс беру тәсілдерінің қосындысы — {parts} (сәйкес келмейтін жолдар: {})"
+    "the row in {place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})"
+        "мына жолда ({place}) {votes} дауыс есептелді, ал дауыс беру тәсілдерінің қосындысы — {parts} (сәйкес келмейтін жолдар: {})"
         "в строке {place} учтено {votes}, а сумма по способам голосования – {parts} (строк с расхождением: {})"
     "“{header}” calls ballots with a choice invalid ({rows}), and the outcome depends on it. Are they?"
         "«{header}» бағанында таңдауы бар бюллетеньдер ({rows}) жарамсыз деп көрсетілген, ал нәтиже осыған байланысты. Олар жарамсыз ба?"
@@ -1768,4 +1768,7 @@ saylau_tally::message::texts! {
     "they are constituencies"
         "бұл – округтер"
         "это округа"
+    "Under --rule plurality, votes against all stop nobody. If they should, use --rule majority."
+        "--rule plurality ережесінде бәріне қарсы дауыстар сайлануға кедергі болмайды. Болуы керек болса, --rule majority көрсетіңіз."
+        "При --rule plurality голоса против всех не мешают избранию. Если должны мешать, укажите --rule majority."
 }

@@ -75,7 +75,13 @@ pub(super) fn add_choice_columns(
             choice.push(code, table.ballots[group]);
         }
         let [.., blank, several] = choice.ballots[..] else { return Err(Stop::NoBallots) };
-        if !asking.insists && 2 * blank > total {
+        let is_empty = |group| {
+            paper
+                .iter()
+                .map(|at| &table.columns[*at])
+                .all(|column| words::is_marked(&column.values[column.code(group)]) == Some(false))
+        };
+        if !asking.insists && 2 * blank > total && 2 * ballots(table, &is_empty) > total {
             return Err(Stop::NoBallots);
         }
         if several > (total / OVERVOTED_ONE_IN).max(TOLERATED_OVERVOTES) && asking.choices.votes_each.is_none() {

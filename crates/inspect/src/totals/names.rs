@@ -20,6 +20,7 @@ use crate::draft::options::{AGAINST_ALL, role, visible};
 use crate::ledger::Ledger;
 use crate::near::{Sketch, differ_by_label, folded_words};
 use crate::plan::{Purpose, Request};
+use crate::questions::veto_advice;
 use crate::shown::{column_word, joined, sanitized};
 use crate::told::RowFilter;
 use crate::{DraftKind, TallyError};
@@ -334,7 +335,7 @@ fn check_non_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
                 },
                 stands(),
             ];
-            ledger.ask(&paper.file(), sanitized(&question), ways);
+            ledger.ask(&paper.file(), sanitized(&question), ways.into_iter().chain(veto_advice(name, choices)));
         } else if is_account_name(name) && paper.changes_outcome(&others, paper.invalid()) {
             let question =
                 say!("“{name}” is counted as a candidate or list, and the outcome depends on it. What is it?");

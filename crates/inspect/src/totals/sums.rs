@@ -190,7 +190,7 @@ pub(super) fn check_ways(taken: &TableReading, ledger: &mut Ledger) {
             (table.place(table.lines[row]), table.columns[at].number(row), ways.sum_in(row));
         let place = format!("{}:{line}", taken.open.files[file].name);
         ledger.remark(sanitized(&say!(
-            "{place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})",
+            "the row in {place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})",
             others.len()
         )));
     }

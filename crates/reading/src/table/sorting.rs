@@ -401,7 +401,15 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
     };
     let step = (full.len() / SAMPLED_ROWS).max(1);
     let sample = full.iter().take(LEADING_ROWS).chain(full.iter().skip(LEADING_ROWS).step_by(step));
-    let sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
+    let mut sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
+    // The signatures below a short table may outnumber its figures.
+    let end = sample
+        .iter()
+        .rposition(|row| grid.row(*row, width).into_iter().any(looks_like_number))
+        .map_or(sample.len(), |last| last + 1);
+    if sample[end..].iter().any(|row| words::is_signature(&first_cell(grid, *row, width))) {
+        sample.truncate(end);
+    }
     // In a short table, skip the upper half, which may be headers.
     let sample = &sample[if sample.len() < SHORT_TABLE { sample.len() / 2 } else { 0 }..];
     let holds = |at: &usize| {

@@ -18,6 +18,7 @@ use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
 use crate::ledger::{Ledger, filter_option, outcome_fingerprint};
 use crate::near::{Sketch, differ_by_label, folded_words, meant_by};
+use crate::questions::veto_advice;
 use crate::{DraftKind, RowFilter};
 
 /// The most doubtful values that are reported at once.
@@ -246,6 +247,7 @@ impl NameResolver<'_> {
         let invalid = Answer::new([Argument::invalid(name)], say!("a spoilt ballot"));
         let mut ways = if meant.is_some() { [spelling, vec![invalid]] } else { [vec![invalid], spelling] }.concat();
         ways.extend(may_stand.then(|| Answer::new([same(name)], say!("a candidate or list of this name"))));
+        ways.extend(veto_advice(name, self.asking.choices));
         ways.extend(self.skip_options(name).map(|options| Answer::new(options, say!("leave these rows out"))));
         ways
     }
