@@ -104,3 +104,11 @@ fn a_rehearsal_keeps_the_law_and_has_no_ranked_ballots() {
     election.says("init b.csv --rule=instant-runoff --date=2026-12-28 --out=ranked", "election.toml");
     assert!(election.run("generate ranked --out=other").stderr.contains("ranked ballots cannot"));
 }
+
+#[test]
+fn the_table_of_a_runoff_is_held_to_its_own_day() {
+    let election = Election::of(&super::PRESIDENT, "station,Ash,Elm,Oak\n1,40,35,25\n2,41,33,20\n")
+        .and("--second-round=b.csv", "station,date,Ash,Elm\n1,1999-01-24,44,55\n2,1999-01-24,42,51\n");
+    assert_eq!(election.votes(&["--second-date=1999-01-24"]), "Ash 167, Elm 174, Oak 45");
+    election.asks(&["--second-date=1999-01-17"], "The day of voting is 1999-01-17");
+}

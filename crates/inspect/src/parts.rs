@@ -124,6 +124,8 @@ impl PartReader<'_> {
         }
         choices.columns.extend_from_slice(&part.columns);
         self.parts += 1;
+        // A runoff has a day of its own.
+        let day = choices.date.filter(|day| Some(*day) != self.request.choices.date).or(self.request.day);
         loop {
             let look = InspectOptions {
                 sheet: choices.sheet.as_deref(),
@@ -138,6 +140,7 @@ impl PartReader<'_> {
                 hints: &hints,
                 filters: filtered,
                 sheets: &part.sheets,
+                day,
                 ..self.request.clone()
             };
             let error = match plan_part(&request) {
