@@ -247,14 +247,28 @@ test("a folder is counted, and its downloaded election goes on with a runoff", a
   file("boxes/b.csv", [header, ...rows.slice(250), ""].join("\n"));
   await page.add(join(work, "boxes"));
   await page.fill(PRESIDENT);
-  const { election } = await sameAsTheCommand();
+  const { result, election } = await sameAsTheCommand();
   await page.click("#start-over");
   await page.awaits("#example-senate");
   await page.add(election.archive);
   await page.add(fixture("examples/president/second.csv", "second.csv"));
   await page.set("#use-1", "second-round");
   await page.fill({ "second-date": "1999-01-24" });
-  assert.equal((await sameAsTheCommand()).outcomes[1].kind, "elected");
+  const both = await sameAsTheCommand();
+  assert.equal(both.outcomes[1].kind, "elected");
+  run(`saylau verify ${result.folder} --inputs ${both.election.folder}`);
+  for (const inputs of [both.election.archive, both.election.folder]) {
+    await page.begin();
+    await page.add(result.archive);
+    await page.add(inputs);
+    assert.ok(await page.has("#verdict.verified"), inputs);
+  }
+});
+
+test("the law of 1998 holds on any day", async () => {
+  await page.add(file("lists.csv", "party,votes\nRiver,600\nHill,340\nLake,60\n"));
+  await page.fill({ kind: "majilis-list", date: "2026-12-01", law: "1998" });
+  assert.equal((await sameAsTheCommand()).record.edition.name, "1998");
 });
 
 test("a dropped result is verified, alone and with its election, and a forged one fails", async () => {
