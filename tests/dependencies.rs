@@ -1,7 +1,7 @@
 //! What the program stands on: each library is named with what it is for, and every licence is one of those allowed.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
@@ -32,6 +32,47 @@ fn imports(name: &str) -> BTreeSet<String> {
     let manifest = settings(&format!("crates/{name}/Cargo.toml"));
     let dependencies = manifest["dependencies"].as_table().unwrap().keys();
     dependencies.filter_map(|name| name.strip_prefix("saylau-")).map(str::to_owned).collect()
+}
+
+/// The Rust files in a folder and below it.
+fn sources(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let files = paths.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] });
+    files.filter(|file| file.extension().is_some_and(|ending| ending == "rs")).collect()
+}
+
+#[test]
+fn no_stage_of_inspect_uses_a_later_one() {
+    let page = read("docs/development/architecture.md");
+    let stages: Vec<&str> =
+        page.lines().filter_map(|line| Some(line.strip_prefix("| `")?.split_once("/` | ")?.0)).collect();
+    let folder = root().join("crates/inspect/src");
+    for file in
+        sources(&folder).into_iter().filter(|file| !file.ends_with("src/lib.rs") && !file.ends_with("src/texts.rs"))
+    {
+        let (path, text) = (file.strip_prefix(&folder).unwrap(), fs::read_to_string(&file).unwrap());
+        let own = stages
+            .iter()
+            .position(|stage| path.starts_with(stage))
+            .unwrap_or_else(|| panic!("{} is in no stage", path.display()));
+        let code = text.split("#[cfg(test)]").next().unwrap();
+        for rest in code.split("crate::").skip(1) {
+            let names = rest
+                .strip_prefix('{')
+                .and_then(|list| list.split('}').next())
+                .or_else(|| rest.split([':', ';']).next())
+                .unwrap();
+            for name in names.split(',').map(str::trim) {
+                assert!(
+                    stages[..=own].contains(&name) || ["texts", "Role", "Column"].contains(&name),
+                    "{} uses {name}",
+                    path.display()
+                );
+            }
+        }
+        let depth = path.components().count() - usize::from(path.ends_with("mod.rs"));
+        assert!(!code.contains(&"super::".repeat(depth)), "{} leaves its stage by `super`", path.display());
+    }
 }
 
 #[test]

@@ -3,42 +3,17 @@
 // In a test an unwrap that fails is a failed test.
 #![allow(clippy::unwrap_used)]
 
-mod audit;
-mod ballots;
 mod bench;
-mod calendar;
-mod chambers;
-mod cli;
-mod composition;
-mod corrections;
-mod deciding;
+mod certify;
 mod dependencies;
-mod describing;
-mod electorate;
-mod findings_doc;
 #[path = "../crates/report/tests/fit.rs"]
 mod fit;
-mod forms;
-mod inspect;
-mod law_cases;
-mod levels;
+mod import;
 mod library;
-mod limits;
-mod links;
-#[cfg(unix)]
-mod loose_ends;
 mod manual;
-mod one_way;
+mod parliament;
 mod program;
-mod publishers;
-mod ranked;
-mod released;
-mod second_program;
-mod secrecy;
-mod signatures;
-mod strangers;
-mod totals;
-mod vote_record;
+mod verify;
 
 impl program::Run {
     /// Both streams, with one space where a table has several.

@@ -11,11 +11,14 @@ use toml_edit::{Table, value};
 
 use super::text::tables;
 use super::{Election, is_second};
-use crate::TallyError;
-use crate::ballots::lists::{Candidate, Facts, List, Withdrawal};
-use crate::ballots::quoted_names;
-use crate::describe::words::match_key;
-use crate::draft::options::can_be_id;
+use crate::ask::error::TallyError;
+use crate::open::lists::facts::{Facts, Withdrawal};
+use crate::open::lists::{Candidate, List};
+use crate::request::law::lacks_day;
+use crate::words::choices::can_be_id;
+use crate::words::match_key;
+use crate::words::near::may_be_same_name;
+use crate::words::wording::quoted_names;
 
 impl Election<'_> {
     /// Applies the candidates table to all first-round contests. Returns the candidates who withdrew
@@ -34,7 +37,7 @@ impl Election<'_> {
         };
         for one in &mut listed {
             if one.facts.withdrew_on.is_some() && self.request.day != self.request.choices.date {
-                return Err(crate::law::lacks_day().into());
+                return Err(lacks_day().into());
             }
             one.facts.date_withdrawal(self.loaded.election.date);
         }
@@ -88,9 +91,10 @@ impl Election<'_> {
         for one in
             own.iter().filter(|one| one.facts.withdrawal.is_none() && (!self.request.hints.is_runoff || own.len() == 2))
         {
-            let is_there = paper.options.iter().any(|option| {
-                crate::totals::may_be_same_name(name(option), &one.name) || fold(name(option)) == fold(&one.name)
-            });
+            let is_there = paper
+                .options
+                .iter()
+                .any(|option| may_be_same_name(name(option), &one.name) || fold(name(option)) == fold(&one.name));
             let id = Id::new(one.name.as_str()).ok().filter(|_| !is_there && !self.request.choices.answers());
             let (name, role) = (Text::same(&one.name), Role::Contender);
             paper.options.extend(id.map(|id| BallotOption {

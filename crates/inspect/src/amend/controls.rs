@@ -5,29 +5,19 @@ mod table;
 use std::collections::BTreeMap;
 
 use saylau_ingest::Loaded;
-use saylau_sheets::input::InputPath;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 
 use super::text::{number, tables};
-use super::{Election, is_second, refused, whole_number};
-use crate::ballots::lists::List;
-use crate::ballots::quoted_names;
-use crate::describe::words::match_key;
-use crate::{DraftError, Role, TallyError};
-
-/// The keys of `[[expect]]`.
-const FIGURES: [&str; 3] = ["ballots", "invalid", "stations"];
+use super::{Election, is_second};
+use crate::Role;
+use crate::ask::error::{DraftError, TallyError, refused};
+use crate::open::lists::List;
+use crate::words::match_key;
+use crate::words::wording::quoted_names;
 const PLACES: [&str; 3] = ["region", "constituency", "station"];
-
-/// The figures that a count must have.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Controls {
-    of_election: BTreeMap<&'static str, u64>,
-    pub(crate) tables: Vec<InputPath>,
-}
 
 /// The control figures of one place, or of all.
 #[derive(Default)]
@@ -36,28 +26,6 @@ struct Row {
     is_second: Option<bool>,
     places: BTreeMap<&'static str, String>,
     figures: BTreeMap<&'static str, u64>,
-}
-
-impl Controls {
-    /// Takes figures of the whole election, such as `ballots=500` or `ballots=500,invalid=9`. `None` if they are none.
-    pub fn state(&mut self, text: &str) -> Option<()> {
-        for pair in text.split(',') {
-            let (name, figure) = pair.split_once('=')?;
-            self.of_election.insert(FIGURES.into_iter().find(|known| *known == name.trim())?, whole_number(figure)?);
-        }
-        Some(())
-    }
-
-    /// The same figures, and those of these tables.
-    #[must_use]
-    pub fn with_tables(&self, tables: Vec<InputPath>) -> Self {
-        Self { of_election: self.of_election.clone(), tables }
-    }
-
-    /// Whether no figure is given.
-    pub fn is_empty(&self) -> bool {
-        *self == Self::default()
-    }
 }
 
 impl Election<'_> {

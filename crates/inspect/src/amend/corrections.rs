@@ -8,12 +8,12 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Item, Table};
 
-use super::Election;
-use crate::TallyError;
-use crate::ballots::lists::List;
-use crate::ballots::quoted_names;
-use crate::describe::words::{has, match_key};
-use crate::ledger::days_in;
+use super::{Election, is_second};
+use crate::ask::error::TallyError;
+use crate::open::lists::List;
+use crate::words::times::days_in;
+use crate::words::wording::quoted_names;
+use crate::words::{has, match_key};
 
 /// The headers of each column. The election's own table has the first.
 const HEADERS: [&[&str]; 9] = [
@@ -165,7 +165,7 @@ fn is_called(id: &Id, name: &Text, cell: &str) -> bool {
 fn contest<'e>(cells: &[String; 9], election: &'e Model, is_option: bool, are_rounds: bool) -> Option<&'e Contest> {
     let (cell, place) = (&cells[CONTEST], &cells[CONSTITUENCY]);
     let mut meant = election.contests.iter().filter(|contest| {
-        let round = if super::is_second(contest) { "2" } else { "1" };
+        let round = if is_second(contest) { "2" } else { "1" };
         (cell.is_empty() || cell == round || (!are_rounds && is_called(&contest.id, &contest.title, cell)))
             && (!is_option || has_option(contest, &cells[FIGURE]))
             && (place.is_empty()

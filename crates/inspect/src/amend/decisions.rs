@@ -1,8 +1,7 @@
 //! Records the commission's decisions: lots drawn, rulings given and findings accepted.
 
-use saylau_sheets::input::InputPath;
-
 use jiff::civil::Date;
+use saylau_statement::compile::visible;
 use saylau_tally::election::Election as Model;
 use saylau_tally::finding::Code;
 use saylau_tally::law::{self, ContestResult};
@@ -12,32 +11,12 @@ use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Array, Table, value};
 
 use super::text::{day, name, tables};
-use super::{Election, refused};
-use crate::ballots::quoted_names;
-use crate::describe::words::match_key;
-use crate::draft::options::visible;
-use crate::plan::Purpose;
-use crate::told::shell_word;
-use crate::{DraftError, TallyError};
-
-/// What a commission has decided.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Decisions {
-    /// The winners of drawn lots, in the order of the ties.
-    pub lots: Vec<String>,
-    /// The candidates, or interpretations of the law, chosen by rulings.
-    pub rulings: Vec<String>,
-    /// The codes of the blocking findings that the commission accepts.
-    pub accepted: Vec<String>,
-    /// The commission's reason for accepting the findings.
-    pub reason: Option<String>,
-    /// The date of all these decisions.
-    pub day: Option<Date>,
-    /// Who decided, if not the commission of the election.
-    pub author: Option<String>,
-    /// The path of the table of corrected figures.
-    pub corrections: Option<InputPath>,
-}
+use super::{Election, is_second};
+use crate::ask::error::{DraftError, TallyError, refused};
+use crate::request::Purpose;
+use crate::request::decisions::Decisions;
+use crate::words::match_key;
+use crate::words::wording::{quoted_names, shell_word};
 
 /// One `--lot` or `--ruling`.
 #[derive(Clone, Copy)]
@@ -87,7 +66,7 @@ impl Election<'_> {
         let of = |by| move |chosen| Answer { by, chosen: String::as_str(chosen) };
         let mut answers: Vec<Answer> =
             lots.iter().map(of(DecisionKind::Lot)).chain(rulings.iter().map(of(DecisionKind::Ruling))).collect();
-        let has_runoff = self.loaded()?.election.contests.iter().any(super::is_second);
+        let has_runoff = self.loaded()?.election.contests.iter().any(is_second);
         let mut stored = self.loaded.decisions.clone();
         while has_runoff || !answers.is_empty() {
             let results = match self.decided()? {

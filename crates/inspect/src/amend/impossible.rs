@@ -4,21 +4,22 @@
 use std::collections::BTreeSet;
 
 use saylau_ingest::Loaded;
+use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, Count};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::mapping::Meaning;
 use saylau_tally::message::{Message, say};
 
 use super::Election;
+use crate::Role;
+use crate::ask::error::TallyError;
+use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::ballots::quoted_names;
-use crate::describe::words::suggested_role;
-use crate::draft::options::visible;
-use crate::ledger::Ledger;
-use crate::plan::Purpose;
-use crate::shown::joined;
-use crate::told::RowFilter;
-use crate::{DraftKind, Role, TallyError};
+use crate::request::Purpose;
+use crate::request::choices::DraftKind;
+use crate::request::filters::RowFilter;
+use crate::words::suggested_role;
+use crate::words::wording::{joined, quoted_names};
 
 /// The most stations that a message names, and the most regions that a question offers.
 const MAX_NAMED: usize = 5;

@@ -2,23 +2,17 @@
 
 use saylau_ingest::Loaded;
 use saylau_tally::finding::Code;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 use saylau_tally::text::Id;
 use toml_edit::{InlineTable, Item, Table, Value, value};
 
+use super::plan::Plan;
 use super::text::{ElectionText, inner, name, number, tables};
-use super::{Election, is_same_file, refused};
-use crate::plan::Plan;
-use crate::{DraftError, DraftKind, Open, TallyError};
-
-/// The note for a Majilis result that covers only the party lists (`are_lists`) or only the constituencies.
-pub(crate) fn one_vote(are_lists: bool) -> Message {
-    if are_lists {
-        say!("only the vote for the party lists is given; the seats of the constituencies are not in this result")
-    } else {
-        say!("only the vote in constituencies is given; the seats of the party lists are not in this result")
-    }
-}
+use super::{Election, is_same_file};
+use crate::ask::error::{DraftError, TallyError, refused};
+use crate::compile::Open;
+use crate::propose::ballots::contests::one_vote;
+use crate::request::choices::DraftKind;
 
 impl Election<'_> {
     /// Merges the party-list vote `lists` into this constituency vote and returns the combined plan.

@@ -12,9 +12,10 @@ use saylau_tally::text::Id;
 use toml_edit::Table;
 
 use super::Election;
+use super::plan::Plan;
 use super::text::{ElectionText, name, tables, text_of};
-use crate::TallyError;
-use crate::plan::{Plan, Request};
+use crate::ask::error::TallyError;
+use crate::request::Request;
 
 /// The `[[warning]]` of `election.toml` that takes the place of a decision whose question is no longer asked.
 pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {

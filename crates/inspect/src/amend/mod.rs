@@ -10,8 +10,8 @@ mod corrections;
 mod decisions;
 mod impossible;
 mod joined;
-mod lapsed;
-pub(crate) mod roll;
+pub(crate) mod lapsed;
+pub(crate) mod plan;
 mod runoff;
 mod terms;
 mod text;
@@ -31,16 +31,15 @@ use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_path
 use saylau_tally::message::{Message, say};
 use toml_edit::value;
 
-pub use self::controls::Controls;
-pub use self::decisions::Decisions;
-pub(crate) use self::joined::one_vote;
-pub use self::lapsed::lapse_warning;
+use self::plan::Plan;
 use self::text::ElectionText;
-pub(crate) use self::voters::whole_number;
-use crate::draft::{Assumed, Open, place};
-use crate::ledger::Ledger;
-use crate::plan::{Plan, Request};
-use crate::{DraftError, TallyError};
+use crate::ask::assumed::Assumed;
+use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::ledger::Ledger;
+use crate::compile::Open;
+use crate::open::folder;
+use crate::request::Request;
+use crate::request::decisions::Decisions;
 
 /// An election being amended: its plan, the editable `election.toml` and the latest count.
 pub(crate) struct Election<'r> {
@@ -52,11 +51,6 @@ pub(crate) struct Election<'r> {
     is_stale: bool,
     ledger: Ledger,
     request: &'r Request<'r>,
-}
-
-/// The error for a command-line option that cannot be applied.
-pub(crate) fn refused(option: &str, why: Message) -> DraftError {
-    DraftError::ask(format!("`{option}`"), why, [])
 }
 
 impl<'r> Election<'r> {
@@ -207,7 +201,7 @@ impl<'r> Election<'r> {
     /// A name like that of `path` which no file of the election's folder has.
     fn free_name(&self, path: &Path) -> String {
         let names = self.plan.inputs(&self.request.store).into_iter().map(|(_, name)| name.to_lowercase());
-        place::free(&mut names.chain(["election.toml".to_owned()]).collect(), None, path)
+        folder::free(&mut names.chain(["election.toml".to_owned()]).collect(), None, path)
     }
 
     /// Replaces the commission of a stored election with that of the request. A fresh draft has it already.

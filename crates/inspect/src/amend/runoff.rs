@@ -11,15 +11,17 @@ use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 
 use super::candidates::name;
+use super::plan::Plan;
 use super::text::{self, ElectionText, day, inner, is_of_totals, number, tables};
 use super::withdrawals::withdrawn_option;
-use super::{Election, has_gaps, is_second, refused};
+use super::{Election, has_gaps, is_second};
+use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::{Answer, Argument};
-use crate::ballots::quoted_names;
-use crate::describe::words::match_key;
-use crate::plan::Plan;
-use crate::totals::may_be_same_name;
-use crate::{DraftChoices, DraftError, DraftKind, DraftRule, TallyError};
+use crate::open::files;
+use crate::request::choices::{DraftChoices, DraftKind, DraftRule};
+use crate::words::match_key;
+use crate::words::near::may_be_same_name;
+use crate::words::wording::quoted_names;
 
 /// The subfolder of the election's folder that holds the files of the second round.
 const FOLDER: &str = "second-round";
@@ -59,7 +61,7 @@ impl Election<'_> {
         let (contests, request) = (self.contests()?, self.request);
         if contests.iter().any(is_second) {
             let is_counted = |digest: String| self.loaded.sources.iter().any(|source| source.sha256 == digest);
-            let given = crate::files::expand(&request.hints.second_round)?;
+            let given = files::expand(&request.hints.second_round)?;
             if given.iter().all(|path| path.sha256().is_ok_and(is_counted)) {
                 return Ok(None);
             }

@@ -7,9 +7,11 @@ use saylau_tally::message::say;
 
 use super::Election;
 use super::text::{ElectionText, name};
+use crate::Role;
+use crate::ask::error::TallyError;
 use crate::ask::{Answer, Argument};
-use crate::describe::words::has;
-use crate::{DraftKind, Role, TallyError};
+use crate::request::choices::DraftKind;
+use crate::words::has;
 
 /// How the identifier of a term's contest begins.
 const TERM: &str = "term-";

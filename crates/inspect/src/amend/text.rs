@@ -7,7 +7,7 @@ use saylau_tally::message::Message;
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
 
-use crate::DraftError;
+use crate::ask::error::DraftError;
 
 /// The keys of the arrays of tables that can be copied from one `election.toml` into another.
 const MERGEABLE_KEYS: [&str; 6] = ["contest", "source", "reading", "original", "assumption", "warning"];
@@ -131,7 +131,7 @@ pub(crate) fn text_of<'t>(table: &'t Table, key: &str) -> Option<&'t str> {
 }
 
 /// A TOML integer, capped at `i64::MAX`: TOML has no larger one, and no election has that many voters.
-pub(crate) fn number(number: u64) -> Item {
+pub(super) fn number(number: u64) -> Item {
     value(i64::try_from(number).unwrap_or(i64::MAX))
 }
 

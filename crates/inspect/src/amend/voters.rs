@@ -5,22 +5,23 @@ mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Item, Table, value};
 
-pub(crate) use self::table::whole_number;
 use self::table::{VoterCounts, VoterTable};
 use super::impossible::{ballots_cast, excess_ballots_question};
 use super::text::{ElectionText, number};
-use super::{Election, is_second, refused};
-use crate::ballots::lists::List;
-use crate::ballots::{self, quoted_names};
-use crate::describe::words::match_key;
-use crate::draft::options::visible;
-use crate::{DraftError, Role, TallyError};
+use super::{Election, is_second};
+use crate::Role;
+use crate::ask::error::{DraftError, TallyError, refused};
+use crate::open::lists::List;
+use crate::request::hints::Voters;
+use crate::words::match_key;
+use crate::words::wording::quoted_names;
 
 /// For each contest, the voter numbers of each of its constituencies.
 type Entitled = Vec<BTreeMap<Id, VoterCounts>>;
@@ -31,11 +32,11 @@ impl Election<'_> {
         let hints = self.request.hints;
         if let Some(given) = &hints.voters {
             let (option, entitled) = match given {
-                ballots::Voters::Table(path) => {
+                Voters::Table(path) => {
                     let list = List::read(path, &self.request.look)?;
                     (format!("--voters {}", path.display()), self.entitled_from_table(list, false)?)
                 }
-                ballots::Voters::Number(number) => {
+                Voters::Number(number) => {
                     let option = format!("--voters {number}");
                     let entitled =
                         self.entitled_from_number(&option, VoterCounts { voters: Some(*number), present: None })?;

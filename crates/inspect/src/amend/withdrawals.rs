@@ -9,13 +9,12 @@ use toml_edit::Table;
 use super::candidates::name;
 use super::runoff::{has_dropped_out, has_name, kind_of_runoff, runoff_in};
 use super::text::{tables, text_of};
-use super::{Election, is_second, refused};
+use super::{Election, is_second};
+use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::{Answer, Argument};
-use crate::ballots::lists::Candidate;
-use crate::ballots::quoted_names;
-use crate::describe::words::match_key;
-use crate::told::shell_word;
-use crate::{DraftError, TallyError};
+use crate::open::lists::Candidate;
+use crate::words::match_key;
+use crate::words::wording::{quoted_names, shell_word};
 
 /// A candidate of a first round that can have a runoff.
 #[derive(Clone, Copy)]

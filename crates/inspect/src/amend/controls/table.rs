@@ -2,17 +2,17 @@
 
 use saylau_reading::words::norm;
 use saylau_sheets::error::Error;
+use saylau_statement::compile::visible;
 use saylau_statement::{Meaning, documented};
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use super::{FIGURES, Row};
+use super::Row;
 use crate::Role;
-use crate::amend::whole_number;
-use crate::ballots::lists::List;
-use crate::describe::words::is_second;
-use crate::draft::options::visible;
-use crate::ledger::Ledger;
+use crate::ask::ledger::Ledger;
+use crate::open::lists::List;
+use crate::request::controls::FIGURES;
+use crate::words::{is_second, whole_number};
 
 const HEADERS: Message =
     say!("head its columns ballots, invalid or stations, and region, constituency, station, round or contest");

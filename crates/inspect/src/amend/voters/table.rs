@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::cell::{self, Written};
 use saylau_columns::words::begins_total;
 use saylau_sheets::alike::fold;
 use saylau_sheets::error::Error;
@@ -13,12 +12,12 @@ use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Table, Value, value};
 
 use crate::Role;
-use crate::amend::roll;
 use crate::amend::text::number;
-use crate::ballots::lists::List;
-use crate::ballots::quoted_names;
-use crate::describe::words::{self, match_key};
-use crate::ledger::Ledger;
+use crate::ask::ledger::Ledger;
+use crate::open::lists::List;
+use crate::open::roll;
+use crate::words::wording::quoted_names;
+use crate::words::{self, match_key, whole_number};
 
 /// The `--voters` table, with its columns identified.
 pub(super) struct VoterTable {
@@ -44,14 +43,6 @@ impl VoterCounts {
         let sum = |one: Option<u64>, other: Option<u64>| Some(one?.saturating_add(other?));
         Self { voters: sum(self.voters, other.voters), present: sum(self.present, other.present) }
     }
-}
-
-/// Parses a whole number, allowing spaces or commas as thousands separators.
-pub(crate) fn whole_number(text: &str) -> Option<u64> {
-    if let (Written::Grouped(','), number) = cell::read(text) {
-        return number;
-    }
-    words::whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
 /// The last `parts` segments of a station's `/`-separated name, which may start with its region or constituency.

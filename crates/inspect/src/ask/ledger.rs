@@ -1,0 +1,139 @@
+//! Collects *loose ends*: input that the election does not use. None is dropped silently.
+//!
+//! There are three severities. A *question* stops the command, because there is evidence that the input matters. A
+//! *warning* is shown with the outcome, which depends on it. Anything else is a *note*, a line in the description of
+//! the reading. Under `--strict` all three stop the command, and so does a role that was only guessed.
+
+use saylau_statement::compile::visible;
+use saylau_statement::documented;
+use saylau_tally::message::{Message, say};
+
+use super::assumed::Assumed;
+use super::error::DraftError;
+use super::{Answer, Argument, Question};
+use crate::Role;
+use crate::words::wording::range;
+
+/// The most questions asked at once.
+const MAX_QUESTIONS: usize = 3;
+
+/// The questions, warnings, notes and guesses collected from all files and options.
+#[derive(Clone, Default)]
+pub(crate) struct Ledger {
+    questions: Vec<Question>,
+    /// The questions about names that are not on the ballot paper, by name. All are asked at once.
+    unlisted: Vec<(String, Question)>,
+    has_guessed_roles: bool,
+    warnings: Vec<Message>,
+    remarks: Vec<Message>,
+    lines: Vec<Message>,
+    /// The guesses, which only `--strict` rejects, each with the option that settles it.
+    guesses: Vec<Answer>,
+}
+
+impl Ledger {
+    /// Records a question about `file`, with the possible answers.
+    pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Answer>) {
+        self.questions.push(Question::new(file.to_owned(), question, ways));
+    }
+
+    /// Records a question about a name that is not on the ballot paper. One answer holds wherever it stands.
+    pub(crate) fn ask_about_name(
+        &mut self,
+        name: &str,
+        file: String,
+        question: Message,
+        ways: impl IntoIterator<Item = Answer>,
+    ) {
+        if self.unlisted.iter().all(|(known, _)| known != name) {
+            self.unlisted.push((name.to_owned(), Question::new(file, question, ways)));
+        }
+    }
+
+    /// Fails if a name is not on the ballot paper.
+    pub(crate) fn ensure_all_listed(&self) -> Result<(), DraftError> {
+        all_at_once(self.unlisted.iter().map(|(_, question)| question))
+    }
+
+    /// Records a warning. It appears in the result, so it must not name a voter or a local folder.
+    pub(crate) fn warn(&mut self, warning: Message) {
+        self.warnings.extend(Some(warning).filter(|warning| !self.warnings.contains(warning)));
+    }
+
+    /// Records a warning about a coincidence in what is stated. It is no loose end, so `--strict` lets it pass.
+    pub(crate) fn remark(&mut self, remark: Message) {
+        self.remarks.extend(Some(remark).filter(|remark| !self.remarks.contains(remark)));
+    }
+
+    /// Records a note, which is shown with the reading.
+    pub(crate) fn note(&mut self, line: Message) {
+        self.lines.extend(Some(line).filter(|line| !self.lines.contains(line)));
+    }
+
+    /// Records a guess, with the option that would confirm it.
+    pub(crate) fn guess(&mut self, guess: Answer) {
+        self.guesses.extend(Some(guess).filter(|guess| !self.guesses.contains(guess)));
+    }
+
+    /// Records as a guess the role that the zero-based `columns` got without `--column`, unless their `header` is
+    /// documented for that role.
+    pub(crate) fn role(&mut self, columns: &[usize], header: &str, role: Role) {
+        if documented(header) != Some(role) {
+            self.has_guessed_roles = true;
+            let (position, role) = (range(columns), role.option());
+            self.guess(Answer::new(
+                [Argument::column(role, position)],
+                say!("“{}” is no documented header of this role", visible(header)),
+            ));
+        }
+    }
+
+    /// Fails with the first few questions, if any. If `is_strict`, also fails on any guess, warning or note, naming
+    /// `file`.
+    pub(crate) fn ensure_settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
+        let open =
+            || self.guesses.iter().cloned().chain(self.warnings.iter().chain(&self.lines).cloned().map(Answer::advice));
+        all_at_once(
+            self.unlisted.iter().map(|(_, question)| question).chain(self.questions.iter().take(MAX_QUESTIONS)),
+        )?;
+        if is_strict && open().next().is_some() {
+            return Err(DraftError::ask(
+                file.to_owned(),
+                say!("--strict allows no guess and no loose end. Settle each of these:"),
+                open(),
+            ));
+        }
+        Ok(())
+    }
+
+    /// The table `[[reading]]`: whether a role was guessed, and whether the ballot paper `is_given`, unless the contests
+    /// say so.
+    pub(crate) fn reading_toml(&self, is_given: Option<bool>) -> String {
+        let columns = if self.has_guessed_roles { "guessed" } else { "stated" };
+        let paper = is_given.map(|is| format!("ballot_paper = \"{}\"\n", if is { "given" } else { "as-found" }));
+        format!(
+            "\n[[reading]]  # what the result says that it rests on\ncolumns = \"{columns}\"\n{}",
+            paper.unwrap_or_default()
+        )
+    }
+
+    /// The warnings as `[[warning]]` tables, to append to `election.toml`.
+    pub(crate) fn toml(&self) -> String {
+        let entry = |warning: &Message| {
+            let text = Assumed::from(warning.clone()).text();
+            format!("\n[[warning]]  # The result repeats it. Take it out once you have checked it.\ntext = {text}\n")
+        };
+        self.warnings.iter().chain(&self.remarks).map(entry).collect()
+    }
+
+    /// The notes to show with the reading. Warnings are not included: they appear among the count's findings.
+    pub(crate) fn lines(&self) -> impl Iterator<Item = Message> {
+        self.lines.iter().cloned()
+    }
+}
+
+/// Fails with these questions, one below the other, if there are any.
+fn all_at_once<'q>(questions: impl Iterator<Item = &'q Question>) -> Result<(), DraftError> {
+    let questions: Vec<Question> = questions.cloned().collect();
+    if questions.is_empty() { Ok(()) } else { Err(DraftError::Asked(questions)) }
+}

@@ -1,0 +1,158 @@
+//! Questions about files and their answers. They are values, and become text only when they are shown.
+
+pub(crate) mod assumed;
+pub(crate) mod error;
+pub(crate) mod ledger;
+
+use std::{fmt, iter};
+
+use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::said_as_written;
+
+use self::error::DraftError;
+use crate::words::wording::{joined, sanitized, shell_word};
+
+/// An option of the command line with its value.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub struct Argument {
+    /// Its name, without the dashes.
+    pub name: &'static str,
+    /// Its value, without the quotes of a shell.
+    pub value: String,
+}
+
+impl Argument {
+    pub(crate) fn new(name: &'static str, value: impl fmt::Display) -> Self {
+        Self { name, value: value.to_string() }
+    }
+
+    pub(crate) fn column(role: &str, columns: impl fmt::Display) -> Self {
+        Self::new("column", format_args!("{role}={columns}"))
+    }
+
+    pub(crate) fn same(written: &str, name: &str) -> Self {
+        Self::new("same", format_args!("{written}={name}"))
+    }
+
+    pub(crate) fn invalid(name: &str) -> Self {
+        Self::new("invalid", name)
+    }
+
+    /// Several options as they are typed.
+    pub(crate) fn typed(all: &[Self]) -> String {
+        all.iter().map(Self::to_string).collect::<Vec<_>>().join(" ")
+    }
+}
+
+impl fmt::Display for Argument {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { name, value } = self;
+        let are_columns = *name == "column" && value.split_terminator([',', '…']).all(|part| shell_word(part) == part);
+        write!(f, "--{name} {}", if are_columns { value.clone() } else { shell_word(value) })
+    }
+}
+
+said_as_written!(Argument);
+
+/// One way to settle a question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Answer {
+    /// The options that say it; none if it is advice, such as to correct the file.
+    pub arguments: Vec<Argument>,
+    /// What a person says by it.
+    pub meaning: Message,
+}
+
+impl Answer {
+    pub(crate) fn new(arguments: impl IntoIterator<Item = Argument>, meaning: Message) -> Self {
+        Self { arguments: arguments.into_iter().collect(), meaning }
+    }
+
+    pub(crate) fn advice(meaning: Message) -> Self {
+        Self::new([], meaning)
+    }
+}
+
+impl ToMessage for Answer {
+    fn to_message(&self) -> Message {
+        let gap = if self.arguments.is_empty() { "" } else { "    " };
+        sanitized(&say!("  {}{gap}{}", Argument::typed(&self.arguments), self.meaning))
+    }
+}
+
+/// Something that the files leave open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// The file, line or option that it is about.
+    about: String,
+    text: Message,
+    answers: Vec<Answer>,
+    /// The lines below the answers, such as the columns of the file.
+    details: Vec<Message>,
+}
+
+impl Question {
+    pub(crate) fn new(about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
+        Self { about, text, answers: answers.into_iter().collect(), details: Vec::new() }
+    }
+
+    pub(crate) fn with_details(self, details: Vec<Message>) -> Self {
+        Self { details, ..self }
+    }
+
+    /// What it is about, and what it asks.
+    pub fn headline(&self) -> Message {
+        say!("{}: {}", self.about, self.text)
+    }
+
+    /// The answers that options give.
+    pub fn answers(&self) -> impl Iterator<Item = &Answer> {
+        self.answers.iter().filter(|answer| !answer.arguments.is_empty())
+    }
+}
+
+fn lines(questions: &[Question]) -> impl Iterator<Item = Message> {
+    questions.iter().flat_map(|one| {
+        iter::once(one.headline()).chain(one.answers.iter().map(Answer::to_message)).chain(one.details.clone())
+    })
+}
+
+/// The questions with their answers, one below the other.
+pub(crate) fn shown(questions: &[Question]) -> Message {
+    joined(lines(questions), "\n")
+}
+
+impl DraftError {
+    pub(crate) fn ask(about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
+        Self::Asked(vec![Question::new(about, text, answers)])
+    }
+
+    /// The questions that it asks.
+    #[doc(hidden)]
+    pub fn questions(&self) -> Vec<Question> {
+        match self {
+            Self::Asked(questions) => questions.clone(),
+            Self::Unmet { option, why } => vec![Question::new(format!("`{option}`"), why.clone(), [])],
+            _ => Vec::new(),
+        }
+    }
+
+    /// Whether one of its answers has the option of this name.
+    pub(crate) fn offers(&self, name: &str) -> bool {
+        self.questions()
+            .iter()
+            .flat_map(Question::answers)
+            .flat_map(|answer| &answer.arguments)
+            .any(|one| one.name == name)
+    }
+
+    /// The same with its questions as text, in the variant that callers of earlier releases match.
+    pub(crate) fn as_released(&self) -> Self {
+        let questions = self.questions();
+        let Some(first) = questions.first() else { return self.clone() };
+        let readings = joined(iter::once(Message::default()).chain(lines(&questions).skip(1)), "\n");
+        Self::Unclear { file: first.about.clone(), question: first.text.clone(), readings }
+    }
+}

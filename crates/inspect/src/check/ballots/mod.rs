@@ -1,0 +1,201 @@
+//! Checks the loose ends of a ballot count: unused columns, possible copies of files, and options without effect.
+
+mod columns;
+mod copies;
+pub(crate) mod counted;
+mod namesakes;
+pub(crate) mod roll;
+mod rows;
+mod total_rows;
+
+use saylau_columns::words::norm;
+use saylau_statement::compile::visible;
+use saylau_tally::message::say;
+
+use crate::Role;
+use crate::ask::assumed::Assumed;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::contests::Election;
+use crate::propose::{BallotContext, Stop};
+use crate::request::Request;
+use crate::request::choices::{DraftKind, DraftRule};
+use crate::words::wording::{shell_word, value_counts};
+use crate::words::{has, is_second};
+
+/// A drafted election with all its inputs, to be checked for loose ends.
+pub(crate) struct LooseEnds<'l> {
+    pub election: &'l Election,
+    pub all: &'l [BallotSet],
+    /// For each ballot set, the columns within whose values the ballot numbers restart.
+    pub within: &'l [Vec<usize>],
+    pub request: &'l Request<'l>,
+    pub asking: &'l BallotContext<'l>,
+}
+
+impl LooseEnds<'_> {
+    /// Runs every check, and records the resulting notes, warnings and questions in the ledger.
+    pub(crate) fn check(&self, ledger: &mut Ledger) {
+        for (table, read) in self.all.iter().enumerate() {
+            (0..read.files.headers.len()).for_each(|at| self.check_column(table, at, ledger));
+            let file = read.table.file();
+            for (at, name) in
+                [(file, "file"), (file + 1, "folder")].into_iter().filter(|(at, _)| read.files.told[*at].is_none())
+            {
+                if let Some((role, _)) = read.roles_of(at, table, self.election, &self.within[table]).first() {
+                    ledger.guess(Answer::new(
+                        [Argument::column(role.option(), name)],
+                        say!("the name of a file counts as a place"),
+                    ));
+                }
+            }
+            self.check_parties(table, ledger);
+            self.check_rounds(read, ledger);
+            read.check_copies(&self.within[table], ledger);
+
+            read.check_thousands_in_weights(ledger);
+            read.check_total_rows(self.request, ledger);
+            for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
+                let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
+                part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
+            }
+        }
+        let choices = self.asking.choices;
+        let seats = match choices.rule {
+            _ if choices.votes_each.is_some() => None,
+            Some(DraftRule::Plurality) => choices.seats,
+            Some(DraftRule::Majority) => Some(1),
+            _ => None,
+        };
+        let found = self
+            .election
+            .contests
+            .iter()
+            .filter_map(|contest| contest.in_file.as_ref())
+            .filter(|contest| contest.votes_found);
+        if let Some((seats, marks)) =
+            seats.zip(found.map(|contest| contest.votes_each).max()).filter(|(seats, marks)| marks > seats)
+        {
+            ledger.warn(say!("ballots with up to {marks} marks count, although there {seats|is|are} only {seats} {seats|seat|seats}; --votes-each {seats} makes them invalid"));
+        }
+        let is_found = |cell: &str| {
+            let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
+            let mut rows = self
+                .all
+                .iter()
+                .filter(|read| read.files.form.is_some())
+                .flat_map(|read| read.files.rows.iter().flatten());
+            let statuses = self.all.iter().filter_map(|read| Some(&read.table.columns[read.roles.status.as_ref()?.0]));
+            let cells = cells.chain(statuses.flat_map(|column| &column.values).map(String::as_str));
+            cells.map(visible).any(|value| value == cell) || rows.any(|value| value.contains(cell))
+        };
+        let hints = self.request.hints;
+        let options = hints.invalid.iter().map(|word| (word, format!("--invalid {}", shell_word(word))));
+        let options = options.chain(
+            hints
+                .same
+                .iter()
+                .map(|(spelling, name)| (spelling, format!("--same {}", shell_word(&format!("{spelling}={name}"))))),
+        );
+        for (_, option) in options.filter(|(cell, _)| !is_found(cell.trim())) {
+            ledger.note(say!("{option} changes nothing: no ballot has this value."));
+        }
+    }
+
+    /// Reports a file that may be the runoff of those that it is added to: by its name, or by having two names only.
+    fn check_rounds(&self, read: &BallotSet, ledger: &mut Ledger) {
+        let BallotSet { table, roles, files, .. } = read;
+        let (names, choices) = (&table.columns[table.file()], self.asking.choices);
+        let has_runoff = choices.kind != DraftKind::Custom || choices.rule == Some(DraftRule::Majority);
+        if !has_runoff
+            || choices.answers()
+            || self.asking.elects_lists()
+            || names.is_told
+            || files.is_second
+            || roles.round.is_some()
+            || self.request.hints.is_runoff
+        {
+            return;
+        }
+        let is_second = |name: &String| {
+            // The name may go on with the number of a station.
+            let words = norm(name);
+            let words: Vec<&str> = words.split(' ').collect();
+            let said = |wanted| {
+                words
+                    .windows(words.len().min(2))
+                    .map(|pair| pair.join(" "))
+                    .any(|pair| has(&pair, "round") && is_second(&pair) == Some(wanted))
+            };
+            said(true) && !said(false)
+        };
+        let has_first =
+            self.all.iter().flat_map(|read| &read.table.columns[read.table.file()].values).any(|name| !is_second(name));
+        let has_two =
+            |at: &usize| names.values.len() == 2 && roles.is_runoff(table, table.file(), &[*at == 0, *at == 1]);
+        let is_one = self.election.contests.len() == 1 && self.election.contests[0].papers.len() == 1;
+        if let Some(name) = names.values.iter().find(|name| has_first && is_second(name)) {
+            let ways = [
+                Answer::new(
+                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
+                    say!("yes: name it here, and not among the other files"),
+                ),
+                Answer::advice(say!("If not, rename it.")),
+            ];
+            ledger.ask(&files.display_name, say!("Is “{}” the second round?", visible(name)), ways);
+        } else if let Some(at) = (0..2).filter(|_| is_one).find(has_two) {
+            ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));
+        }
+    }
+}
+
+/// Reports the rows that `--only` and `--skip` left out. Fails if a filter matches no row, since it may be misspelt.
+pub(crate) fn left_out(all: &[BallotSet], request: &Request) -> Result<Vec<Assumed>, Stop> {
+    let mut assumed = Vec::new();
+    for filter in request.filters {
+        let columns = all.iter().filter_map(|read| {
+            let (at, _) = read.files.filters(std::slice::from_ref(filter)).pop_first()?;
+            Some((read, at, &read.table.columns[at]))
+        });
+        let (mut values, mut is_private) = (Vec::new(), false);
+        for (read, at, column) in columns.clone() {
+            let left_out = read
+                .table
+                .left_out
+                .iter()
+                .filter(|((other, _), _)| *other == at)
+                .map(|((_, cell), rows)| (cell.as_str(), *rows));
+            values.extend(column.values.iter().map(String::as_str).zip(column.ballots.iter().copied()).chain(left_out));
+            is_private |= column.hint == Some(Role::Voter);
+        }
+        if !values.iter().any(|(cell, _)| filter.fits(cell)) {
+            let has = columns.count() > 0;
+            return Err(filter
+                .unmet(has.then(|| if is_private { say!("voters") } else { value_counts(&values) }).as_ref())
+                .into());
+        }
+    }
+    for BallotSet { table, files, .. } in all {
+        let filters = files.filters(request.filters);
+        let is_said = |((at, _), _): &(&(usize, String), &u64)| {
+            filters.get(at).is_none_or(|filters| filters.iter().any(|filter| filter.is_said()))
+        };
+        let left_out: Vec<_> = table.left_out.iter().filter(is_said).collect();
+        for cells in left_out.chunk_by(|((one, _), _), ((next, _), _)| one == next) {
+            let column = &table.columns[cells[0].0.0];
+            let values: Vec<(&str, u64)> = cells.iter().map(|((_, cell), rows)| (cell.as_str(), **rows)).collect();
+            let rows: u64 = values.iter().map(|(_, rows)| rows).sum();
+            assumed.push(Assumed::from(if column.hint == Some(Role::Voter) {
+                say!("as was asked, {rows} {rows|ballot|ballots} of certain voters {rows|is|are} left out")
+            } else {
+                say!(
+                    "as was asked, the rows with {values} under “{}” are left out",
+                    column.display_name(),
+                    values = value_counts(&values)
+                )
+            }));
+        }
+    }
+    Ok(assumed)
+}

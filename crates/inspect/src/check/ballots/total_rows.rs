@@ -1,0 +1,54 @@
+//! Holds the ballots of a file against the total below them.
+
+use saylau_statement::compile::visible;
+use saylau_tally::message::say;
+
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::propose::ballots::BallotSet;
+use crate::request::Request;
+
+impl BallotSet {
+    /// Asks about a total that is neither the ballots of its file, nor the valid ones, nor those of all files.
+    pub(super) fn check_total_rows(&self, request: &Request, ledger: &mut Ledger) {
+        let Self { table, files, roles, .. } = self;
+        if !request.choices.has_one_vote() || files.voters.weight.is_some() || table.totals.is_empty() {
+            return;
+        }
+        let mut counted = vec![[0; 2]; files.paths.len()];
+        for group in table.groups() {
+            let mut choices = roles.choices.iter().map(|at| &table.columns[*at]);
+            let is_valid = !self.is_spoilt(group) && choices.all(|choice| choice.spoilt[choice.code(group)].is_none());
+            let [all, valid] = &mut counted[table.inputs[group] as usize - files.inputs.start];
+            *all += table.rows[group];
+            *valid += u64::from(is_valid) * table.rows[group];
+        }
+        let (in_all, left_out): (u64, u64) = (table.rows.iter().sum(), table.left_out.values().sum());
+        for (input, totals) in &table.totals {
+            let file = input - files.inputs.start;
+            let ([ballots, valid], total) = (counted[file], totals.iter().copied().fold(0, u64::saturating_add));
+            let fits = |total: &u64| (ballots..=ballots + left_out).contains(total) || [valid, in_all].contains(total);
+            if totals.is_empty() || fits(&total) || totals.iter().max().is_some_and(fits) {
+                continue;
+            }
+            let path = &files.paths[file];
+            if request.choices.decides() && request.controls.is_empty() {
+                let question =
+                    say!("The total is {total}, and the file has {ballots} {ballots|ballot|ballots}. Which is right?");
+                let ways = [
+                    Answer::advice(say!("Correct the file.")),
+                    Answer::new(
+                        [Argument::new("expect", "ballots=N")],
+                        say!("the rows; give the number of all ballots from the protocol"),
+                    ),
+                ];
+                ledger.ask(&path.display().to_string(), question, ways);
+            } else {
+                let name = visible(&path.file_name().unwrap_or_default().to_string_lossy());
+                ledger.remark(say!(
+                    "the total in {name} is {total}, and the file has {ballots} {ballots|ballot|ballots}"
+                ));
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! Checks a reading, and fills the ledger with questions and warnings. No check changes the reading.
+
+pub(crate) mod ballots;
+mod column;
+pub(crate) mod totals;

@@ -1,0 +1,240 @@
+//! Checks the columns of a table that hold neither choices nor figures of the count, and records guessed roles for
+//! `--strict`.
+
+use saylau_columns::headers::{self, Says};
+use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::grid::Class;
+use saylau_reading::tolerance::Tolerance;
+use saylau_reading::words::{self, Header, Word};
+use saylau_statement::{Statement, documented};
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::papers::{Figure, Paper, PlaceResult};
+use crate::Role;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::check::column::LooseColumn;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::state::columns::{column_word, role_of};
+use crate::state::headers::is_flag;
+use crate::state::rows::values;
+use crate::words::wording::sanitized;
+use crate::words::{has, is_address, is_all};
+
+/// The most distinct values that a column may have to count as a category of rows. With more, the reading names the
+/// column without its values.
+const MAX_CATEGORIES: usize = 12;
+
+/// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
+/// rows count.
+pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let (table, open) = (taken.table, taken.open);
+    let file = table.file_column().map(|column| column.at);
+    for (column, (role, _)) in table.columns.iter().zip(taken.roles().columns) {
+        if role_of(&open.given, column.at).is_some()
+            || Some(column.at) == file
+            || open.applied.filtered.contains(&column.at)
+        {
+            continue;
+        }
+        let stated = open.statement.as_ref().and_then(|statement| statement.role(column.at));
+        if role != Role::Empty && stated != Some(role) && !is_documented(column, role, request) {
+            ledger.role(&[column.at], &open.headers[column.at], role);
+        }
+        let is_sum = matches!(role.account(), Some(Account::Valid | Account::InBoxes));
+        if request.choices.decides() && !is_sum && lacks_header(taken, column) {
+            let question = say!("Column {} has figures and no header. Whose are they?", column.at + 1);
+            let unused =
+                Answer::new([Argument::column("none", column_word(open, column.at))], say!("no votes of its own"));
+            let (_, line) = table.place(table.head_line.unwrap_or(1));
+            ledger.ask(
+                &format!("{}:{line}", open.files[0].path.display()),
+                question,
+                [Answer::advice(say!("Correct the file.")), unused],
+            );
+        }
+        if request.choices.decides() && open.statement.is_some() && stated.is_none() {
+            check_proposed(taken, column, role, ledger);
+        }
+        let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
+        if !namesakes.is_empty() {
+            ask_about_namesakes(taken, column, &namesakes, papers, ledger);
+        } else if (role.is_place() || matches!(role, Role::Beside | Role::Contest)) && request.choices.decides() {
+            check_column(taken, column, role, papers, request, ledger);
+        }
+    }
+}
+
+/// Warns of a column at the edge of the candidates that may be a code, and of a place among them that may be a name.
+fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mut Ledger) {
+    let (name, choices) = (&column.name, &taken.reading.roles.choices);
+    if role == Role::Option && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at)) {
+        let option = Argument::column("none", column_word(taken.open, column.at));
+        ledger.remark(sanitized(&say!(
+            "“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out"
+        )));
+    } else if role.is_place() && taken.is_wide() && column.kind == Kind::Figure && choices[0] < column.at {
+        ledger.remark(sanitized(&say!(
+            "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
+        )));
+    }
+}
+
+/// Whether a column has counts where the candidates of a stated table have theirs, and no name above them.
+fn lacks_header(taken: &TableReading, column: &Column) -> bool {
+    let follows_place = |statement: &Statement| (0..column.at).any(|at| statement.role(at).is_some());
+    taken.is_wide()
+        && !taken.is_chosen
+        && column.name.is_empty()
+        && column.kind == Kind::Figure
+        && taken.open.statement.as_ref().is_some_and(follows_place)
+}
+
+/// Whether a column's role follows from a documented header or the candidates list, so that it is no guess. A region
+/// may serve as the station, and a party as the choice.
+fn is_documented(column: &Column, role: Role, request: &Request) -> bool {
+    let labels = |role: Role| role.is_place() || role == Role::Contest;
+    match (documented(&column.name), role) {
+        (_, Role::Option) => request.hints.candidates.is_some() || words::is_answer(&column.name),
+        (Some(Role::Party), Role::Choice)
+        | (Some(Role::Choice | Role::Party | Role::Time | Role::Status | Role::Round), Role::Beside) => true,
+        (Some(said), _) => labels(said) && (labels(role) || role == Role::Beside),
+        (None, _) => false,
+    }
+}
+
+/// If `ids` holds candidate numbers, finds the rows whose candidate shares a name with an earlier one of a different
+/// number.
+fn namesakes(taken: &TableReading, ids: &Column) -> Vec<usize> {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let names = table.at(&roles.choices);
+    let numbers = |name: &&Column| {
+        (name.header.is_some() && name.header == words::header(&ids.name))
+            || words::name_one_choice(&name.name, &ids.name)
+    };
+    if taken.is_wide() || !ids.coded() || !names.iter().any(numbers) {
+        return Vec::new();
+    }
+    let contests = table.at(&[&roles.contests[..], &roles.regions].concat());
+    let district = taken.district().map(|position| &table.columns[position - 1]);
+    let contests = Groups::by(&contests.into_iter().chain(district).collect::<Vec<_>>(), table.rows());
+    let (by_name, by_id) = (contests.with(&Groups::by(&names, table.rows())), contests.and(ids));
+    let mut first = vec![0; by_name.count()];
+    let facts = &taken.reading.facts;
+    let rows = facts.list.iter().filter(|fact| facts.is_choice(fact)).map(|fact| fact.row as usize);
+    let rows = rows.filter(|row| {
+        let (id, first) = (ids.name_code(*row), &mut first[by_name.of[*row] as usize]);
+        *first = if *first == 0 { id } else { *first };
+        id != 0 && id != *first
+    });
+    // Row numbers, and ballot positions that vary between stations, do not identify a candidate.
+    let are_own =
+        by_id.count() < 2 * by_name.count() && names.iter().all(|name| by_id.determines(name, Tolerance::ButForSlips));
+    if are_own { rows.collect() } else { Vec::new() }
+}
+
+fn ask_about_namesakes(taken: &TableReading, ids: &Column, rows: &[usize], papers: &[Paper], ledger: &mut Ledger) {
+    let is_namesake = |place: &PlaceResult, figure: &Figure| {
+        std::ptr::eq(place.taken, taken) && rows.binary_search(&figure.row).is_ok()
+    };
+    if !papers.iter().any(|paper| paper.depends_on(is_namesake)) {
+        let name = taken.table.columns[taken.reading.roles.choices[0]].name_of(rows[0]);
+        return ledger
+            .warn(sanitized(&say!("“{name}” has two numbers under “{}”, and their votes are added up", ids.name)));
+    }
+    let word = |at: &usize| column_word(taken.open, *at);
+    let both: Vec<String> = taken.reading.roles.choices.iter().chain([&ids.at]).map(word).collect();
+    let votes: Vec<String> = taken.reading.roles.votes.iter().map(word).collect();
+    let ways = [
+        Answer::new(
+            [Argument::column("choice", both.join(",")), Argument::column("votes", votes.join(","))],
+            say!("yes, each number is a candidate or list"),
+        ),
+        Answer::new([Argument::column("none", word(&ids.at))], say!("no, add them up")),
+    ];
+    let question = say!("One name has two numbers under “{}”. Are they two of one name?", ids.name);
+    ledger.ask(&taken.open.called(), sanitized(&question), ways);
+}
+
+/// Passes a column to the ledger if it may say which rows count, such as a status, date or remark.
+fn check_column(
+    taken: &TableReading,
+    column: &Column,
+    role: Role,
+    papers: &[Paper],
+    request: &Request,
+    ledger: &mut Ledger,
+) {
+    let (table, header) = (taken.table, column.name.as_str());
+    let is_day = headers::read(header) == Some(Says::Day) || documented(header) == Some(Role::Time) || column.time;
+    // A column headed "state" is a region, unless its cells are status values.
+    let is_region = words::norm(header).split(' ').any(|word| word == "state")
+        && !column.texts.iter().any(|text| is_all(text, "counts") || is_all(text, "void"));
+    let is_remark = column.header.is_none()
+        && !is_region
+        && (Word::Notes.heads(header)
+            || ["state", "void", "admits", "remarks"].iter().any(|meaning| has(header, meaning)));
+    // Columns of parties, winners and the like may contain any word.
+    if matches!(column.header, Some(Header::Party | Header::Choice | Header::List))
+        || (!is_remark && has(header, "party"))
+        || Word::Winner.heads(header)
+        || (column.account.is_some() && !is_day && !is_remark)
+    {
+        return;
+    }
+    let is_by_law = request.choices.kind != DraftKind::Custom;
+    // A table may hold elections from several dates, each a contest of its own.
+    if !(column.kind == Kind::Text || is_flag(column))
+        || (role == Role::Contest && !is_remark && !(is_day && is_by_law))
+    {
+        return;
+    }
+    let role = match role {
+        _ if is_day => Some(Role::Time),
+        _ if is_region => Some(Role::Place),
+        Role::Beside if column.header != Some(Header::Place) => None,
+        _ if is_remark => None,
+        role => Some(role),
+    };
+    let mut values = values(column);
+    let is_total = |(_, class): &&(u64, Class)| *class == Class::Total;
+    for row in
+        taken.reading.classes.iter().filter(is_total).filter_map(|(line, _)| table.lines.binary_search(line).ok())
+    {
+        values
+            .iter_mut()
+            .filter(|(value, _)| *value == column.text(row))
+            .for_each(|(_, rows)| *rows = rows.saturating_sub(1));
+    }
+    values.retain(|(_, rows)| *rows > 0);
+    if (values.len() > MAX_CATEGORIES && role.is_none() && !is_remark)
+        || values.iter().any(|(value, _)| is_address(value))
+    {
+        return;
+    }
+    // Skip attributes of a choice: dropping the rows of a party, or of all winners, trivially changes the outcome.
+    let of_choices = role.is_none() && !taken.is_wide() && {
+        let named = [&taken.reading.roles.contests[..], &taken.reading.roles.choices].concat();
+        Groups::by(&table.at(&named), table.rows()).determines(column, Tolerance::Exactly)
+    };
+    // A name or remark that differs in every row is no category either.
+    let sorts = role.is_none()
+        && !of_choices
+        && (is_remark || 2 * values.len() <= Groups::by(&table.at(&taken.station), table.rows()).count());
+    let decides = |value: &str| {
+        sorts
+            && !(is_remark && value.is_empty())
+            && papers.iter().any(|paper| {
+                paper.depends_on(|place, figure| std::ptr::eq(place.taken, taken) && column.text(figure.row) == value)
+            })
+    };
+    let (file, headers) = (&taken.open.called(), &taken.open.headers);
+    ledger.column(
+        &LooseColumn { file, headers, at: column.at, role, values, without_choice: Vec::new() },
+        &decides,
+        request,
+    );
+}

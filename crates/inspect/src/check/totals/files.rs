@@ -1,0 +1,183 @@
+//! Checks for files and sheets that are not counted, are empty or seem truncated, and for more contests than the law
+//! allows.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_reading::column::Kind;
+use saylau_reading::grid::Class;
+use saylau_sheets::input::InputPath;
+use saylau_tally::message::{Message, say};
+
+use super::papers::Paper;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::open::File;
+use crate::propose::totals::reading::{self, TableReading};
+use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use crate::state::OpenTable;
+use crate::state::columns::column_word;
+use crate::words::choices::role;
+use crate::words::wording::sanitized;
+
+/// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
+const TRUNCATION_FACTOR: u64 = 5;
+
+/// The most contests that a question offers.
+const MAX_OFFERED: usize = 8;
+
+/// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
+pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mut Ledger) {
+    for open in unread {
+        let table = &open.table;
+        let cells: Vec<&str> = match table.rows() {
+            0 => open.headers.iter().map(String::as_str).collect(),
+            _ => table.columns.iter().map(|column| column.text(0)).collect(),
+        };
+        let is_header = |taken: &TableReading| {
+            taken.table.head.last().is_some_and(|head| head.iter().all(|name| cells.contains(&name.as_str())))
+        };
+        let name = open.files[0].sheet().unwrap_or(&open.files[0].name);
+        if table.rows() <= open.files.len() && results.iter().any(is_header) {
+            report_no_rows(&open.files[0], ledger);
+        } else if table.columns.iter().any(|column| column.kind == Kind::Figure && !column.coded()) {
+            ledger.warn(sanitized(&say!("“{name}” has figures, and is not counted")));
+        }
+    }
+    for taken in results {
+        let table = taken.table;
+        for (at, file) in taken.open.files.iter().enumerate() {
+            let end = table.lines.partition_point(|line| table.place(*line).0 <= at);
+            match end.checked_sub(1).filter(|row| table.place(table.lines[*row]).0 == at) {
+                Some(row) => truncation_warning(taken, file, row).into_iter().for_each(|warning| ledger.warn(warning)),
+                None if taken.open.applied.skipped.is_empty() && table.versions.is_none() && table.notes.is_empty() => {
+                    report_no_rows(file, ledger);
+                }
+                None => {}
+            }
+            check_zero_formulas(taken, at, ledger);
+        }
+    }
+}
+
+fn report_no_rows(file: &File, ledger: &mut Ledger) {
+    if let Some(sheet) = file.sheet() {
+        ledger.warn(sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
+    } else {
+        let way = Answer::advice(say!("If so, get the whole file. If not, leave it out of the command."));
+        ledger.ask(&file.path.display().to_string(), say!("The file has a header and no rows. Are they lost?"), [way]);
+    }
+}
+
+/// A warning if `file` seems truncated: it lacks a final newline, and ends in a far too small figure or in the first
+/// cell of a new row. `last` is the index of its last row.
+fn truncation_warning(taken: &TableReading, file: &File, last: usize) -> Option<Message> {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    if !file.lacks_line_end || table.turned || file.sheet().is_some() {
+        return None;
+    }
+    let line = table.lines[last];
+    let below =
+        table.others.iter().map(|(other, _)| *other).filter(|other| table.place(*other).0 == table.place(line).0);
+    let end = taken.open.rows(below.chain([line]).max()).pop_last()?.1.text;
+    let is_begun = table.others.contains(&(line + 1, Class::Note))
+        && (end.bytes().all(|byte| byte.is_ascii_digit())
+            || table.columns[0].texts.iter().any(|text| text.starts_with(&end)));
+    let votes = &table.columns[*roles.votes.last().or(roles.choices.last())?];
+    let is_same = |row: &usize| {
+        taken.is_wide() || table.at(&roles.choices).iter().all(|name| name.name_code(*row) == name.name_code(last))
+    };
+    let fewest = (0..table.rows()).filter(|row| *row != last).filter(is_same).map(|row| votes.number(row)).min();
+    let is_short = end.rsplit(char::from(file.delimiter)).next() == Some(votes.text(last))
+        && fewest.is_some_and(|fewest| (1..=fewest / TRUNCATION_FACTOR).contains(&votes.number(last)));
+    (is_begun || is_short)
+        .then(|| sanitized(&say!("{} may be cut short: it ends in “{end}”, without a line end", file.name)))
+}
+
+/// Reports vote cells in the table's file number `at` that are formulas saved with the value zero.
+fn check_zero_formulas(taken: &TableReading, at: usize, ledger: &mut Ledger) {
+    let (table, file, roles) = (taken.table, &taken.open.files[at], &taken.reading.roles);
+    let is_total = |line: u64| taken.reading.classes.contains(&(line, Class::Total));
+    let votes = if taken.is_wide() { &roles.choices } else { &roles.votes };
+    let holds_votes = |row: u32, column: u32| {
+        let line = table.files[at].before + u64::from(if table.turned { column } else { row }) + 1;
+        // In a transposed table, columns correspond only roughly to the lines of the file.
+        table.lines.binary_search(&line).is_ok()
+            && !is_total(line)
+            && (table.turned || votes.contains(&(column as usize)))
+    };
+    match file.unseen().saved_as_zero(holds_votes) {
+        Some(said) if table.turned => ledger.warn(said),
+        Some(said) => {
+            let way = Answer::advice(say!(
+                "Open the workbook in a spreadsheet program, have it calculate them, and save it."
+            ));
+            ledger.ask(&file.path.display().to_string(), say!("{said}, in the place of votes."), [way]);
+        }
+        None => {}
+    }
+}
+
+/// Asks which contest is meant if the tables hold several but the election has only one, as for a president or national
+/// party lists.
+pub(super) fn check_single_contest(
+    results: &[TableReading],
+    together: bool,
+    choices: &DraftChoices,
+    ledger: &mut Ledger,
+) {
+    let mut titles: Vec<&str> =
+        results.iter().flat_map(TableReading::contests).map(|contest| contest.title.as_str()).collect();
+    if together {
+        titles.sort_unstable();
+        titles.dedup();
+    }
+    if !is_one_contest(choices) || titles.len() < 2 {
+        return;
+    }
+    let only = |name, value: &str| Answer::new([Argument::new(name, value)], say!("count this one"));
+    let mut ways: Vec<Answer> = if together {
+        titles.iter().filter(|title| !title.is_empty()).map(|title| only("contest", title)).collect()
+    } else if results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path) {
+        results.iter().map(|taken| only("sheet", &reading::label(taken))).collect()
+    } else {
+        Vec::new()
+    };
+    ways.truncate(MAX_OFFERED);
+    let apart: Vec<String> =
+        results[0].reading.roles.contests.iter().map(|at| column_word(results[0].open, *at)).collect();
+    ways.push(if together && !apart.is_empty() {
+        Answer::new([Argument::column("place", apart.join(","))], say!("they are places of one election"))
+    } else {
+        Answer::advice(say!("To add tables up, save each as a file, with the same candidates under the same names."))
+    });
+    let question = say!("The tables hold {} separate votes, and this election has one. Which is meant?", titles.len());
+    ledger.ask(&results[0].open.called(), question, ways);
+}
+
+/// Asks whether one of two files is a runoff: it has just two of the other's candidates, for the same places. Otherwise
+/// both rounds would be added up.
+pub(super) fn check_for_runoff(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) {
+    let mut files: BTreeMap<&InputPath, (BTreeSet<usize>, BTreeSet<Vec<&str>>)> = BTreeMap::new();
+    for place in
+        paper.places.iter().filter(|_| choices.kind == DraftKind::President || choices.kind.in_constituencies())
+    {
+        let (names, stations) = files.entry(&place.taken.open.files[place.line().0].path).or_default();
+        names.extend(place.figures.iter().map(|figure| figure.name).filter(|name| role(paper.names[*name]).is_none()));
+        stations.insert(place.station());
+    }
+    let [one, other] = &Vec::from_iter(files)[..] else { return };
+    let ((path, (pair, again)), (_, (names, stations))) = if one.1.0.len() == 2 { (one, other) } else { (other, one) };
+    if pair.len() == 2 && names.len() > 2 && pair.is_subset(names) && !again.is_disjoint(stations) {
+        ledger.ask(
+            &path.display().to_string(),
+            say!("It has only two of the candidates of the other file. Is it the second round?"),
+            [
+                Answer::new(
+                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
+                    say!("yes: name it here, and not among the other files"),
+                ),
+                Answer::advice(say!("If not, give it a row for each candidate, with 0 for those without votes.")),
+            ],
+        );
+    }
+}

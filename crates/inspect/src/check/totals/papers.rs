@@ -1,0 +1,205 @@
+//! Collects the figures of each ballot paper by place, to test whether a loose end would change the outcome.
+
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashMap;
+use saylau_reading::words;
+use saylau_statement::compile::visible;
+use saylau_tally::count::Account;
+use saylau_tally::law::Edition;
+
+use crate::propose::totals::accounts;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::request::choices::{DraftChoices, DraftKind, DraftRule};
+use crate::request::standing::outcome_fingerprint;
+
+/// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.
+pub(super) struct Paper<'p> {
+    pub title: String,
+    pub names: Vec<&'p str>,
+    pub votes: Vec<u64>,
+    pub places: Vec<PlaceResult<'p>>,
+    choices: &'p DraftChoices,
+    law: Option<&'static Edition>,
+}
+
+/// The figures that one place reports for a ballot paper.
+pub(super) struct PlaceResult<'p> {
+    pub taken: &'p TableReading<'p>,
+    /// The index of the place's first row.
+    pub row: usize,
+    pub figures: Vec<Figure>,
+    pub invalid: u64,
+    /// The blank ballots that are taken to be among the invalid ones.
+    pub blank: u64,
+    pub on_list: Option<u64>,
+}
+
+/// The votes of one name in one row. `name` is an index into the paper's names.
+#[derive(Clone, Copy)]
+pub(super) struct Figure {
+    pub row: usize,
+    pub name: usize,
+    pub votes: u64,
+}
+
+pub(super) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
+    numbers.into_iter().fold(0, u64::saturating_add)
+}
+
+impl<'p> Paper<'p> {
+    /// Collects the ballot papers of all tables. If the tables are counted `together`, contests with the same title are
+    /// merged.
+    pub(super) fn all(results: &'p [TableReading<'p>], together: bool, request: &'p Request) -> Vec<Self> {
+        let (choices, law) = (&request.choices, request.law());
+        let mut all: Vec<Self> = Vec::new();
+        let mut titled: BTreeMap<(usize, u32, String), usize> = BTreeMap::new();
+        let mut by_name: FxHashMap<(usize, String), usize> = FxHashMap::default();
+        let is_one = together && results.len() > 1;
+        for (number, taken) in results.iter().enumerate().filter(|(_, taken)| taken.open.is_whole()) {
+            let facts = &taken.reading.facts;
+            let district = taken.district().filter(|_| choices.kind.in_constituencies());
+            let district = district.map(|position| &taken.table.columns[position - 1]);
+            let contests: FxHashMap<u32, _> = taken.contests().map(|contest| (contest.number, contest)).collect();
+            let (mut papers, mut places, mut names) =
+                (FxHashMap::default(), FxHashMap::default(), FxHashMap::default());
+            for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+                let (Some(contest), row) = (contests.get(&run[0].contest), run[0].row as usize) else { continue };
+                let at = *papers.entry((contest.number, district.map(|column| column.name_code(row)))).or_insert_with(
+                    || {
+                        let district = district.map(|column| column.name_of(row)).filter(|name| *name != contest.title);
+                        let title = format!("{} {}", contest.title, district.unwrap_or_default());
+                        let (table, contest) = if is_one { (0, 0) } else { (number, contest.number) };
+                        *titled.entry((table, contest, words::key(&title))).or_insert_with(|| {
+                            let title = title.trim().to_owned();
+                            all.push(Self {
+                                title,
+                                names: Vec::new(),
+                                votes: Vec::new(),
+                                places: Vec::new(),
+                                choices,
+                                law,
+                            });
+                            all.len() - 1
+                        })
+                    },
+                );
+                let paper = &mut all[at];
+                let place = *places.entry((at, run[0].place)).or_insert_with(|| {
+                    paper.places.push(PlaceResult::new(taken, row));
+                    paper.places.len() - 1
+                });
+                for fact in run {
+                    let name = *names.entry((at, fact.choice)).or_insert_with(|| {
+                        let (_, name, _) = contest.options.iter().find(|(choice, ..)| *choice == fact.choice)?;
+                        Some(
+                            *by_name
+                                .entry((at, if is_one { words::key(name) } else { name.clone() }))
+                                .or_insert_with(|| paper.add(name)),
+                        )
+                    });
+                    let place = &mut paper.places[place];
+                    match (name, facts.choices[fact.choice as usize].account) {
+                        (Some(name), _) => {
+                            place.figures.push(Figure { row: fact.row as usize, name, votes: fact.figure });
+                            paper.votes[name] = paper.votes[name].saturating_add(fact.figure);
+                        }
+                        (None, Some(words::Account::Invalid)) => {
+                            let lines = &taken.account_rows;
+                            let is_among = lines.get(&facts.choices[fact.choice as usize].text)
+                                == Some(&Account::Blank)
+                                && lines.values().any(|line| *line == Account::Invalid);
+                            let ballots = if is_among { &mut place.blank } else { &mut place.invalid };
+                            *ballots = ballots.saturating_add(fact.figure);
+                        }
+                        (None, Some(words::Account::Electors)) => place.on_list = place.on_list.max(Some(fact.figure)),
+                        _ => {}
+                    }
+                }
+            }
+        }
+        all.retain(|paper| !paper.names.is_empty());
+        all
+    }
+
+    fn add(&mut self, name: &'p str) -> usize {
+        self.names.push(name);
+        self.votes.push(0);
+        self.names.len() - 1
+    }
+
+    /// The file name to use in questions about this ballot paper.
+    pub(super) fn file(&self) -> String {
+        self.places[0].taken.open.called()
+    }
+
+    pub(super) fn invalid(&self) -> u64 {
+        sum(self.places.iter().map(|place| place.invalid))
+    }
+
+    /// The fingerprint of the outcome that these votes and invalid ballots would give.
+    pub(super) fn fingerprint(&self, votes: &[u64], invalid: u64) -> Vec<u64> {
+        let DraftChoices { kind, rule, .. } = self.choices;
+        let are_lists =
+            matches!(kind, DraftKind::MajilisList | DraftKind::KurultaiList) || *rule == Some(DraftRule::PartyList);
+        outcome_fingerprint(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices, self.law)
+    }
+
+    /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only
+    /// sums are wanted.
+    pub(super) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
+        self.choices.decides() && self.fingerprint(votes, invalid) != self.fingerprint(&self.votes, self.invalid())
+    }
+
+    /// Whether the outcome would change without the figures that `is_meant` selects. False if no votes would remain.
+    pub(super) fn depends_on(&self, is_meant: impl Fn(&PlaceResult, &Figure) -> bool) -> bool {
+        let (mut votes, mut invalid) = (vec![0_u64; self.votes.len()], 0_u64);
+        for place in self.places.iter().filter(|_| self.choices.decides()) {
+            let mut left = place.figures.iter().filter(|figure| !is_meant(place, figure)).peekable();
+            invalid = invalid.saturating_add(if left.peek().is_some() { place.invalid } else { 0 });
+            left.for_each(|figure| votes[figure.name] = votes[figure.name].saturating_add(figure.votes));
+        }
+        votes.iter().any(|votes| *votes > 0) && self.changes_outcome(&votes, invalid)
+    }
+}
+
+impl<'p> PlaceResult<'p> {
+    fn new(taken: &'p TableReading<'p>, row: usize) -> Self {
+        let account = |account| accounts::row_sum(taken.table, taken.accounts.get(&account)?, row);
+        let columns = taken.accounts.get(&Account::Blank).zip(taken.accounts.get(&Account::Invalid));
+        let is_among = columns.is_some_and(|(blank, invalid)| !blank.iter().any(|at| invalid.contains(at)));
+        Self {
+            taken,
+            row,
+            figures: Vec::new(),
+            blank: account(Account::Blank).filter(|_| is_among).unwrap_or(0),
+            invalid: account(Account::Invalid).unwrap_or(0),
+            on_list: account(Account::OnList),
+        }
+    }
+
+    pub(super) fn votes(&self) -> u64 {
+        sum(self.figures.iter().map(|figure| figure.votes))
+    }
+
+    /// The non-empty cells that name the place's station.
+    pub(super) fn station(&self) -> Vec<&'p str> {
+        let file = self.taken.table.file_column().map(|column| column.at);
+        let own = self.taken.station.iter().filter(|at| Some(**at) != file);
+        own.map(|at| self.taken.table.columns[*at].text(self.row)).filter(|cell| !cell.is_empty()).collect()
+    }
+
+    /// The index of the place's file within its table, and its first line number there.
+    pub(super) fn line(&self) -> (usize, u64) {
+        self.taken.table.place(self.taken.table.lines[self.row])
+    }
+
+    /// The place's name in messages: its station, file and line.
+    pub(super) fn called(&self) -> String {
+        let (file, line) = self.line();
+        let at = format!("{}:{line}", self.taken.open.files[file].name);
+        let station = self.station().join(" ");
+        visible(&if station.is_empty() { at } else { format!("“{station}” ({at})") })
+    }
+}

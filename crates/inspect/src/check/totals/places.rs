@@ -1,0 +1,362 @@
+//! Checks the places of one ballot paper for duplicate stations, a candidate's missing row, and more ballots than
+//! voters.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashMap;
+use saylau_columns::numbering::Numbering;
+use saylau_reading::grid::Class;
+use saylau_reading::words;
+use saylau_sheets::alike::fold;
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use super::names::is_said;
+use super::papers::{Paper, PlaceResult, sum};
+use crate::Role;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::propose::totals::accounts::row_sum;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::request::choices::{DraftKind, DraftRule};
+use crate::request::filters::RowFilter;
+use crate::state::columns::{column_word, role_of};
+use crate::words::has;
+use crate::words::wording::{joined, sanitized};
+
+/// Two stations hardly have identical figures by chance if at least two of the figures are this large.
+const MIN_DISTINCTIVE_VOTES: u64 = 50;
+
+/// The higher threshold that replaces [`MIN_DISTINCTIVE_VOTES`] among many stations with only two figures each.
+const MIN_DISTINCTIVE_VOTES_OF_TWO: u64 = 300;
+
+/// A missing row is reported only if the candidate would be expected to have this many votes there. Programs that group
+/// ballots write no row for zero votes.
+const MIN_EXPECTED_VOTES: u64 = 20;
+
+/// A missing row is reported only if at most one place in this many lacks it.
+const PLACES_PER_MISSING_ROW: usize = 10;
+
+/// The most stations for which a question suggests options.
+const MAX_OFFERED: usize = 12;
+
+/// The most stations that a message names.
+const MAX_NAMED: usize = 5;
+/// Among more places than this, two may well have the same pair of figures by chance.
+const FEW_PLACES: usize = 10;
+/// The most words in the name of a station or its commission, up to and with its number.
+const TITLE_WORDS: usize = 5;
+
+/// Checks the places of `paper` for more ballots than voters and, if an outcome is wanted, for duplicates and missing
+/// rows.
+pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    check_against_voters(paper, request, ledger);
+    // A plain sum takes the rows as they are, and the engine reports identical protocols itself.
+    if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
+        check_duplicates(paper, request, ledger);
+        check_shared_stations(paper, ledger);
+        check_unnumbered(paper, request, ledger);
+        check_missing_rows(paper, ledger);
+    }
+}
+
+/// Whether the place's table states a number of ballots, against which the engine checks the votes.
+fn has_ballots(place: &PlaceResult) -> bool {
+    let is_sum = |account| matches!(account, words::Account::Ballots | words::Account::Valid | words::Account::Total);
+    let PlaceResult { taken, row, .. } = place;
+    let figure = |account| row_sum(taken.table, taken.accounts.get(&account)?, *row);
+    // Unless invalid ballots are stated, the engine takes whatever the votes leave for them.
+    let leaves_no_room = |ballots: u64| {
+        figure(Account::Invalid).is_some()
+            || ballots.saturating_sub(sum([place.votes(), place.invalid])) < MIN_EXPECTED_VOTES
+    };
+    figure(Account::Valid).is_some()
+        || figure(Account::InBoxes).is_some_and(leaves_no_room)
+        || place
+            .taken
+            .reading
+            .contests
+            .iter()
+            .take(1)
+            .flat_map(|contest| &contest.accounts)
+            .any(|(account, _)| is_sum(*account))
+}
+
+fn check_against_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let choices = &request.choices;
+    let has_seats = choices.kind == DraftKind::Senate || choices.rule == Some(DraftRule::Plurality);
+    let said = saylau_cvr::votes_in(&paper.title).or(choices.seats.filter(|_| has_seats));
+    let each = choices.votes_each.or(said).unwrap_or(1).max(1);
+    let cast = |place: &PlaceResult| place.votes().div_ceil(each).saturating_add(place.invalid);
+    let is_above = |place: &&PlaceResult| {
+        place.on_list.is_some_and(|voters| (1..cast(place)).contains(&voters))
+            && !place.taken.accounts.contains_key(&Account::InBoxes)
+    };
+    let above: Vec<&PlaceResult> = paper.places.iter().filter(is_above).collect();
+    let Some(first) = above.first().filter(|_| choices.decides()) else { return };
+    let named = above.iter().take(MAX_NAMED).map(|place| {
+        say!(
+            "{} has {} {1|ballot|ballots} and {} {2|voter|voters}",
+            place.called(),
+            cast(place),
+            place.on_list.unwrap_or(0)
+        )
+    });
+    let places =
+        joined(named.chain((above.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", above.len())))), "; ");
+    // Same-day registration can explain an excess at one station, but not in a whole constituency.
+    let voters: Option<Vec<u64>> = paper.places.iter().map(|place| place.on_list).collect();
+    if choices.kind != DraftKind::Custom
+        && voters.is_some_and(|voters| sum(voters) < sum(paper.places.iter().map(cast)))
+    {
+        let columns = first.taken.accounts.get(&Account::OnList).into_iter().flatten();
+        let unused = columns.map(|at| {
+            Answer::new(
+                [Argument::column("none", column_word(first.taken.open, *at))],
+                say!("the column does not count those who may vote"),
+            )
+        });
+        let question = say!("More people have voted than may vote. Which figure is wrong? {places}");
+        ledger.ask(&paper.file(), question, [Answer::advice(say!("Correct the file."))].into_iter().chain(unused));
+    } else {
+        ledger.warn(say!("there are more ballots than voters on the list: {places}"));
+    }
+}
+
+/// Asks about places that may be duplicates, having identical figures or trivially different names, if the outcome
+/// depends on them.
+fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let (mut by_figures, mut by_name) = (FxHashMap::default(), FxHashMap::default());
+    let (mut by_title, mut by_turnout) = (FxHashMap::default(), FxHashMap::default());
+    let mut pairs: Vec<(&PlaceResult, &PlaceResult)> = Vec::new();
+    for place in &paper.places {
+        let mut figures: Vec<(usize, u64)> = place.figures.iter().map(|figure| (figure.name, figure.votes)).collect();
+        figures.sort_unstable();
+        let telling = if figures.len() < 3 && paper.places.len() > FEW_PLACES {
+            MIN_DISTINCTIVE_VOTES_OF_TWO
+        } else {
+            MIN_DISTINCTIVE_VOTES
+        };
+        let is_telling = figures.iter().filter(|(_, votes)| *votes >= telling).count() > 1;
+        let station = place.station();
+        let name: Vec<String> = station.iter().map(|cell| fold(cell)).collect();
+        let same_name: &PlaceResult = by_name.entry(name).or_insert(place);
+        let same_figures: &PlaceResult = by_figures.entry((figures, place.invalid, place.on_list)).or_insert(place);
+        let is_file = station.is_empty() && place.figures.len() > 1 && place.votes() >= MIN_DISTINCTIVE_VOTES;
+        // A corrected protocol has other votes than the first, in a file of another name.
+        let corrected: &PlaceResult = match (is_file.then(|| station_in_title(place)), place.on_list) {
+            (Some(Some(title)), _) => by_title.entry(title).or_insert(place),
+            (Some(None), Some(voters)) => {
+                by_turnout.entry((voters, sum([place.votes(), place.invalid]))).or_insert(place)
+            }
+            _ => place,
+        };
+        let first = match () {
+            () if !std::ptr::eq(corrected, place) => corrected,
+            () if same_name.station() != station => same_name,
+            () if is_telling || is_file || (!station.is_empty() && std::ptr::eq(same_name, same_figures)) => {
+                same_figures
+            }
+            () => continue,
+        };
+        let is_own = station.last().is_some_and(|cell| is_said(cell, request));
+        pairs.extend((!std::ptr::eq(first, place) && !is_own).then_some((first, place)));
+    }
+    let Some((first, again)) = pairs.first() else { return };
+    let are_again: BTreeSet<*const PlaceResult> = pairs.iter().map(|(_, again)| std::ptr::from_ref(*again)).collect();
+    // `103` and `0103` in a stated column are one station, whatever depends on it.
+    let number = |place: &PlaceResult| place.station().into_iter().map(fold).collect::<Vec<_>>();
+    let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
+        again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
+            && [first, again].iter().all(|place| place.station().pop().is_some_and(|own| own.parse::<u64>().is_ok()))
+            && first.station() != again.station()
+            && number(first) == number(again)
+    };
+    let decides = paper.depends_on(|place, _| are_again.contains(&std::ptr::from_ref(place)));
+    if !decides && !pairs.iter().any(is_repeated) {
+        if again.station().is_empty()
+            && station_in_title(again).is_some_and(|title| station_in_title(first) == Some(title))
+        {
+            let (again, first) = (again.called(), first.called());
+            ledger.remark(sanitized(&say!("{again} may be {first} once more; both are counted")));
+        }
+        return;
+    }
+    let question = if decides {
+        say!("{} may be {} once more, and the outcome depends on it. Is it?", again.called(), first.called())
+    } else {
+        say!("{} may be {} once more. Is it?", again.called(), first.called())
+    };
+    let pairs = &pairs[..pairs.len().min(MAX_OFFERED)];
+    let cells = || pairs.iter().filter_map(|(_, again)| again.station().pop());
+    let skips: Option<Vec<Argument>> = pairs.iter().map(|(_, again)| skip_option(paper, again)).collect();
+    let yes = match skips {
+        Some(skips) => Answer::new(skips, say!("leave these rows out")),
+        None => Answer::advice(say!("If so, take the second out of its file, or leave that file out of the command.")),
+    };
+    let own: Vec<Argument> = cells().map(|cell| Argument::same(cell, cell)).collect();
+    let no = if own.is_empty() {
+        Answer::advice(say!("If not, give each file a column that names its station."))
+    } else {
+        Answer::new(own, say!("no, each stands alone"))
+    };
+    ledger.ask(&again.taken.open.called(), question, [yes, no]);
+}
+
+/// The number of the station that the lines above the table of a file name, as in `Polling station no. 62`.
+fn station_in_title(place: &PlaceResult) -> Option<u64> {
+    let (table, (file, first)) = (place.taken.table, place.line());
+    let above = table
+        .others
+        .iter()
+        .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
+    place.taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| {
+        words::norm(&row.text)
+            .split(' ')
+            .skip_while(|word| !words::Word::Poll.has(word) && !has(word, "of-a-station"))
+            .take(TITLE_WORDS)
+            .find_map(|word| word.parse().ok())
+    })
+}
+
+/// Asks about the only place without a number if it outvotes all stations together, as their total does when one of
+/// them is missing.
+fn check_unnumbered(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let Some(largest) = paper.places.iter().max_by_key(|place| place.votes()) else { return };
+    let others = || paper.places.iter().filter(|place| !std::ptr::eq(*place, largest));
+    if others().count() < 2 || largest.votes() <= sum(others().map(PlaceResult::votes)) {
+        return;
+    }
+    let numbering = Numbering::of(others().filter_map(|place| place.station().pop()));
+    let is_numbered = |place: &PlaceResult| place.station().last().is_some_and(|label| numbering.has(label));
+    // Remote voting may be named by its place alone, and be of any size.
+    let own = largest.taken.station.last().map(|at| largest.taken.table.columns[*at].text(largest.row));
+    let label = own.filter(|label| !label.is_empty() && !numbering.has(label) && !is_said(label, request));
+    if let Some(label) = label.filter(|_| others().all(is_numbered)) {
+        let question =
+            say!("{} has no number, and more votes than all stations together. Is it a total?", largest.called());
+        let skip = skip_option(paper, largest).map(|option| Answer::new([option], say!("leave these rows out")));
+        let ways = [
+            Answer::advice(say!("If so, add the stations that it sums and the file lacks.")),
+            Answer::new([Argument::same(label, label)], say!("no, each stands alone")),
+        ];
+        ledger.ask(&paper.file(), question, ways.into_iter().chain(skip));
+    }
+}
+
+/// Warns of a station that two tables may both report. They may name it by different columns, so that the count takes
+/// it for two.
+fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
+    if paper.places.iter().all(|place| std::ptr::eq(place.taken, paper.places[0].taken)) {
+        return;
+    }
+    let mut seen: FxHashMap<String, Vec<(&PlaceResult, Vec<String>)>> = FxHashMap::default();
+    for place in &paper.places {
+        let mut above: Vec<String> = place.station().into_iter().map(fold).collect();
+        let Some(own) = above.pop() else { continue };
+        let namesakes = seen.entry(own).or_default();
+        let may_be_it = |(other, its): &&(&PlaceResult, Vec<String>)| {
+            !std::ptr::eq(other.taken, place.taken) && (above.ends_with(its) || its.ends_with(&above))
+        };
+        if let Some((first, _)) = namesakes.iter().find(may_be_it) {
+            let (again, first) = (place.called(), first.called());
+            return ledger.warn(sanitized(&say!("{again} may be {first} once more; both are counted")));
+        }
+        namesakes.push((place, above));
+    }
+}
+
+/// The `--skip` option that excludes `place` and no other place, if there is one.
+fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<Argument> {
+    let PlaceResult { taken, row, .. } = place;
+    let is_own = |at: &&usize| {
+        let column = &taken.table.columns[**at];
+        let filter = RowFilter::skip("", column.text(*row));
+        let rows = (0..taken.table.rows()).filter(|other| filter.fits(column.text(*other)));
+        let is_file = taken.table.file_column().is_some_and(|file| file.at == **at);
+        let elsewhere = |other: &PlaceResult| {
+            !std::ptr::eq(other.taken, *taken) && other.station().iter().any(|cell| filter.fits(cell))
+        };
+        !is_file
+            && rows.into_iter().all(|other| {
+                taken
+                    .station
+                    .iter()
+                    .all(|at| taken.table.columns[*at].cells[other] == taken.table.columns[*at].cells[*row])
+            })
+            && !paper.places.iter().any(elsewhere)
+    };
+    let at = *taken.station.iter().rfind(is_own)?;
+    Some(RowFilter::skip(&column_word(taken.open, at), taken.table.columns[at].text(*row)).option())
+}
+
+/// Reports a candidate who has a row in nearly every place but lacks one somewhere. A file truncated at a line end
+/// looks like this too.
+fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
+    let places: Vec<&PlaceResult> = paper.places.iter().filter(|place| place.votes() > 0).collect();
+    let mut rows = vec![0_usize; paper.names.len()];
+    let mut last = vec![usize::MAX; paper.names.len()];
+    for (at, figure) in
+        places.iter().enumerate().flat_map(|(at, place)| place.figures.iter().map(move |figure| (at, figure)))
+    {
+        rows[figure.name] += usize::from(std::mem::replace(&mut last[figure.name], at) != at);
+    }
+    let all = sum(paper.votes.iter().copied());
+    let is_usual =
+        |name: &usize| (1..=(places.len() / PLACES_PER_MISSING_ROW).max(1)).contains(&(places.len() - rows[*name]));
+    let (mut votes, mut missed) = (paper.votes.clone(), Vec::new());
+    for name in (0..paper.names.len()).filter(is_usual) {
+        let lacks = |place: &&&PlaceResult| {
+            place.figures.iter().all(|figure| figure.name != name) && !place.taken.is_wide() && !has_ballots(place)
+        };
+        for place in places.iter().filter(lacks) {
+            // Estimate the missing votes from the candidate's ratio to the others' votes elsewhere.
+            let others = all.saturating_sub(paper.votes[name]).saturating_sub(place.votes()).max(1);
+            let likely = u128::from(paper.votes[name]) * u128::from(place.votes()) / u128::from(others);
+            let likely = u64::try_from(likely).unwrap_or(u64::MAX);
+            if likely >= MIN_EXPECTED_VOTES
+                && place.taken.reading.classes.iter().all(|(_, class)| *class != Class::Total)
+            {
+                votes[name] = votes[name].saturating_add(likely);
+                missed.push((name, *place));
+            }
+        }
+    }
+    let Some((_, place)) = missed.first() else { return };
+    let named = missed
+        .iter()
+        .take(MAX_NAMED)
+        .map(|(name, place)| say!("“{}” has no row in {}", paper.names[*name], place.called()));
+    let rows = sanitized(&joined(named, "; "));
+    let (taken, column) = (place.taken, place.taken.reading.roles.votes[0]);
+    let is_said = role_of(&taken.open.given, column) == Some(Role::Votes);
+    let decides = paper.changes_outcome(&votes, paper.invalid());
+    // A single other place does not show who stands everywhere.
+    if decides && !is_said && places.len() > 2 {
+        let question = say!("{rows}, unlike in the other places, and the outcome may depend on it. Is a row lost?");
+        let none = Answer::new(
+            [Argument::column("votes", column_word(taken.open, column))],
+            say!("no: where a row is lacking, there are no votes"),
+        );
+        ledger.ask(&taken.open.called(), question, [Answer::advice(say!("If so, add it to the file.")), none]);
+    } else if decides || !is_said {
+        ledger.warn(say!("{rows}, unlike in the other places; that counts as no votes"));
+    }
+}
+
+/// The note that names the options which leave out the stations without any figure.
+pub(crate) fn without_vote(taken: &TableReading) -> Option<Message> {
+    let (table, roles, at) = (taken.table, &taken.reading.roles, *taken.station.last()?);
+    taken.reading.missing.1?;
+    let (station, votes) = (&table.columns[at], if taken.is_wide() { &roles.choices } else { &roles.votes });
+    let mut empty: BTreeSet<&str> =
+        (0..table.rows()).map(|row| station.text(row)).filter(|name| !name.is_empty()).collect();
+    (0..table.rows()).filter(|row| !table.is_blank(votes, *row)).for_each(|row| _ = empty.remove(station.text(row)));
+    let options: Vec<Argument> =
+        empty.iter().map(|name| RowFilter::skip(&column_word(taken.open, at), name).option()).collect();
+    let is_file = table.file_column().is_some_and(|file| file.at == at);
+    ((1..=MAX_OFFERED).contains(&options.len()) && !is_file).then(|| {
+        sanitized(&say!("If no vote was held where the figures are missing, add {}", Argument::typed(&options)))
+    })
+}

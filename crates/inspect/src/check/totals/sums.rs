@@ -1,0 +1,198 @@
+//! Checks figures that equal the sum of others, or should. None of this changes the reading.
+
+use rustc_hash::FxHashMap;
+use saylau_reading::column::{Column, Columns, Figure, Kind};
+use saylau_reading::grid::Class;
+use saylau_reading::words::{is_name, is_way, norm};
+use saylau_statement::{Basis, Meaning, Role, says_total};
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::names::{exclude_option, is_said};
+use super::papers::{Paper, PlaceResult, sum};
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::propose::totals::reading::{self, TableReading};
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::request::filters::RowFilter;
+use crate::state::columns::column_word;
+use crate::words::has_digit;
+use crate::words::wording::sanitized;
+
+/// Warns of a candidate who has the votes of all others in every place, or more, as an unknown total would.
+pub(super) fn check_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let is_sum = |name: &usize| {
+        let own = |place: &PlaceResult| sum(place.figures.iter().filter(|one| one.name == *name).map(|one| one.votes));
+        [0, 1].into_iter().any(|spoilt| {
+            paper.places.iter().all(|place| own(place) == sum([place.votes() - own(place), spoilt * place.invalid]))
+        })
+    };
+    let leader = (0..paper.names.len()).max_by_key(|name| paper.votes[*name]);
+    let has_rivals = paper.votes.iter().filter(|votes| **votes > 0).count() > 2;
+    let is_stated = paper.places[0].taken.open.statement.is_some();
+    let Some(at) = leader.filter(|at| is_stated && has_rivals && !is_said(paper.names[*at], request)) else { return };
+    let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
+    // In a single place that is just half of the votes, and a total would stand last.
+    if is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
+        ledger.remark(sanitized(&say!(
+            "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
+        )));
+    } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader) {
+        ledger.warn(sanitized(&say!(
+            "“{name}” leads by far in every place; if this column counts voters or ballots, {option} leaves it out"
+        )));
+    }
+}
+
+/// Asks about a total that is below the votes of its place: it may stand where a candidate's name should.
+pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
+    let (table, facts) = (taken.table, &taken.reading.facts);
+    let Some(statement) = &taken.open.statement else { return };
+    let is_total = |name: &str| statement.meaning(name) == Some(Meaning::Total);
+    let column = statement.open().map(|at| &table.columns[at]).find(|column| taken.is_wide() && is_total(&column.name));
+    let are_totals: Vec<bool> = facts.choices.iter().map(|choice| is_total(&choice.text)).collect();
+    if column.is_none() && !are_totals.contains(&true) {
+        return;
+    }
+    let (standing, mut votes) = (reading::standing(&taken.reading), FxHashMap::<_, u64>::default());
+    let mut totals = FxHashMap::<_, (usize, u64)>::default();
+    for fact in &facts.list {
+        let (place, row) = ((fact.contest, fact.place), fact.row as usize);
+        if let Some(Figure::Whole(total)) = column.map(|column| column.figure(row)) {
+            totals.insert(place, (row, total));
+        }
+        let all = match () {
+            () if are_totals[fact.choice as usize] && column.is_none() => {
+                &mut totals.entry(place).or_insert((row, 0)).1
+            }
+            () if standing.contains(&(fact.contest, fact.choice)) => votes.entry(place).or_default(),
+            () => continue,
+        };
+        *all = all.saturating_add(fact.figure);
+    }
+    let short = totals.into_iter().filter_map(|(place, (row, total))| Some((row, total, *votes.get(&place)?)));
+    let Some((row, total, votes)) = short.filter(|(_, total, votes)| total < votes).min() else { return };
+    let names = &table.columns[taken.reading.roles.choices[0]];
+    let unused = match column {
+        Some(column) => Argument::column("none", column_word(taken.open, column.at)),
+        None => RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option(),
+    };
+    let (file, line) = table.place(table.lines[row]);
+    ledger.ask(
+        &format!("{}:{line}", taken.open.files[file].path.display()),
+        say!("The total is {total}, and the votes add up to {votes}. Which is right?"),
+        [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
+    );
+}
+
+/// Asks before a quorum rests on a column `voters` that equals the ballots everywhere: it may count those who came.
+pub(super) fn check_voters(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let mut places = papers.iter().flat_map(|paper| &paper.places).peekable();
+    let Some(&&PlaceResult { taken, .. }) = places.peek() else { return };
+    let Some(statement) = &taken.open.statement else { return };
+    let [at] = statement.columns(Role::Account(Account::OnList))[..] else { return };
+    let header = &taken.table.columns[at].name;
+    if matches!(request.choices.kind, DraftKind::Senate | DraftKind::Referendum)
+        && request.hints.voters.is_none()
+        && statement.basis(at) == Some(Basis::Header)
+        && norm(header) == "voters"
+        && !taken.accounts.contains_key(&Account::InBoxes)
+        && places.all(|place| place.on_list == Some(sum([place.votes(), place.invalid])))
+    {
+        let ways = [
+            Answer::new(
+                [Argument::new("voters", "NUMBER")],
+                say!("those who came; give the number of those who may vote, or a table of them"),
+            ),
+            Answer::new(
+                [Argument::column("on_list", column_word(taken.open, at))],
+                say!("those who may vote, and all of them came"),
+            ),
+        ];
+        let question =
+            say!("“{header}” equals the ballots in every row, and the quorum depends on it. Whom does it count?");
+        ledger.ask(&taken.open.called(), question, ways);
+    }
+}
+
+/// Warns of a place that is taken for a total by its figures alone, among places that have no numbers either.
+pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
+    let (table, Some(statement)) = (taken.table, &taken.open.statement) else { return };
+    let Some(place) = taken.station.last().filter(|at| statement.role(**at).is_some()).map(|at| &table.columns[*at])
+    else {
+        return;
+    };
+    let totals = taken.reading.classes.iter().filter(|(_, class)| *class == Class::Total);
+    let mut labels = totals.filter_map(|(line, _)| Some(place.text(table.lines.binary_search(line).ok()?)));
+    let is_name = |label: &&str| !label.is_empty() && !says_total(label) && is_name(label);
+    if let Some(label) = labels.find(is_name).filter(|_| !place.texts.iter().any(|label| has_digit(label))) {
+        let option = Argument::same(label, label);
+        ledger.remark(sanitized(&say!(
+            "“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}"
+        )));
+    }
+}
+
+/// Warns if the row that is taken for the numbers of the columns would change the outcome as station 1.
+pub(super) fn check_column_numbers(paper: &Paper, ledger: &mut Ledger) {
+    let taken = paper.places[0].taken;
+    let (table, stations) = (taken.table, &taken.table.columns[0]);
+    let Some(line) = table.head_line.map(|head| head + 1).filter(|line| table.others.contains(&(*line, Class::Header)))
+    else {
+        return;
+    };
+    if !taken.is_wide()
+        || taken.station != [0]
+        || stations.kind != Kind::Figure
+        || stations.texts.iter().any(|text| &**text == "1")
+    {
+        return;
+    }
+    let position = |name: &&str| {
+        (1..).zip(&table.columns).find(|(_, column)| column.name == *name).map_or(0, |(position, _)| position)
+    };
+    let votes: Vec<u64> =
+        paper.names.iter().zip(&paper.votes).map(|(name, votes)| sum([*votes, position(name)])).collect();
+    if paper.changes_outcome(&votes, paper.invalid()) {
+        ledger.remark(say!(
+            "line {line} is taken for the numbers of the columns; if it is station 1, move it below another station"
+        ));
+    }
+}
+
+/// Warns if the outcome depends on whether the blank ballots are among the invalid ones, and no sum shows it.
+pub(super) fn check_blank(paper: &Paper, ledger: &mut Ledger) {
+    let lacks_sum = |place: &&PlaceResult| {
+        place.taken.accounts.keys().chain(place.taken.account_rows.values()).all(|line| *line != Account::InBoxes)
+    };
+    let blank = sum(paper.places.iter().filter(|place| place.blank > 0).filter(lacks_sum).map(|place| place.blank));
+    if blank > 0 && paper.changes_outcome(&paper.votes, sum([paper.invalid(), blank])) {
+        ledger.remark(say!("the blank ballots ({blank}) are taken to be among the invalid ones, and the outcome depends on it; if they are not, add them to the invalid ones"));
+    }
+}
+
+/// Warns of a row whose votes are not the sum of its ways of voting, where most rows' are.
+pub(super) fn check_ways(taken: &TableReading, ledger: &mut Ledger) {
+    let (table, &[at]) = (taken.table, &taken.reading.roles.votes[..]) else { return };
+    let ways: Vec<&Column> = table
+        .columns
+        .iter()
+        .filter(|column| column.at != at && column.kind == Kind::Figure && is_way(&column.name))
+        .collect();
+    if ways.len() < 2 {
+        return;
+    }
+    let (same, others): (Vec<usize>, Vec<usize>) = (0..table.rows())
+        .filter(|row| ways.sum_in(*row) > 0)
+        .partition(|row| ways.sum_in(*row) == table.columns[at].number(*row));
+    if let Some(&row) = others.first().filter(|_| same.len() > 2 * others.len()) {
+        let ((file, line), votes, parts) =
+            (table.place(table.lines[row]), table.columns[at].number(row), ways.sum_in(row));
+        let place = format!("{}:{line}", taken.open.files[file].name);
+        ledger.remark(sanitized(&say!(
+            "the row in {place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})",
+            others.len()
+        )));
+    }
+}

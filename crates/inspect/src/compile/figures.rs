@@ -1,0 +1,85 @@
+//! Copies the figures of tables that `election.toml` cannot describe.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_reading::invariants::Misfit;
+use saylau_reading::words;
+use saylau_tally::count::Count;
+use saylau_tally::text::Id;
+
+use super::originals::Originals;
+use crate::open::File;
+use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::remarks::Remarks;
+use crate::propose::totals::stations::{Copied, identifier};
+use crate::words::choices::abstains;
+
+/// The figures extracted from the tables for the copy, with what is known of their origin.
+pub(crate) struct Figures<'f> {
+    pub contests: Vec<Copied>,
+    /// The region of each station, if each sheet stands for a region.
+    pub regions: BTreeMap<String, String>,
+    /// The stated totals that differ from the sum of their places.
+    pub misfits: Vec<&'f Misfit>,
+    pub originals: Originals,
+    pub remarks: Vec<Remarks>,
+
+    pub files: Vec<&'f File>,
+}
+
+pub(crate) fn has_abstentions(results: &[TableReading]) -> bool {
+    results
+        .iter()
+        .flat_map(TableReading::contests)
+        .flat_map(|contest| &contest.options)
+        .any(|(_, name, _)| abstains(name))
+}
+
+impl<'f> Figures<'f> {
+    pub(crate) fn from_tables(results: &'f [TableReading]) -> Self {
+        let (mut contests, mut ids) = (Vec::new(), BTreeSet::new());
+        for taken in results {
+            for (contest, number) in Copied::of_table(taken).into_iter().zip(1..) {
+                let title =
+                    if results.len() > 1 { format!("{} {}", label(taken), contest.id) } else { contest.id.clone() };
+                let title = identifier(&title).unwrap_or_else(|| "contest".to_owned());
+                // Two contests may share a title. No title ends in such a number by chance.
+                let id = if ids.insert(title.clone()) { title } else { format!("{title} ({number})") };
+                contests.push(Copied { id, ..contest });
+            }
+        }
+        Self {
+            contests,
+            regions: BTreeMap::new(),
+            misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
+            originals: Originals::from_tables(results),
+            remarks: results.iter().map(Remarks::from_table).collect(),
+
+            files: results.iter().flat_map(|taken| &taken.open.files).collect(),
+        }
+    }
+
+    /// Merges the contests of several sheets into one. Each sheet becomes a place named by its entry in `labels`, and
+    /// also a region if `are_regions`.
+    pub(crate) fn merge_sheets(&mut self, labels: &[String], are_regions: bool) {
+        let votes_each = self.contests.iter().map(|sheet| sheet.votes_each).max().unwrap_or(1);
+        let mut all = Copied { id: "contest".to_owned(), votes_each, names: Vec::new(), stations: Vec::new() };
+        let place =
+            |names: &[String], name: &String| names.iter().position(|other| words::key(other) == words::key(name));
+        for name in self.contests.iter().flat_map(|sheet| &sheet.names) {
+            all.names.extend(place(&all.names, name).is_none().then(|| name.clone()));
+        }
+        for (sheet, label) in std::mem::take(&mut self.contests).into_iter().zip(labels) {
+            let label = identifier(label).unwrap_or_default();
+            for (station, count) in sheet.stations {
+                let votes =
+                    all.names.iter().map(|name| place(&sheet.names, name).map_or(0, |at| count.votes[at])).collect();
+                let station =
+                    if station == Id::nation().as_str() { label.clone() } else { format!("{label}/{station}") };
+                self.regions.extend(are_regions.then(|| (station.clone(), label.clone())));
+                all.stations.push((station, Count { votes, ..count }));
+            }
+        }
+        self.contests.push(all);
+    }
+}

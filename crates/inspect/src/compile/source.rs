@@ -1,0 +1,127 @@
+//! The input files as the `[[source]]` tables of `election.toml` will describe them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use saylau_sheets::input::InputPath;
+use saylau_statement::compile::{BallotSource, CsvDialect, TableFormat};
+
+use super::totals::numbers::number_format;
+use super::totals::{TotalsLayout, headers};
+use crate::open::File;
+use crate::open::folder::{LISTED, free, own_folder};
+use crate::open::register::Register;
+use crate::propose::sample::FileSet;
+use crate::propose::totals::remarks::Remarks;
+use crate::state::OpenTable;
+
+/// A group of files with the same columns, and what they contain.
+#[derive(Clone)]
+pub(crate) struct Source {
+    pub files: Vec<SourceFile>,
+    pub remarks: Remarks,
+    pub holds: Contents,
+}
+
+/// A file, and how it is opened.
+#[derive(Clone)]
+pub(crate) struct SourceFile {
+    pub path: InputPath,
+    pub opening: Opening,
+}
+
+/// The encoding, delimiter and sheet of a file. Files that agree in these can share one `[[source]]`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Opening {
+    pub encoding: Option<String>,
+    pub delimiter: u8,
+    pub sheet: Option<String>,
+}
+
+/// What the files of a source contain: results, ballots or a register.
+#[derive(Clone)]
+pub(crate) enum Contents {
+    Results(Box<TotalsLayout>),
+    /// Ballots from a form or an export.
+    Ballots(Box<BallotSource>),
+    Register(Register, TableFormat),
+}
+
+impl Source {
+    pub(crate) fn of_table(open: &OpenTable, remarks: Remarks, holds: Contents) -> Self {
+        let file = |file: &File| {
+            let (encoding, sheet) = (file.encoding().map(str::to_owned), file.wanted.sheet.clone());
+            SourceFile { path: file.path.clone(), opening: Opening { encoding, delimiter: file.delimiter, sheet } }
+        };
+        Self { files: open.files.iter().map(file).collect(), remarks, holds }
+    }
+
+    pub(crate) fn of_register(open: &OpenTable, register: Register) -> Self {
+        let written = TableFormat {
+            headers: headers(open),
+            numbers: number_format(&open.table, register.on_list),
+            header_rows: open.header_rows(),
+        };
+        Self::of_table(open, Remarks::default(), Contents::Register(register, written))
+    }
+
+    pub(crate) fn described(&self) -> Option<&TotalsLayout> {
+        if let Contents::Results(described) = &self.holds { Some(described) } else { None }
+    }
+}
+
+impl FileSet {
+    /// Wraps these files as a source of the election, to be read with the settings in `keys`.
+    pub(crate) fn as_source(&self, keys: BallotSource) -> Source {
+        let file = |(path, CsvDialect { encoding, delimiter, sheet, .. }): (&InputPath, &CsvDialect)| SourceFile {
+            path: path.clone(),
+            opening: Opening { encoding: encoding.clone(), delimiter: *delimiter, sheet: sheet.clone() },
+        };
+        let files = self.paths.iter().zip(&self.dialects).map(file).collect();
+        Source { files, remarks: Remarks::default(), holds: Contents::Ballots(keys.into()) }
+    }
+}
+
+/// The names that the files of all sources get in the election folder.
+pub(crate) struct FolderNames {
+    /// For each source, its file names or patterns in `election.toml`, grouped by how the files are opened.
+    pub named: Vec<BTreeMap<Opening, Vec<String>>>,
+    /// The path of each input file, and its name in the election folder.
+    pub files: Vec<(PathBuf, String)>,
+}
+
+/// Gives every file of `sources` a unique name in the election folder. The sheets of a workbook share one.
+pub(super) fn name_sources(sources: &[Source]) -> FolderNames {
+    let mut taken: BTreeSet<String> = BTreeSet::from(["election.toml".to_owned()]);
+    let mut known: BTreeMap<&Path, String> = BTreeMap::new();
+    let mut placed = FolderNames { named: Vec::new(), files: Vec::new() };
+    for source in sources {
+        let mut alike: BTreeMap<&Opening, Vec<&Path>> = BTreeMap::new();
+        source.files.iter().for_each(|file| alike.entry(&file.opening).or_default().push(&file.path));
+        let mut named = BTreeMap::new();
+        for (opening, paths) in alike {
+            let folder = (paths.len() > LISTED).then(|| own_folder(&mut taken, &paths));
+            let name = |path| {
+                let name = known.entry(path).or_insert_with(|| {
+                    let name = free(&mut taken, folder.as_deref(), path);
+                    placed.files.push((path.to_owned(), name.clone()));
+                    name
+                });
+                name.clone()
+            };
+            let listed: Vec<String> = paths.into_iter().map(name).collect();
+            named.insert(opening.clone(), folder.map_or(listed, |folder| vec![format!("{folder}/*")]));
+        }
+        placed.named.push(named);
+    }
+    placed
+}
+
+/// The top-level names that `sources` and `election.toml` occupy in the election folder, in lower case.
+pub(crate) fn taken(sources: &[Source]) -> BTreeSet<String> {
+    let names = name_sources(sources)
+        .files
+        .into_iter()
+        .map(|(_, name)| name.split('/').next().unwrap_or_default().to_lowercase());
+    names.chain(["election.toml".to_owned()]).collect()
+}

@@ -1,0 +1,129 @@
+//! Finds the quirks of a file that its reading takes in its stride and `election.toml` may have no key for. They are
+//! known before the engine counts, so that a copy of the figures is never a way around its objection.
+
+use std::cell::LazyCell;
+
+use saylau_reading::column::{Column, Figure, Groups};
+use saylau_reading::grid::Class;
+use saylau_reading::tolerance::Tolerance;
+use saylau_sheets::row_rules::Numbers;
+use saylau_tally::text::is_control;
+
+use super::TotalsLayout;
+use crate::propose::totals::reading::TableReading;
+use crate::state::headers::is_spelt_twice;
+
+impl TotalsLayout {
+    /// Adds the ways in which the files write each name and marker, with odd spaces or quotes.
+    pub(super) fn add_untidy_spellings(&mut self, TableReading { open, table, .. }: &TableReading) {
+        let untidy = |text: &str| open.untidy.get(text).into_iter().flatten().cloned();
+        let markers = [&mut self.source.total, &mut self.source.drop, &mut self.source.skipped]
+            .into_iter()
+            .flat_map(|markers| markers.values_mut());
+        for cells in markers.chain([&mut self.source.empty]) {
+            cells.extend(cells.clone().iter().flat_map(|cell| untidy(cell)));
+        }
+        self.source.empty.extend(untidy(""));
+        if let [choice] = self.source.choice[..] {
+            for text in &table.columns[choice - 1].texts[1..] {
+                let usual = self.source.spellings.get(&**text).cloned().unwrap_or_else(|| text.to_string());
+                self.source.spellings.extend(untidy(text).map(|written| (written, usual.clone())));
+            }
+        }
+    }
+
+    /// Whether the description says all that the engine needs to know about how the files are written.
+    pub(super) fn covers_quirks(&self, taken: &TableReading) -> bool {
+        let is_untidy = |position: &usize| {
+            taken.table.columns[position - 1].texts[1..].iter().any(|text| taken.open.untidy.contains_key(&**text))
+        };
+        let mut names = self
+            .source
+            .contest
+            .iter()
+            .filter(|_| self.contests.len() > 1)
+            .chain(self.source.choice.iter().filter(|_| self.source.choice.len() > 1));
+        let is_garbled = taken
+            .table
+            .columns
+            .iter()
+            .flat_map(|column| &column.texts)
+            .any(|text| text.contains(|letter| letter == '\u{fffd}' || is_control(letter)));
+        !taken.open.is_unwrapped
+            && !is_garbled
+            && has_plain_stations(taken)
+            && !has_unheaded_cells(taken)
+            && !names.any(is_untidy)
+            && self.covers_numbers(taken)
+            && self.covers_lines(taken)
+    }
+
+    /// Whether every figure is written in the description's one format.
+    fn covers_numbers(&self, TableReading { open, table, .. }: &TableReading) -> bool {
+        let format = self.source.written.numbers;
+        let numbers = Numbers { thousands: format.thousands, decimal: format.decimal, share: false };
+        let is_read = |text: &str| numbers.whole_number(text.as_bytes()).is_some();
+        let is_covered = |column: &Column| {
+            let are_read: Vec<bool> = column
+                .texts
+                .iter()
+                .map(|text| {
+                    is_read(text) && open.untidy.get(&**text).into_iter().flatten().all(|written| is_read(written))
+                })
+                .collect();
+            !are_read[1..].contains(&false)
+                || (0..table.rows())
+                    .all(|row| are_read[column.cells[row] as usize] || !matches!(column.figure(row), Figure::Whole(_)))
+        };
+        let columns = self
+            .source
+            .options
+            .iter()
+            .map(|(_, columns)| columns)
+            .chain(self.source.accounts.values())
+            .chain([&self.source.votes]);
+        columns.flatten().all(|position| is_covered(&table.columns[position - 1]))
+    }
+
+    /// Whether all files have their header in the same lines, and no row of percentages stands among the data.
+    fn covers_lines(&self, TableReading { table, .. }: &TableReading) -> bool {
+        let is_data = |line: u64| self.source.lines.is_none_or(|(first, last)| (first..=last).contains(&line));
+        let is_above_data = |line: u64| {
+            let before = &table.lines[..table.lines.partition_point(|other| *other < line)];
+            before.last().is_none_or(|last| table.place(*last).0 < table.place(line).0)
+        };
+        table.others.iter().all(|&(line, class)| match class {
+            Class::Shares => !is_data(line),
+            Class::Header if table.files.len() > 1 && self.source.tables.is_none() && is_above_data(line) => {
+                (self.source.header.0..=self.source.header.1).contains(&table.place(line).1)
+            }
+            _ => true,
+        })
+    }
+}
+
+/// Whether the cells of a station are the same in all its rows, and no two places have one name, as villages may.
+fn has_plain_stations(taken @ TableReading { table, reading, station, .. }: &TableReading) -> bool {
+    let places =
+        LazyCell::new(|| Groups::by(&table.at(&[station, &reading.roles.contests[..]].concat()), table.rows()));
+    if !taken.is_wide() {
+        let has_own = |at: &usize| places.determines(&table.columns[*at], Tolerance::Exactly);
+        let has_namesakes =
+            !table.has_stations() && taken.open.statement.is_none() && !taken.accounts.values().flatten().all(has_own);
+        return !has_namesakes && !table.at(station).into_iter().any(is_spelt_twice);
+    }
+    let mut rows = vec![None; places.count()];
+    reading
+        .facts
+        .list
+        .iter()
+        .all(|fact| *rows[places.of[fact.row as usize] as usize].get_or_insert(fact.row) == fact.row)
+}
+
+/// Whether the last column has cells but no header, and either the header ends before it or it is taken for a place.
+fn has_unheaded_cells(TableReading { open, table, station, .. }: &TableReading) -> bool {
+    let last = table.head.last().and_then(|head| table.columns.get(head.len().checked_sub(1)?));
+    last.filter(|last| last.name.is_empty() && last.filled > 0).is_some_and(|last| {
+        station.contains(&last.at) || open.rows(table.head_line).values().any(|row| row.cells.len() <= last.at)
+    })
+}

@@ -1,0 +1,169 @@
+//! Counts tables by their description, or else a copy of their figures.
+
+use std::collections::BTreeMap;
+
+use saylau_ingest::Loaded;
+use saylau_ingest::grouped::Digests;
+use saylau_reading::words;
+use saylau_sheets::error::Error;
+use saylau_tally::finding::Code;
+use saylau_tally::message::say;
+use saylau_tally::text::Id;
+
+use super::is_countable;
+use crate::ask::assumed::Assumed;
+use crate::ask::error::{DraftError, TallyError};
+use crate::compile::Draft;
+use crate::compile::figures::Figures;
+use crate::compile::originals::Originals;
+use crate::compile::source::{Contents, Source};
+use crate::compile::totals::TotalsLayout;
+use crate::compile::write::copy::from_copy;
+use crate::compile::write::{Use, from_sources};
+use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::remarks::Remarks;
+use crate::propose::totals::sheets::are_places;
+use crate::request::Request;
+
+/// A draft together with the engine's count of it.
+pub(crate) struct Attempt {
+    pub draft: Draft,
+    /// The count. Placeholders fill in whatever the draft leaves open.
+    pub count: Result<Loaded, Error>,
+
+    /// What was read from the original files, if a copy of their figures is counted.
+    pub originals: Option<Originals>,
+}
+
+impl Attempt {
+    pub(crate) fn run(sources: &[Source], assumed: &[Assumed], request: &Request) -> Result<Self, DraftError> {
+        let mut draft = from_sources(sources, assumed, &request.choices, Use::Kept)?;
+        draft.toml.push_str(request.commission);
+        let count = if is_countable(&draft) {
+            request.digests.load(&draft.toml, &draft.inputs(&request.store), &request.options)
+        } else {
+            request.digests.load(
+                &from_sources(sources, assumed, &request.choices.only_counting(), Use::Counted)?.toml,
+                &draft.inputs(&request.store),
+                &request.options,
+            )
+        };
+        Ok(Self { draft, count, originals: None })
+    }
+
+    /// Whether the engine has set a row aside or found a total that does not add up.
+    pub(crate) fn has_objection(&self) -> bool {
+        self.count.as_ref().is_ok_and(|loaded| {
+            !loaded.set_aside.is_empty() || loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows)
+        })
+    }
+}
+
+/// Drafts and counts an election that reads the tables in place; `None` if `election.toml` cannot describe them.
+/// Unless `together`, each table has its own contests. `beside` holds further sources, such as a register.
+pub(crate) fn count_in_place(
+    results: &[TableReading],
+    together: bool,
+    beside: &[Source],
+    assumed: &[Assumed],
+    request: &Request,
+) -> Option<Attempt> {
+    let choices = &request.choices;
+    let source = |taken: &TableReading| {
+        let mut described = TotalsLayout::from_reading(taken, choices)?;
+        described.shares_no_station = !beside.is_empty() && taken.shares_no_station();
+        let described = if together {
+            described.fitted(choices, results.len() == 1)?
+        } else {
+            described.called(&label(taken), choices)?
+        };
+        Some(Source::of_table(taken.open, Remarks::from_table(taken), Contents::Results(described.into())))
+    };
+    let sources: Vec<Source> = results.iter().map(source).collect::<Option<_>>()?;
+    let attempt = Attempt::run(&[beside, &sources].concat(), assumed, request).ok()?;
+    let votes = expected_votes(results, together);
+    let stands = |attempt: &Attempt| {
+        attempt.has_objection()
+            || attempt
+                .count
+                .as_ref()
+                .is_ok_and(|loaded| [true, false].into_iter().any(|apart| counted_votes(loaded, apart) == votes))
+    };
+    // A law or a register may refuse rightly described tables, or divide their rows otherwise.
+    let plain = Request { choices: choices.only_counting(), commission: "", ..request.clone() };
+    let is_described = || stands(&attempt) || Attempt::run(&sources, assumed, &plain).is_ok_and(|plain| stands(&plain));
+    // A table too long for memory has no sums to compare with.
+    (results.iter().any(|taken| !taken.open.is_whole()) || is_described()).then_some(attempt)
+}
+
+/// The non-zero vote totals of each contest by the readings, sorted and without names, for comparison. If the tables
+/// are counted `together`, contests with the same title are merged.
+pub(crate) fn expected_votes(results: &[TableReading], together: bool) -> Vec<Vec<u64>> {
+    let mut contests: BTreeMap<(usize, String), BTreeMap<String, u64>> = BTreeMap::new();
+    let is_one = together && results.len() > 1;
+    for (at, contest) in results.iter().flat_map(TableReading::contests).enumerate() {
+        let options =
+            contests.entry(if is_one { (0, contest.title.clone()) } else { (at, String::new()) }).or_default();
+        for (number, name, votes) in &contest.options {
+            let sum = options.entry(if is_one { words::key(name) } else { number.to_string() }).or_default();
+            *sum = sum.saturating_add(*votes);
+        }
+    }
+    sorted(contests.into_values().map(|options| options.into_values().collect()))
+}
+
+/// The non-zero vote totals of an engine count, sorted and without names: per constituency if `apart`, else per
+/// contest.
+fn counted_votes(loaded: &Loaded, apart: bool) -> Vec<Vec<u64>> {
+    let mut all: BTreeMap<(&Id, Option<&Id>), BTreeMap<&Id, u64>> = BTreeMap::new();
+    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
+        let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
+        for constituency in &contest.constituencies {
+            let options = all.entry((&contest.id, apart.then_some(&constituency.id))).or_default();
+            for (option, votes) in
+                constituency.options.iter().zip(sums.get(&constituency.id).into_iter().flat_map(|count| &count.votes))
+            {
+                let sum = options.entry(&option.id).or_default();
+                *sum = sum.saturating_add(*votes);
+            }
+        }
+    }
+    sorted(all.into_values().map(|options| options.into_values().collect()))
+}
+
+fn sorted(contests: impl Iterator<Item = Vec<u64>>) -> Vec<Vec<u64>> {
+    let sorted = contests.map(|mut votes| {
+        votes.retain(|votes| *votes > 0);
+        votes.sort_unstable();
+        votes
+    });
+    let mut all: Vec<Vec<u64>> = sorted.filter(|votes| !votes.is_empty()).collect();
+    all.sort();
+    all
+}
+
+/// Copies the figures of the tables into a plain table, drafts an election for it, and counts that.
+pub(crate) fn count_copy(
+    results: &[TableReading],
+    assumed: &[Assumed],
+    request: &Request,
+) -> Result<Attempt, TallyError> {
+    if let Some(long) = results.iter().find(|taken| !taken.open.is_whole()) {
+        let question = say!(
+            "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/guides/describing.md shows"
+        );
+        return Err(DraftError::ask(long.open.called(), question, []).into());
+    }
+    let mut figures = Figures::from_tables(results);
+    if are_places(results, &request.choices) {
+        let labels: Vec<String> = results.iter().map(label).collect();
+        figures.merge_sheets(&labels, request.choices.answers() && !words::Word::Poll.begins(&labels[0]));
+    }
+    let mut draft = from_copy(&figures, assumed, &request.choices, Use::Kept);
+    draft.toml.push_str(request.commission);
+    let stand_in =
+        (!is_countable(&draft)).then(|| from_copy(&figures, assumed, &request.choices.only_counting(), Use::Counted));
+    let counted = stand_in.as_ref().unwrap_or(&draft);
+    let count = Digests::Wanted.load(&counted.toml, &counted.inputs(&request.store), &request.options);
+    Ok(Attempt { draft, count, originals: Some(figures.originals) })
+}

@@ -1,0 +1,383 @@
+//! Explains to the user how files are read: each column's role, the evidence for the reading, and the equivalent
+//! options.
+
+pub(crate) mod ballots;
+pub(crate) mod evidence;
+mod summary;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_ingest::Loaded;
+use saylau_reading::grid::Class;
+use saylau_statement::compile::visible;
+use saylau_tally::message::{Message, say};
+
+use self::evidence::{describe_evidence, describe_grouping};
+use self::summary::ColumnSummary;
+use crate::ask::Argument;
+use crate::ask::ledger::Ledger;
+use crate::open::export::{Export, Members};
+use crate::open::first_rows::PREVIEW_ROWS;
+use crate::open::register::Register;
+use crate::open::roles::{Roles, in_mapping};
+use crate::propose::totals::reading::TableReading;
+use crate::request::choices::DraftChoices;
+use crate::state::OpenTable;
+use crate::state::columns::position;
+use crate::words::wording::{EXAMPLES, account, first_few, truncated};
+use crate::{Column, Role};
+
+/// The most columns of one role that get a line each. If there are more, they share one line.
+const MAX_LINES: usize = 12;
+
+/// The explanation, for the user, of how files are read.
+#[derive(Clone, Default)]
+pub struct Shown {
+    /// The full explanation, line by line.
+    pub lines: Vec<Message>,
+    /// The columns of all files.
+    pub columns: Vec<ShownColumn>,
+    /// Notes on input that the election does not use, other than questions and warnings.
+    pub loose_ends: Vec<Message>,
+    /// The file names and summary of each table that has a short form, keyed by the index of its first line.
+    pub(crate) tables: BTreeMap<usize, (String, ColumnSummary)>,
+    /// The indices of the lines that the short form omits.
+    pub(crate) details: BTreeSet<usize>,
+}
+
+impl Shown {
+    fn of_columns(heading: Message, all: Vec<ShownColumn>) -> Self {
+        Self { lines: [vec![heading], column_lines(&all)].concat(), columns: all, ..Self::default() }
+    }
+
+    pub(crate) fn append(&mut self, other: Self) {
+        let before = self.lines.len();
+        self.tables.extend(other.tables.into_iter().map(|(at, table)| (before + at, table)));
+        self.details.extend(other.details.into_iter().map(|at| before + at));
+        self.lines.extend(other.lines);
+        self.columns.extend(other.columns);
+        self.loose_ends.extend(other.loose_ends);
+    }
+
+    pub(crate) fn add_loose_ends(&mut self, ledger: &Ledger) {
+        self.lines.extend(ledger.lines());
+        self.loose_ends.extend(ledger.lines());
+    }
+}
+
+/// A column of a file with its role.
+#[derive(Clone, Debug)]
+pub struct ShownColumn {
+    /// The first file that has the column.
+    pub file: String,
+    /// The column's 1-based position.
+    pub position: usize,
+    /// The column's header; empty if it has none.
+    pub header: String,
+    /// The column's role; `None` if the file has no reading.
+    pub role: Option<Role>,
+    /// Example values, omitted if they identify voters.
+    pub examples: Vec<String>,
+    /// The column's first cells, for a table of totals, which may be read in a different shape than the file has.
+    pub first: Vec<String>,
+}
+
+impl ShownColumn {
+    /// The name of the column's role, as `--column` takes it.
+    pub fn role_name(&self) -> &'static str {
+        self.role.map_or("none", Role::option)
+    }
+}
+
+/// Explains the reading by which a table is counted. `counted` is its count, if that includes no unrelated tables.
+pub(crate) fn explain_table(taken: &TableReading, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
+    let mut shown = Shown::of_columns(layout_heading(taken), shown_columns(taken.open, Some(&taken.roles())));
+    let roles = |column: &ShownColumn| {
+        let used = column.role.filter(|role| !matches!(role, Role::Beside | Role::Unknown | Role::Empty));
+        used.map(|used| (used, role(used))).into_iter().collect()
+    };
+    let columns = shown.columns.iter().filter(|column| column.role != Some(Role::Empty) || !column.header.is_empty());
+    let holds_votes = |role| {
+        if taken.reading.facts.ballots { role == Role::Choice } else { matches!(role, Role::Votes | Role::Option) }
+    };
+    let uses = ColumnSummary::new(columns.map(|column| (column.header.as_str(), roles(column))), holds_votes);
+    shown.shorten(
+        shown.lines.len(),
+        table_name(taken),
+        uses.filter(|_| !taken.table.turned && !taken.open.is_rearranged),
+    );
+    let lines = &mut shown.lines;
+    lines.extend(uncounted_row_lines(taken));
+    lines.extend((!taken.reading.facts.ballots).then(|| describe_evidence(taken, counted)));
+    lines.extend(describe_grouping(taken, choices));
+    if let Some(options) = equivalent_options(taken, choices).filter(|_| !taken.is_chosen) {
+        shown.add_detail(say!("As options: {options}"));
+    }
+    shown
+}
+
+/// The lines that describe the reading that a question offers as `--reading number`.
+pub(crate) fn explain_offer(taken: &TableReading, number: usize, choices: &DraftChoices) -> Vec<Message> {
+    let mut lines = vec![say!("With --reading {number} the columns are:")];
+    lines.extend(column_lines(&shown_columns(taken.open, Some(&taken.roles()))));
+    lines.extend(describe_grouping(taken, choices));
+    lines.push(match equivalent_options(taken, choices) {
+        Some(options) => {
+            say!("As options: {options}\nIf that is wrong, change these options and add them to the command.")
+        }
+        None => say!(
+            "If no answer is right, name the columns with --column, or describe the file as docs/guides/describing.md shows."
+        ),
+    });
+    lines
+}
+
+/// The closing advice of a question that offers several readings. `taken` is the likeliest of them.
+pub(crate) fn advice(taken: &TableReading, choices: &DraftChoices) -> Message {
+    match equivalent_options(taken, choices) {
+        _ if taken.reading.facts.ballots => say!("Add one of these, or name another column with --column choice=N."),
+        Some(options) => {
+            say!("Add one of these, or name the columns yourself; the first answer reads them as {options}")
+        }
+        None => say!(
+            "If no answer is right, name the columns with --column, or describe the file as docs/guides/describing.md shows."
+        ),
+    }
+}
+
+/// The lines that list the columns of a table that has no reading.
+pub(crate) fn unread_columns(open: &OpenTable) -> Vec<Message> {
+    column_lines(&shown_columns(open, None))
+}
+
+pub(crate) fn register(open: &OpenTable, register: &Register) -> Shown {
+    let first = say!("{}: each row is a station of the register. Its columns:", visible(&open.files[0].name));
+    Shown::of_columns(first, shown_columns(open, Some(&register.roles(open.headers.len()))))
+}
+
+/// Explains how an export is read: its contests and its non-vote columns. `used_as` gives the role of a zero-based
+/// column that the count uses although the export's own roles do not.
+pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize) -> Option<Role>) -> Shown {
+    let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
+    let names: Vec<String> =
+        export.contests.iter().take(MAX_LINES).map(|contest| format!("“{}”", truncated(&contest.name))).collect();
+    let more = if export.contests.len() > MAX_LINES { ", …" } else { "" };
+    if export.system == saylau_cvr::System::Blt {
+        return Shown::of_columns(say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", ")), Vec::new());
+    }
+    let shown = |(column, (role, _)): (&Column, &(Role, _))| {
+        let position = export.position_in_file(column.position);
+        let role = match role {
+            Role::Beside if export.system.counts_ballots_in(&column.header) => Role::Weight,
+            Role::Beside => used_as(position - 1).unwrap_or(Role::Beside),
+            role => *role,
+        };
+        ShownColumn {
+            file: file.clone(),
+            position,
+            header: column.header.clone(),
+            role: Some(role),
+            examples: Vec::new(),
+            first: Vec::new(),
+        }
+    };
+    let heading = say!("{file}: ballots ({}) with votes for {}{more}.", export.system.name(), names.join(", "));
+    Shown::of_columns(heading, members.columns.iter().zip(&members.roles.columns).map(shown).collect())
+}
+
+/// Explains the roles that the profile `name` gave to the columns.
+pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
+    let file = loaded.sources.iter().find(|source| source.mappings.contains(&0)).map(|source| source.path.as_str());
+    let used = loaded.mappings.iter().take(1).flat_map(in_mapping).filter_map(|(role, column)| {
+        let position = usize::try_from(column.position?).ok()?;
+        Some((
+            position,
+            ShownColumn {
+                file: file.unwrap_or_default().to_owned(),
+                position,
+                header: column.header.clone().unwrap_or_default(),
+                role: Some(role),
+                examples: Vec::new(),
+                first: Vec::new(),
+            },
+        ))
+    });
+    let heading = say!("The profile {} says what is voted on, and gives the columns these roles:", visible(name));
+    Shown::of_columns(heading, used.collect::<BTreeMap<_, _>>().into_values().collect())
+}
+
+/// The display name of a table: its file and sheet, or the first and last of several files.
+fn table_name(taken: &TableReading) -> String {
+    visible(&match (&taken.open.files[..], taken.open.files[0].wanted.sheet.as_ref()) {
+        ([only], Some(sheet)) => format!("{}, {sheet}", only.name),
+        ([first, .., last], _) => format!("{} … {}", first.name, last.name),
+        (files, _) => files[0].name.clone(),
+    })
+}
+
+fn layout_heading(taken: &TableReading) -> Message {
+    let file = table_name(taken);
+    match (taken.is_wide(), taken.table.turned) {
+        _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
+        (true, true) => say!("{file}: each column is a place. Its rows:"),
+        (true, false) => say!("{file}: each row is a place. Its columns:"),
+        (false, _) if taken.open.is_rearranged => {
+            say!("{file}: each row has several choices, which are read as rows with these columns:")
+        }
+        (false, _) => say!("{file}: each row has the votes of one choice. Its columns:"),
+    }
+}
+
+fn shown_columns(open: &OpenTable, roles: Option<&Roles>) -> Vec<ShownColumn> {
+    let shown = |(at, header): (usize, &String)| ShownColumn {
+        file: open.files[0].name.clone(),
+        position: at + 1,
+        header: header.clone(),
+        role: roles.map(|roles| roles.columns[at].0),
+        examples: open.table.columns[at].texts.iter().skip(1).take(EXAMPLES).map(ToString::to_string).collect(),
+        first: (0..open.table.rows().min(PREVIEW_ROWS))
+            .map(|row| open.table.columns[at].text(row).to_owned())
+            .collect(),
+    };
+    open.headers.iter().enumerate().map(shown).collect()
+}
+
+/// Formats one line for each used column, and one for all unused ones. Every choice is named, because a column of
+/// invalid ballots could hide in the middle of a range.
+fn column_lines(all: &[ShownColumn]) -> Vec<Message> {
+    let is_unused = |column: &ShownColumn| matches!(column.role, Some(Role::Beside | Role::Unknown | Role::Empty));
+    let are_many = all.iter().filter(|column| matches!(column.role, Some(Role::Option) | None)).count() > MAX_LINES;
+    let (unused, used): (Vec<ShownColumn>, Vec<ShownColumn>) = all.iter().cloned().partition(is_unused);
+    let is_bare = used.iter().all(|column| column.role.is_none());
+    let (listed, used): (Vec<ShownColumn>, Vec<ShownColumn>) = used.into_iter().partition(|column| {
+        are_many && if is_bare { column.position > 2 * MAX_LINES } else { column.role == Some(Role::Option) }
+    });
+    let width = used.iter().map(|column| truncated(&column.header).chars().count()).max().unwrap_or(0);
+    let words = |column: &ShownColumn| column.role.map(role).unwrap_or_default();
+    let line = |column: &ShownColumn| {
+        Message::in_each_language(|language| {
+            let roles = used.iter().map(|column| words(column).get(language).chars().count()).max().unwrap_or(0);
+            let examples: Vec<String> = column.examples.iter().map(|cell| truncated(cell)).collect();
+            let role = if is_bare { String::new() } else { format!("{:roles$}  ", words(column).get(language)) };
+            format!("{:>4}  {:width$}  {role}{}", column.position, truncated(&column.header), examples.join("; "))
+                .trim_end()
+                .to_owned()
+        })
+    };
+    let named = |columns: &[ShownColumn], most: usize| {
+        let names = columns.iter().take(most).map(|column| numbered(column.position, &truncated(&column.header)));
+        names.chain((columns.len() > most).then(|| "…".to_owned())).collect::<Vec<_>>()
+    };
+    let mut lines: Vec<Message> = used.iter().map(line).collect();
+    lines.extend(
+        (!listed.is_empty() && is_bare)
+            .then(|| Message::same(format!("      {}", named(&listed, 4 * MAX_LINES).join(", ")))),
+    );
+    lines.extend(
+        (!listed.is_empty() && !is_bare)
+            .then(|| say!("      votes in columns {}", named(&listed, usize::MAX).join(", "))),
+    );
+    let unused: Vec<ShownColumn> =
+        unused.into_iter().filter(|column| column.role != Some(Role::Empty) || !column.header.is_empty()).collect();
+    lines.extend((!unused.is_empty()).then(|| not_counted(&named(&unused, 2 * MAX_LINES))));
+    lines
+}
+
+/// One line for each kind of uncounted row, such as totals or notes, with their line numbers.
+fn uncounted_row_lines(taken: &TableReading) -> Vec<Message> {
+    let mut kinds: Vec<(Message, Vec<u64>)> = Vec::new();
+    for (line, class) in taken.reading.classes.iter().chain(&taken.table.others) {
+        let kind = match class {
+            Class::Header | Class::Data | Class::Account => continue,
+            Class::Total => say!("totals"),
+            Class::Copy => say!("repeated rows"),
+            Class::OtherCount => say!("other counts of the same votes"),
+            Class::Shares => say!("percentages"),
+            Class::Note | Class::Signature => say!("titles and notes"),
+            Class::SetAside(_) => say!("not like the other rows"),
+        };
+        match kinds.iter_mut().find(|(known, _)| *known == kind) {
+            Some((_, lines)) => lines.push(*line),
+            None => kinds.push((kind, vec![*line])),
+        }
+    }
+    let said = |(kind, mut lines): (Message, Vec<u64>)| {
+        lines.sort_unstable();
+        lines.dedup();
+        let numbers: Vec<String> = lines.iter().map(|line| taken.table.place(*line).1.to_string()).collect();
+        // The count does not precede the noun here, so every plural takes the form for two, even 21.
+        let (listed, count) = (first_few(&numbers), numbers.len().min(2));
+        if taken.table.turned {
+            say!("{count|Column|Columns} {listed} {count|is|are} not counted ({kind}).")
+        } else {
+            say!("{count|Line|Lines} {listed} {count|is|are} not counted ({kind}).")
+        }
+    };
+    kinds.into_iter().map(said).collect()
+}
+
+/// The line that says that the `named` columns are not counted. Each name is a position with a header.
+pub(crate) fn not_counted(named: &[String]) -> Message {
+    let count = named.len().min(2);
+    say!("      {count|column|columns} {} {count|is|are} not counted", named.join(", "))
+}
+
+/// Formats a column as its position and quoted header.
+pub(crate) fn numbered(position: usize, header: &str) -> String {
+    if header.is_empty() { position.to_string() } else { format!("{position} “{header}”") }
+}
+
+/// The `--column` options that state every column's role, so that nothing is guessed. `None` if options cannot express
+/// this reading.
+fn equivalent_options(taken: &TableReading, choices: &DraftChoices) -> Option<String> {
+    let reading = &taken.reading;
+    let side_by_side = reading.roles.contests.is_empty() && taken.contests().count() > 1;
+    if taken.open.is_rearranged || side_by_side || !reading.roles.regions.is_empty() || reading.facts.ballots {
+        return None;
+    }
+    let mut roles: Vec<(&str, Vec<usize>)> = Vec::new();
+    let mut add = |name: &'static str, at: usize| match roles.iter_mut().find(|(known, _)| *known == name) {
+        Some((_, columns)) => columns.push(at),
+        None => roles.push((name, vec![at])),
+    };
+    for (at, (role, _)) in taken.roles().columns.into_iter().enumerate().filter(|(_, (role, _))| *role != Role::Empty) {
+        let is_district = choices.kind.in_constituencies() && taken.district() == Some(at + 1);
+        add(if is_district { Role::Constituency } else { role }.option(), at);
+    }
+    roles.sort_by_key(|(name, _)| *name == "none");
+    let range = |run: &[usize]| match run {
+        [first, .., last] if run.len() > 2 => vec![format!("{}-{}", first + 1, last + 1)],
+        _ => run.iter().map(|at| position(taken.open, *at)).collect(),
+    };
+    let option = |(name, columns): &(&str, Vec<usize>)| {
+        Argument::column(
+            name,
+            columns.chunk_by(|one, next| one + 1 == *next).flat_map(range).collect::<Vec<_>>().join(","),
+        )
+    };
+    let sheet = taken.open.files[0]
+        .sheet()
+        .filter(|_| choices.sheet.is_none())
+        .map(|sheet| Argument::new("sheet", visible(sheet)));
+    Some(Argument::typed(&sheet.into_iter().chain(roles.iter().map(option)).collect::<Vec<_>>()))
+}
+
+fn role(role: Role) -> Message {
+    match role {
+        Role::Station => say!("station"),
+        Role::Region => say!("region"),
+        Role::Place => say!("place"),
+        Role::Constituency => say!("constituency"),
+        Role::Version => say!("version"),
+        Role::Ballot => say!("ballot number"),
+        Role::Contest => say!("contest"),
+        Role::Choice => say!("choice"),
+        Role::Party => say!("party of the candidate"),
+        Role::Votes => say!("votes"),
+        Role::Option => say!("votes for this choice"),
+        Role::Weight => say!("how many ballots the row stands for"),
+        Role::Status => say!("which rows count"),
+        Role::Account(one) | Role::Part(one) => account(one),
+        _ => say!("not used"),
+    }
+}

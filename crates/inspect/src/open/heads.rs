@@ -1,0 +1,189 @@
+//! Sniffs the start of each file: its encoding, its delimiter and the position of its header.
+
+use std::hash::BuildHasher;
+use std::io::{Cursor, Read};
+
+use rustc_hash::FxBuildHasher;
+use saylau_cvr::ExportInput;
+use saylau_cvr::describe::{Described, survey};
+use saylau_reading::grid;
+use saylau_sheets::error::Error;
+use saylau_sheets::folder::Bytes;
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::{self, Wanted, explain, is_workbook};
+use saylau_sheets::records::{Record, Records};
+use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
+use saylau_statement::compile::CsvDialect;
+
+use super::is_markup;
+use crate::words::suggested_role;
+
+/// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
+const SNIFF_BYTES: usize = 64 << 10;
+
+/// The number of bytes sampled: enough to find the columns that are unique per row, even in an unsorted national file.
+const SAMPLE_BYTES: usize = 1 << 20;
+
+/// The number of rows searched for the header.
+const HEADER_SEARCH_ROWS: usize = 40;
+
+/// Sampled cells are cut to this many characters; a longer one is a comment.
+const LONGEST_CELL: usize = 4000;
+
+/// The first row is data if its cells that recur below reach half of this, or half of its filled cells if fewer.
+const REPEATED_CELLS_LIMIT: usize = 3;
+
+/// The start of a file or sheet, with its detected dialect and header.
+pub(crate) struct Head {
+    pub path: InputPath,
+    pub opening: Wanted,
+    pub dialect: CsvDialect,
+    /// The header of each column; all empty if the file has no header.
+    pub headers: Vec<String>,
+    /// The first filled cell of each row above the header.
+    pub titles: Vec<String>,
+    /// The start of the text, cut at the end of a line.
+    pub text: Bytes,
+    /// Whether `text` is the whole file.
+    pub whole: bool,
+    /// A hash of the first rows' cells, independent of the file format.
+    pub order: u64,
+    /// Whether there is any row below the header.
+    pub has_rows: bool,
+    /// The number of bytes of `text` up to the end of the header, or of the first row if there is no header.
+    pub length: usize,
+}
+
+impl Head {
+    /// Reads the start of a file, and detects its dialect and header; `None` if it has no rows or is markup.
+    pub(crate) fn open(path: &InputPath, wanted: &Wanted) -> Result<Option<Self>, Error> {
+        let (text, whole) = read_start(path, wanted, SAMPLE_BYTES)?;
+        let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
+        let first = in_whole_lines(content, SNIFF_BYTES);
+        if is_markup(first) {
+            return Ok(None);
+        }
+        let delimiter = if is_workbook(text.read_as.as_ref()) { wanted.delimiter } else { grid::delimiter(first) };
+        let rows: Vec<(usize, Vec<String>)> = rows(first, delimiter).take(HEADER_SEARCH_ROWS).collect();
+        let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
+        let most = rows.iter().map(|(_, row)| filled(row)).max().unwrap_or(0);
+        let Some(at) = rows.iter().position(|(_, row)| 2 * filled(row) > most) else { return Ok(None) };
+        let (end, first) = &rows[at];
+        // The first row is a header if the rows below do not repeat its cells.
+        let comes_again = |(column, cell): (usize, &String)| {
+            !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell))
+        };
+        let is_known = |cell: &String| {
+            suggested_role(cell).is_some() && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
+        };
+        let has_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
+            < filled(first).min(REPEATED_CELLS_LIMIT)
+            || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first);
+        let mut headers = if has_header { first.clone() } else { vec![String::new(); first.len()] };
+        // If only the data rows end with a delimiter, skip the header as if it were a title.
+        let width = rows.get(at + 1).map_or(0, |(_, row)| row.len());
+        let ends_empty =
+            |(_, row): &(usize, Vec<String>)| row.len() == width && row[headers.len()..].iter().all(String::is_empty);
+        let is_short = has_header && width > headers.len() && rows[at + 1..].iter().all(ends_empty);
+        headers.resize(if is_short { width } else { headers.len() }, String::new());
+        let titles = rows[..at].iter().filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
+        let encoding = text.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
+        Ok(Some(Self {
+            path: path.to_owned(),
+            opening: Wanted { delimiter, ..wanted.clone() },
+            dialect: CsvDialect {
+                delimiter,
+                titles: at as u64 + u64::from(is_short),
+                has_header: has_header && !is_short,
+                encoding,
+                sheet: wanted.sheet.clone(),
+            },
+            headers,
+            // `sep=;` tells a spreadsheet the delimiter.
+            titles: titles.filter(|title| !title.starts_with("sep=")).collect(),
+            order: FxBuildHasher.hash_one(rows[at..].iter().map(|(_, row)| row).collect::<Vec<_>>()),
+            has_rows: !has_header
+                || !whole
+                || rows[at + 1..].iter().any(|(_, row)| filled(row) > 0)
+                || rows.len() == HEADER_SEARCH_ROWS,
+            length: text.content.len() - content.len() + end,
+            text,
+            whole,
+        }))
+    }
+
+    /// Drops the text after the header to save memory, since there may be thousands of files.
+    pub(crate) fn shorten(&mut self) {
+        self.whole &= self.length == self.text.content.len();
+        self.text.content = self.text.content[..self.length].to_vec();
+    }
+
+    /// The first data rows that are as wide as the header, and whether the sample covers the whole file.
+    pub(crate) fn sample(&self) -> Result<(Vec<Vec<String>>, bool), Error> {
+        let again = self.is_shortened().then(|| read_start(&self.path, &self.opening, SAMPLE_BYTES)).transpose()?;
+        let (text, whole) = again.as_ref().map_or((&self.text, self.whole), |(text, whole)| (text, *whole));
+        let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
+        let above = usize::try_from(self.above()).unwrap_or(usize::MAX);
+        let rows = rows(content, self.dialect.delimiter).skip(above).map(|(_, row)| row);
+        let is_data = |row: &Vec<String>| {
+            row.len() == self.headers.len() && *row != self.headers && row.iter().any(|cell| !cell.is_empty())
+        };
+        Ok((rows.filter(is_data).collect(), whole))
+    }
+
+    /// Up to `most` rows from the very top, including titles and header, with very long cells truncated.
+    pub(crate) fn first_rows(&self, most: usize) -> Result<Vec<Vec<String>>, Error> {
+        let again = self.is_shortened().then(|| read_start(&self.path, &self.opening, SAMPLE_BYTES)).transpose()?;
+        let text = &again.as_ref().map_or(&self.text, |(text, _)| text).content;
+        let cut =
+            |cell: String| cell.char_indices().nth(LONGEST_CELL).map(|(end, _)| cell[..end].to_owned()).unwrap_or(cell);
+        let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.dialect.delimiter).take(most);
+        Ok(rows.map(|(_, row)| row.into_iter().map(cut).collect()).collect())
+    }
+
+    /// Whether the text after the header was dropped, so that sampling has to read the file again.
+    fn is_shortened(&self) -> bool {
+        !self.whole && self.length == self.text.content.len()
+    }
+
+    /// The number of title and header rows above the data.
+    pub(crate) fn above(&self) -> u64 {
+        self.dialect.titles + u64::from(self.dialect.has_header)
+    }
+
+    /// Tries the cast vote record readers on the start of the file. `None` if none recognises it; an error if one does
+    /// but cannot read it.
+    pub(crate) fn as_records(&self) -> Result<Option<Described>, Error> {
+        let again = self.is_shortened().then(|| read_start(&self.path, &self.opening, SNIFF_BYTES)).transpose()?;
+        let text = in_whole_lines(&again.as_ref().map_or(&self.text, |(text, _)| text).content, SNIFF_BYTES).to_vec();
+        let opened = opening::of_stream(&self.text.path, Box::new(Cursor::new(text)), &Wanted::default())?;
+        let file = ExportInput { name: self.text.path.clone(), path: self.path.clone(), opened: Some(opened) };
+        Ok(survey(None, vec![file], &Wanted::default(), 0, &|_, _| Vec::new())?.map(|survey| survey.described))
+    }
+}
+
+/// Reads up to `most` bytes of whole lines from a file, and says whether that is all of it.
+fn read_start(path: &InputPath, wanted: &Wanted, most: usize) -> Result<(Bytes, bool), Error> {
+    let name = path.display().to_string();
+    let opened = path.stream(&name, wanted)?;
+    let mut content = Vec::new();
+    opened.text.take(most as u64 + 1).read_to_end(&mut content).map_err(|error| explain(&name, error))?;
+    let whole = content.len() <= most;
+    content.truncate(in_whole_lines(&content, most).len());
+    Ok((Bytes { path: name, content, read_as: opened.read_as, ..Bytes::default() }, whole))
+}
+
+/// Truncates `text` to at most `most` bytes, at the end of a line.
+fn in_whole_lines(text: &[u8], most: usize) -> &[u8] {
+    if text.len() <= most { text } else { &text[..memchr::memrchr2(b'\n', b'\r', &text[..most]).unwrap_or(0)] }
+}
+
+/// Parses CSV rows, each with its end offset. Cells are trimmed and joined into one line.
+pub(crate) fn rows(text: &[u8], delimiter: u8) -> impl Iterator<Item = (usize, Vec<String>)> {
+    let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
+    std::iter::from_fn(move || {
+        let place = records.next(&mut record)?;
+        let cell = |cell: &[u8]| one_line(&String::from_utf8_lossy(cell.trim_ascii())).into_owned();
+        Some((place.end, record.iter().map(cell).collect()))
+    })
+}

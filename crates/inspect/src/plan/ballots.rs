@@ -1,0 +1,232 @@
+//! Takes ballots through the stages.
+
+use saylau_ingest::grouped::Grouped;
+use saylau_statement::compile::BallotSource;
+use saylau_tally::message::say;
+
+use super::files::{self, DescribedFiles};
+use crate::Role;
+use crate::amend::plan::Plan;
+use crate::ask::assumed::Assumed;
+use crate::ask::error::{DraftError, TallyError};
+use crate::ask::ledger::Ledger;
+use crate::check::ballots::{self, LooseEnds, counted, roll};
+use crate::check::totals::refuse_unusable;
+use crate::compile::ballots::{SourceSettings, from_groups, from_surveys};
+use crate::compile::source::{self, Source};
+use crate::compile::write::ballots::Ballots;
+use crate::count::ballots::{draft_and_count, has_repeats};
+use crate::open::export::Export;
+use crate::open::lists::List;
+use crate::propose::ballots::roles::Roles;
+use crate::propose::ballots::table::Table;
+use crate::propose::ballots::{BallotSet, contests, groups, numbering, places};
+use crate::propose::sample::serial;
+use crate::propose::{BallotContext, Stop};
+use crate::request::Request;
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::hints::Hints;
+
+/// All ballots after grouping, with the other files that were given alongside them.
+struct GroupedBallots {
+    all: Vec<BallotSet>,
+    grouped: Option<Grouped>,
+    /// The registers and protocols given alongside the ballots.
+    others: Vec<Source>,
+    assumed: Vec<Assumed>,
+    ledger: Ledger,
+}
+
+/// Drafts and counts an election from ballot files. Returns `None` if they hold totals or a voting system's export.
+///
+/// `are_marks` says that the table reader found ballots with marks; any ambiguity then raises a question.
+pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
+    let Request { choices, hints, .. } = request;
+    match plan_grouped(request, are_marks, &|asking| group_ballots(request, asking, true)) {
+        Ok(plan) => Ok(Some(plan)),
+        Err(Stop::Error(error)) => Err(error),
+        Err(Stop::NoBallots)
+            if hints.keep.is_some() || (tells_of_ballots(choices) && hints.second_round.is_empty()) =>
+        {
+            Err(refuse_unusable(hints).err().unwrap_or(DraftError::NoBallots).into())
+        }
+        Err(Stop::NoBallots) => Ok(None),
+    }
+}
+
+/// Drafts and counts an election from voting system exports, with the registers and protocols in `others`. `--column`
+/// applies to the first export only.
+pub(crate) fn plan_exports(
+    exports: &[Export],
+    others: &[Source],
+    assumed: &[Assumed],
+    request: &Request,
+) -> Result<Plan, TallyError> {
+    let untold = DraftChoices { columns: Vec::new(), ..request.choices.clone() };
+    let summed = |_: &BallotContext| {
+        let read = |(at, export): (usize, &Export)| {
+            BallotSet::from_export(export.clone(), if at == 0 { &request.choices } else { &untold }, request)
+        };
+        let all = exports.iter().enumerate().map(read).collect::<Result<_, _>>()?;
+        Ok(GroupedBallots {
+            all,
+            grouped: None,
+            others: others.to_vec(),
+            assumed: assumed.to_vec(),
+            ledger: Ledger::default(),
+        })
+    };
+    plan_grouped(request, false, &summed).map_err(|stop| match stop {
+        Stop::Error(error) => error,
+        Stop::NoBallots => DraftError::NothingToCount.into(),
+    })
+}
+
+/// Whether `--column` gives a role that no table of totals has.
+fn tells_of_ballots(choices: &DraftChoices) -> bool {
+    choices.tells(&[Role::Round, Role::Voter, Role::Weight, Role::Rank, Role::Preference, Role::Score])
+        || (choices.tells(&[Role::Party]) && !choices.tells(&[Role::Votes]))
+}
+
+/// Describes the input files and groups their ballots. Unless it `adds_weights`, weights tell groups apart.
+fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) -> Result<GroupedBallots, Stop> {
+    let mut ledger = Ledger::default();
+    let DescribedFiles { ballots, others, assumed } = files::all(request, asking, &mut ledger)?;
+    let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
+    let mut all = Vec::new();
+    let stored: Vec<Source> =
+        others.iter().cloned().chain(forms.iter().map(|(files, _)| files.as_source(BallotSource::default()))).collect();
+    let (sets, grouped) = (!plain.is_empty())
+        .then(|| groups::scan(plain, source::taken(&stored), adds_weights, request))
+        .transpose()?
+        .unzip();
+    for (files, grouped) in sets.into_iter().flatten().zip(grouped.iter().cycle()) {
+        let mut table = Table::from_groups(&files, grouped, request)?;
+        if table.may_hide_notes {
+            return group_ballots(request, asking, false);
+        }
+        let ballots = usize::try_from(table.ballots.iter().sum::<u64>()).unwrap_or(usize::MAX);
+        let is_filtered = !table.left_out.is_empty();
+        if (ballots == 0 && !is_filtered)
+            || (files.serial.is_doubtful && !serial::repeat_like_ballots(table.ballots.len(), ballots))
+        {
+            return Err(Stop::NoBallots);
+        }
+        let insists =
+            asking.insists || is_filtered || !files.voters.columns.is_empty() || files.voters.weight.is_some();
+        let roles = if ballots == 0 {
+            Roles::default()
+        } else {
+            Roles::infer(&mut table, &BallotContext { file: files.display_name.clone(), insists, ..asking.clone() })?
+        };
+        all.push(BallotSet { files, table, roles, survey: None });
+    }
+    for (files, heads) in forms {
+        all.push(BallotSet::from_form(files, &heads, request)?);
+    }
+    all.sort_by_key(|read| read.files.is_second);
+    Ok(GroupedBallots { all, grouped, others, assumed, ledger })
+}
+
+/// Turns the ballots that `summed` groups into contests, a draft and a count. Plain ballots, forms and exports all pass
+/// through here.
+fn plan_grouped(
+    request: &Request,
+    are_marks: bool,
+    summed: &dyn Fn(&BallotContext) -> Result<GroupedBallots, Stop>,
+) -> Result<Plan, Stop> {
+    let &Request { ref look, ref choices, hints, .. } = request;
+    let candidates = hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?;
+    let listed = candidates.as_ref().map(List::folded).unwrap_or_default();
+    let paper = candidates.as_ref().map(List::paper).unwrap_or_default();
+    let is_told = choices.describe_votes() || tells_of_ballots(choices);
+    let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
+    let asking = BallotContext {
+        choices,
+        law: request.law(),
+        hints,
+        insists,
+        are_marks,
+        listed: &listed,
+        paper: &paper,
+        file: String::new(),
+    };
+    let GroupedBallots { mut all, grouped, others, mut assumed, mut ledger } = summed(&asking)?;
+    let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
+    let asking = BallotContext { file: all[0].files.display_name.clone(), insists, ..asking };
+    let left_out = ballots::left_out(&all, request)?;
+    if all.iter().all(|read| read.table.ballots.is_empty()) {
+        return Err(if left_out.is_empty() {
+            Stop::NoBallots
+        } else {
+            asking.refuse(say!("--only and --skip leave no row to count"))
+        });
+    }
+    counted::align_weights(&mut all, &asking)?;
+    let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
+    let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
+    let election = contests::find(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking);
+    ledger.ensure_all_listed()?;
+    let mut election = election?;
+    if let Some(list) = &voters {
+        roll::check_voters(list, &all, look, &mut ledger)?;
+    }
+    for read in all.iter().filter(|read| !read.is_export()) {
+        read.check_rows(grouped.as_ref().filter(|_| read.survey.is_none()), request, &mut ledger)?;
+    }
+    let within = numbering::restart_columns(&all, &election, grouped.as_ref());
+    LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
+    ledger.ensure_settled(&asking.file, request.is_strict)?;
+    assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
+    assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
+    let mut files: Vec<_> = grouped
+        .iter()
+        .flat_map(|grouped| &grouped.files)
+        .map(|file| (file.path.clone(), file.head.path.clone()))
+        .collect();
+    files.dedup();
+    let names_voters =
+        all.iter().any(|read| read.files.hints.iter().chain(&read.files.told).any(|role| *role == Some(Role::Voter)));
+    let attempt = |scans_voters: bool| {
+        let shared = SourceSettings { within: &within, places: &places, scans_voters };
+        let found = Ballots {
+            contests: &election.contests,
+            sources: grouped
+                .iter()
+                .flat_map(|grouped| from_groups(&election, &all, &shared, grouped, &asking))
+                .collect(),
+            files: &files.iter().map(|(path, name)| (path.to_path_buf(), name.clone())).collect::<Vec<_>>(),
+            others: [others.clone(), from_surveys(&election, &all, &shared)].concat(),
+            titles: if all[0].survey.is_none() { &all[0].files.titles } else { &[] },
+            assumed: &assumed,
+            names_voters,
+        };
+        draft_and_count(&found, &ledger, grouped.as_ref(), request)
+    };
+    let (mut draft, mut count) = attempt(true)?;
+    if all.iter().any(BallotSet::numbers_voters) && has_repeats(&count) {
+        (draft, count) = attempt(false)?;
+    }
+    if let Ok(loaded) = &count {
+        counted::check_count(loaded, &draft, &all, &asking)?;
+    }
+    if has_repeats(&count) && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export()) {
+        ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
+        all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.note(say!("{option}")));
+    }
+    let is_form = |read: &&BallotSet| read.files.form.is_some();
+    let mut reading = crate::explain::ballots::reading(&election, &all, &within);
+    reading.add_loose_ends(&ledger);
+    Ok(Plan {
+        reading,
+        is_closed: Some(election.contests.iter().all(|contest| contest.is_closed)),
+        lacks_second_date: hints.second_date.is_none()
+            && election.contests.iter().any(|contest| contest.follows.is_some()),
+        names_voters,
+        listed: election.listed,
+        groups: grouped,
+        weight_decimals: all.iter().find_map(|read| Some(read.files.voters.weight?.decimals)),
+        forms: all.iter().filter(is_form).filter_map(|read| Some(read.survey.as_ref()?.export.clone())).collect(),
+        ..Plan::new(draft, count)
+    })
+}

@@ -1,0 +1,178 @@
+//! Sorts the input files into sets of ballots with one header, and the files beside them.
+
+use std::collections::{BTreeSet, VecDeque};
+
+use rayon::prelude::*;
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::{Wanted, is_workbook};
+use saylau_statement::compile::visible;
+use saylau_tally::message::say;
+
+use super::tables::{self, OtherFiles, voting_sheets};
+use crate::Role;
+use crate::ask::assumed::Assumed;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::compile::source::Source;
+use crate::open::heads::Head;
+use crate::open::{self, files};
+use crate::propose::sample::FileSet;
+use crate::propose::{BallotContext, Stop};
+use crate::request::{Purpose, Request};
+
+/// The input files, sorted into ballots and other sources.
+#[derive(Default)]
+pub(crate) struct DescribedFiles {
+    /// The sets of ballot files, each with the start of its files.
+    pub ballots: Vec<(FileSet, Vec<Head>)>,
+    /// The registers and protocols given alongside the ballots.
+    pub others: Vec<Source>,
+    pub assumed: Vec<Assumed>,
+}
+
+/// Samples every input file, and sorts them into sets of ballot files and other sources.
+pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger) -> Result<DescribedFiles, Stop> {
+    let Request { paths, look, choices, options, .. } = request;
+    if choices.reading.is_some()
+        || choices.told().any(|told| told.role == Role::Version || told.role.account().is_some())
+    {
+        return Err(Stop::NoBallots);
+    }
+    let (mut described, mut others) = (DescribedFiles::default(), Vec::new());
+    let (mut met, mut empty) = (vec![None; choices.columns.len()], Vec::new());
+    for (paths, is_second) in files_by_round(request)? {
+        let mut sets = VecDeque::from(group_by_header(&paths, is_second, request, &mut others)?);
+        while let Some(heads) = sets.pop_front() {
+            let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
+            empty.extend(without_rows.into_iter().filter(|head| head.dialect.sheet.is_none()).map(|head| head.path));
+            match if heads.is_empty() { None } else { FileSet::describe(&heads, asking, &mut met)? } {
+                // A form's description fixes the number of rows above its header, so split files that differ in it.
+                Some(files)
+                    if files.form.is_some()
+                        && files.dialects.iter().any(|dialect| dialect.titles != files.dialects[0].titles) =>
+                {
+                    let (one, others) =
+                        heads.into_iter().partition(|head| head.dialect.titles == files.dialects[0].titles);
+                    sets.extend([one, others]);
+                }
+                Some(files) => described.ballots.push((FileSet { is_second, ..files }, heads)),
+                None if is_second && !heads.is_empty() => return Err(Stop::NoBallots),
+                None => described.leave_out(heads, &mut others),
+            }
+        }
+    }
+    let heads = || described.ballots.iter().flat_map(|(_, heads)| heads);
+    if let ([file, ..], [], None, false) = (&empty[..], &others[..], heads().next(), request.purpose == Purpose::Draft)
+    {
+        return Err(Error::new(
+            ErrorKind::Empty,
+            file.display().to_string(),
+            say!("the file has a header and no rows below it"),
+        )
+        .into());
+    }
+    // The table readers support neither voters nor weights.
+    let insists = asking.insists
+        || described.ballots.iter().any(|(files, _)| !files.voters.columns.is_empty() || files.voters.weight.is_some());
+    let has_books = heads().any(|head| is_workbook(head.text.read_as.as_ref()));
+    if described.ballots.iter().all(|(files, _)| files.is_second)
+        || (!insists && has_books && !voting_sheets(paths, look, options).is_empty())
+    {
+        return Err(Stop::NoBallots);
+    }
+    if let Some(error) = met.into_iter().flatten().find_map(Result::err) {
+        return Err(error.into());
+    }
+    for file in empty {
+        let name = visible(&file.file_name().unwrap_or_default().to_string_lossy());
+        ledger.warn(say!(
+            "{name} has a header and no rows; if it should have ballots, they are missing from this result"
+        ));
+    }
+    others.retain(|path| heads().all(|head| head.path != *path));
+    described.add_other_files(&others, request, &BallotContext { insists, ..asking.clone() })?;
+    Ok(described)
+}
+
+/// The input files of the first and the second round, each list flagged with whether it is the second. Tables named by
+/// an option are removed from the first round.
+fn files_by_round(request @ Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
+    let second = if hints.second_round.is_empty() { Vec::new() } else { files::expand(&hints.second_round)? };
+    let apart = second.iter().cloned().chain(request.side_tables());
+    let apart: BTreeSet<InputPath> = apart.filter_map(|path| path.canonicalize().ok()).collect();
+    let mut first = files::expand(paths)?;
+    first.retain(|path| apart.is_empty() || !path.canonicalize().is_ok_and(|path| apart.contains(&path)));
+    Ok([(first, false), (second, true)])
+}
+
+/// Opens the files and groups them by header. Those without rows go to `others`, and so do unreadable ones unless they
+/// `must_open`.
+fn group_by_header(
+    paths: &[InputPath],
+    must_open: bool,
+    request: &Request,
+    others: &mut Vec<InputPath>,
+) -> Result<Vec<Vec<Head>>, Error> {
+    let (wanted, mut alike) = (open::wanted("", &request.look)?, Vec::<Vec<Head>>::new());
+    let heads: Vec<_> = paths.par_iter().enumerate().map(|(at, path)| heads_of(path, &wanted, at == 0)).collect();
+    for (path, heads) in paths.iter().zip(heads) {
+        let heads = if must_open { heads? } else { heads.unwrap_or_default() };
+        others.extend(heads.is_empty().then(|| path.clone()));
+        for head in heads {
+            match alike.iter_mut().find(|heads| heads[0].headers == head.headers) {
+                Some(heads) => heads.push(head),
+                None => alike.push(vec![head]),
+            }
+        }
+    }
+    Ok(alike)
+}
+
+/// Reads the start of a file, or of every sheet of a workbook if no sheet is named.
+fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool) -> Result<Vec<Head>, Error> {
+    let head = Head::open(path, wanted);
+    let is_book = match &head {
+        Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
+        Err(error) => !error.sheets_meant().is_empty(),
+    };
+    let sheets = if is_book && wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
+    let of_sheet = |sheet: String| Head::open(path, &Wanted { sheet: Some(sheet), ..wanted.clone() }).ok().flatten();
+    let mut heads =
+        if sheets.is_empty() { Vec::from_iter(head?) } else { sheets.into_iter().filter_map(of_sheet).collect() };
+    heads.iter_mut().skip(usize::from(is_sampled)).for_each(Head::shorten);
+    Ok(heads)
+}
+
+impl DescribedFiles {
+    /// Reads the files that are not ballots as a register, or as protocols to check the ballots against. Asks about any
+    /// that fit neither.
+    fn add_other_files(&mut self, paths: &[InputPath], request: &Request, asking: &BallotContext) -> Result<(), Stop> {
+        let OtherFiles { sources, left_out, other_ballots, unknown } =
+            tables::open_other_files(paths, &request.look, asking.choices)?;
+        if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
+            return Err(BallotContext { file, ..asking.clone() }.unclear(
+                say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
+                [
+                    Answer::new([Argument::new("voters", "FILE")], say!("how many may vote")),
+                    Answer::new([Argument::new("candidates", "FILE")], say!("who stands")),
+                    Answer::new([Argument::column("choice", "N")], say!("ballots too, with the choice in column N")),
+                    Answer::advice(say!("Otherwise leave it out.")),
+                ],
+            ));
+        }
+        self.others = sources;
+        self.assumed.extend(left_out.into_iter().map(Assumed::from));
+        Ok(())
+    }
+
+    /// Moves files that hold no ballots to `others`, and notes each sheet that is therefore not counted.
+    fn leave_out(&mut self, heads: Vec<Head>, others: &mut Vec<InputPath>) {
+        for head in heads {
+            if let Some(sheet) = &head.dialect.sheet {
+                self.assumed.push(say!("the sheet “{sheet}” holds no ballots, and is not counted").into());
+            }
+            others.push(head.path);
+        }
+    }
+}

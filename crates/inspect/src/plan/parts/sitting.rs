@@ -1,0 +1,108 @@
+//! Reads Senate ballots from the record of a sitting, which has a row for each elector and an attendance column.
+
+use std::collections::BTreeSet;
+
+use saylau_sheets::column_name::FileCell;
+use saylau_sheets::input::InputPath;
+use saylau_statement::compile::visible;
+use saylau_tally::message::{Message, say};
+
+use crate::Role;
+use crate::ask::error::TallyError;
+use crate::open::files;
+use crate::open::lists::List;
+use crate::open::roll::{self, is_present};
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::request::filters::RowFilter;
+use crate::words::is_all;
+
+/// The largest size, in bytes, of the record of a sitting. The whole country has only a few thousand electors.
+const MAX_BYTES: u64 = 4 << 20;
+
+/// The record of a sitting that elects a senator, prepared to be read both as ballots and as a voter roll.
+pub(super) struct Sitting {
+    /// All rows, as a table of voters.
+    pub roll: List,
+    /// The filters that exclude the rows that are not ballots, such as those of absent electors.
+    pub filters: Vec<RowFilter>,
+    pub assumed: Message,
+    pub warning: Option<Message>,
+}
+
+impl Sitting {
+    /// Reads the files as the record of a sitting. `None` if they are something else, or if the user has given the
+    /// attendance column a role or a filter.
+    pub(super) fn read(paths: &[InputPath], request: &Request) -> Result<Option<Self>, TallyError> {
+        let Some(roll) = Some(paths)
+            .filter(|_| request.choices.kind == DraftKind::Senate)
+            .and_then(|paths| concatenated_rows(paths, request))
+        else {
+            return Ok(None);
+        };
+        let (header, rows) = (&roll.rows[0], &roll.rows[1..]);
+        let names: Vec<[&str; 2]> = header.iter().map(|name| [name.as_str(); 2]).collect();
+        let is_filtered = |at: usize| request.filters.iter().any(|filter| filter.find(&names) == Some(at));
+        let told =
+            |at: usize| request.choices.told().find(|told| told.find(&names).is_ok_and(|found| found.contains(&at)));
+        let is_ticked = |at: &usize| rows.iter().all(|row| is_present(&row[*at]).is_some()) && told(*at).is_none();
+        let presence = roll::presence(&roll).filter(is_ticked).filter(|at| !is_filtered(*at));
+        let has_role = |at: &usize, role| told(*at).map(|told| told.role).or(roll.hint(*at)) == Some(role);
+        let has_rounds = roll.columns().any(|at| has_role(&at, Role::Round));
+        let Some(presence) = presence.filter(|_| roll::column(&roll).is_some() && !has_rounds) else { return Ok(None) };
+        let choice = roll.columns().find(|at| has_role(at, Role::Choice));
+        let (came, absent): (Vec<_>, Vec<_>) =
+            (1..roll.rows.len()).partition(|row| is_present(&roll.rows[*row][presence]) == Some(true));
+        let chosen = |row: &usize| choice.map(|at| roll.rows[*row][at].as_str());
+        let is_vote =
+            |cell: &str| cell.contains(char::is_alphanumeric) && !is_all(cell, "absent") && !is_all(cell, "unranked");
+        if let Some(row) = absent.iter().find(|row| chosen(row).is_some_and(is_vote)) {
+            let why = say!("the elector in line {} was absent, and has a vote", roll.lines[*row]);
+            return Err(roll.wrong(why, say!("Correct the file.")).into());
+        }
+        let cells =
+            |rows: &[usize], at: usize| rows.iter().map(|row| visible(&roll.rows[*row][at])).collect::<BTreeSet<_>>();
+        let skip = |at: usize| move |cell: String| RowFilter::skip(&format!("{0}-{0}", at + 1), &cell).unsaid();
+        let mut filters: Vec<RowFilter> = cells(&absent, presence).into_iter().map(skip(presence)).collect();
+        let mut warning = None;
+        if let Some(at) = choice {
+            filters.extend(cells(&came, at).into_iter().filter(|cell| is_all(cell, "absent")).map(skip(at)));
+            let empty = came.iter().filter(|row| chosen(row) == Some("")).count();
+            warning = (empty > 0 && !is_filtered(at)).then(|| {
+                say!(
+                    "{empty} {empty|elector|electors} present made no choice, which counts as a blank ballot; if they did not vote, say {}",
+                    RowFilter::skip(&(at + 1).to_string(), "").option()
+                )
+            });
+        }
+        let assumed = say!(
+            "each row is an elector, and “{}” says that {} of {} {1|was|were} present",
+            visible(&header[presence]),
+            came.len(),
+            rows.len()
+        );
+        Ok(Some(Self { roll, filters, assumed, warning }))
+    }
+}
+
+/// Concatenates small files with the same header. If there are several, adds a `region` column with each file's name.
+fn concatenated_rows(paths: &[InputPath], request: &Request) -> Option<List> {
+    let paths = files::expand(paths).ok()?;
+    let read = |path: &InputPath| {
+        let mut list =
+            path.length().filter(|length| *length <= MAX_BYTES).and_then(|_| List::read(path, &request.look).ok())?;
+        let name = FileCell::NAME.of(&path.file_name()?.to_string_lossy()).ok().filter(|_| paths.len() > 1);
+        for (at, row) in list.rows.iter_mut().enumerate() {
+            row.extend(name.clone().map(|name| if at == 0 { "region".to_owned() } else { name }));
+        }
+        Some(list).filter(|list| list.rows.len() > 1)
+    };
+    let mut lists = paths.iter().map(read);
+    let mut all = lists.next()??;
+    for list in lists {
+        let list = list.filter(|list| list.rows[0] == all.rows[0])?;
+        all.rows.extend(list.rows.into_iter().skip(1));
+        all.lines.extend(list.lines.into_iter().skip(1));
+    }
+    Some(all)
+}

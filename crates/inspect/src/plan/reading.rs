@@ -1,0 +1,209 @@
+//! Chooses the reading of a table, or builds the question for the user if none is certain. Every question ends with a
+//! way to resolve it.
+
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::grid::Class;
+use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES};
+use saylau_reading::words::{self, Account, Header};
+use saylau_reading::{Question, Reading, Verdict};
+use saylau_tally::message::{Message, say};
+
+use crate::ask::error::{DraftError, TallyError};
+use crate::ask::{self, Answer, Argument};
+use crate::check::totals::joined::skip_duplicates_advice;
+use crate::check::totals::rows::{second_table_question, unclosed_quote_question};
+use crate::explain::{self, explain_offer, unread_columns};
+use crate::open::register::Register;
+use crate::propose::totals::has_only_names;
+use crate::propose::totals::reading::TableReading;
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::state::OpenTable;
+use crate::state::columns::ensure_obeyed;
+use crate::words::wording::sanitized;
+/// A plausible reading sets aside at most one row in this many, or two rows of a short table.
+const ROWS_PER_SET_ASIDE: usize = 10;
+
+/// Returns the table with the reading that passed the checks or that `--reading` selects. Otherwise the error is the
+/// question to ask.
+pub(crate) fn choose_reading<'t>(
+    open: &'t OpenTable,
+    checked: Checked<'t>,
+    choices: &DraftChoices,
+) -> Result<TableReading<'t>, TallyError> {
+    let Checked { verdict, check } = checked;
+    let verdict = match &choices.contest {
+        Some(wanted) => restrict_to_contest(verdict, wanted)?,
+        None => verdict,
+    };
+    if let Some(reading) = verdict.first() {
+        TableReading::ensure_no_duplicate_file(open, reading)?;
+        ensure_obeyed(&open.given, &open.table, reading)?;
+    }
+    let mut has_doubtful_leader = false;
+    let reading = match (verdict, choices.reading) {
+        (Verdict::Read(reading), None | Some(1)) => *reading,
+        (Verdict::Ask(mut question), Some(number)) if (1..=question.readings.len()).contains(&number) => {
+            question.readings.swap_remove(number - 1)
+        }
+        (_, Some(number)) => return Err(DraftError::NoReading(number).into()),
+        // Naming the columns says that they hold votes. It answers no question about rows, and a false
+        // total is left to the engine.
+        (Verdict::Ask(Question { text, mut readings, .. }), None)
+            if choices.describe_votes()
+                && readings.len() == 1
+                && (check != SUMS_OF_PLACES || readings[0].misfit.is_some()) =>
+        {
+            let mut reading = readings.swap_remove(0);
+            reading.notes.insert(0, text);
+            reading
+        }
+        (Verdict::Ask(mut question), None) if check == "form" && is_landslide(open, &question.readings, choices) => {
+            question.readings.swap_remove(0)
+        }
+        (Verdict::Ask(mut question), None)
+            if check == "counts-voters"
+                && is_landslide(open, &question.readings, choices)
+                && are_people(open, &question.readings[0]) =>
+        {
+            let mut reading = question.readings.swap_remove(0);
+            reading.notes.insert(0, question.text);
+            reading
+        }
+        (Verdict::Ask(mut question), None) if check == "form" && has_only_names(open, &question.readings, choices) => {
+            has_doubtful_leader = true;
+            question.readings.swap_remove(0)
+        }
+        (Verdict::Ask(question), None) => return Err(unclear(open, question, check, choices).into()),
+    };
+    ensure_obeyed(&open.given, &open.table, &reading)?;
+    let taken = TableReading { has_doubtful_leader, ..TableReading::new(open, reading, choices.reading.is_some()) };
+    unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
+}
+
+/// Whether the only reading is a landslide, whose columns merely look like accounts because one candidate is far ahead
+/// everywhere. Requires that the user gave the kind of election, that invalid ballots have a column, and that every
+/// choice is headed by a name.
+fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) -> bool {
+    let [reading] = readings else { return false };
+    let is_name =
+        |column: &&Column| column.name.starts_with(char::is_uppercase) && !crate::words::has(&column.name, "of-lines");
+    let mut accounts = open
+        .table
+        .columns
+        .iter()
+        .filter_map(|column| column.account)
+        .filter(|account| *account != Account::Electors)
+        .peekable();
+    choices.kind != DraftKind::Custom
+        && reading.roles.votes.is_empty()
+        && !reading.facts.ballots
+        && open.table.at(&reading.roles.choices).iter().all(is_name)
+        && accounts.peek().is_some()
+        && accounts.all(|account| account == Account::Invalid)
+}
+
+/// Whether every choice column is headed like a person's full name, with no word that suggests an account.
+fn are_people(open: &OpenTable, reading: &Reading) -> bool {
+    open.table.at(&reading.roles.choices).iter().all(|column| {
+        let mut parts = column.name.split_whitespace();
+        parts.clone().count() > 1
+            && parts.all(|part| part.starts_with(char::is_uppercase))
+            && !words::hints_at_account(&column.name)
+    })
+}
+
+/// Restricts the readings of a verdict to the contest called `name`. If there is none, the error lists the contests.
+fn restrict_to_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, DraftError> {
+    let wanted = words::key(name);
+    let mut titles: Vec<String> = Vec::new();
+    let mut picked = |mut reading: Reading<'t>| {
+        titles.extend(reading.contests.iter().map(|contest| contest.title.clone()).filter(|title| !title.is_empty()));
+        reading.contests.retain(|contest| words::key(&contest.title) == wanted);
+        (!reading.contests.is_empty()).then_some(reading)
+    };
+    let picked = match verdict {
+        Verdict::Read(reading) => picked(*reading).map(|reading| Verdict::Read(Box::new(reading))),
+        Verdict::Ask(question) if question.readings.is_empty() => Some(Verdict::Ask(question)),
+        Verdict::Ask(Question { text, line, readings }) => {
+            let readings: Vec<Reading> = readings.into_iter().filter_map(picked).collect();
+            (!readings.is_empty()).then_some(Verdict::Ask(Question { text, line, readings }))
+        }
+    };
+    picked.ok_or_else(|| {
+        titles.dedup();
+        match titles.join(", ") {
+            none if none.is_empty() => DraftError::UnnamedContest(name.to_owned()),
+            contests => DraftError::NoContest { given: name.to_owned(), contests },
+        }
+    })
+}
+
+/// Builds the error for a table without a certain reading: the question, the name of the `check` that raised it, the
+/// possible readings and the options that resolve it.
+pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices: &DraftChoices) -> DraftError {
+    let table = &open.table;
+    let has = |kind: Kind| table.columns.iter().any(|column| column.kind == kind && !column.coded());
+    if question.readings.is_empty()
+        && Register::detect(table).is_some()
+        && table.columns.iter().all(|column| column.header.is_some() || column.account.is_some())
+    {
+        return DraftError::NothingToCount;
+    }
+    let is_listed = |column: &Column| {
+        matches!(column.header, Some(Header::Choice | Header::Party)) && column.distinct == column.filled
+    };
+    if question.readings.is_empty() && has(Kind::Share) && !has(Kind::Figure) && table.columns.iter().any(is_listed) {
+        return DraftError::OnlyShares(open.called());
+    }
+    let file = match question.line.filter(|_| !table.turned).map(|line| table.place(line)) {
+        Some((at, line)) => format!("{}:{line}", open.files[at].path.display()),
+        None => open.called(),
+    };
+    // Readings keep their numbers when others are filtered out, because scripts rely on them.
+    let offered: Vec<(usize, Reading)> =
+        (1..).zip(question.readings).filter(|(_, reading)| is_plausible(open, reading)).collect();
+    // These readings differ only in the choice column, so its name is description enough.
+    let are_columns = check == SEVERAL_READINGS && offered.iter().all(|(_, reading)| reading.facts.ballots);
+    let says = |reading: &Reading| match table.at(&reading.roles.choices)[..] {
+        [column] if are_columns => say!("“{}”", column.name),
+        _ => reading.says.clone(),
+    };
+    let mut answers: Vec<Answer> = offered
+        .iter()
+        .map(|(number, reading)| {
+            Answer::new(
+                [Argument::new("reading", number)],
+                say!("{}: {}", sanitized(&says(reading)), sanitized(&reading.leaders())),
+            )
+        })
+        .collect();
+    answers.extend(skip_duplicates_advice(open));
+    // List the columns only if a single reading is to be confirmed, or none is offered.
+    let is_choice = offered.len() > 1;
+    let mut lines = Vec::from_iter((!is_choice).then(Message::default));
+    match offered.into_iter().next().map(|(number, reading)| (number, TableReading::new(open, reading, false))) {
+        Some((_, taken)) if is_choice => lines.push(explain::advice(&taken, choices)),
+        Some((number, taken)) => lines.extend(explain_offer(&taken, number, choices)),
+        None if table.columns.iter().all(|column| column.kind != Kind::Figure) => {
+            lines.extend(unread_columns(open));
+            lines.push(say!("If each row is a ballot, add --column choice=N. Otherwise no option can settle this: no column holds whole numbers of votes."));
+        }
+        None => {
+            lines.extend(unread_columns(open));
+            lines.push(say!("If each row names a choice and holds its votes, add --column choice=N --column votes=N. If each choice has a column, add --column option=N-N."));
+            lines.push(say!(
+                "If the votes stand inside texts, no option can settle this: give them a column of their own."
+            ));
+        }
+    }
+    DraftError::Asked(vec![
+        ask::Question::new(file, sanitized(&say!("{} [{check}]", question.text)), answers).with_details(lines),
+    ])
+}
+
+/// Whether a reading is worth offering: somebody has votes, and few rows are set aside.
+fn is_plausible(open: &OpenTable, reading: &Reading) -> bool {
+    let aside = reading.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(_))).count();
+    let mut options = reading.contests.iter().flat_map(|contest| &contest.options);
+    options.any(|(.., votes)| *votes > 0) && aside <= (open.table.rows() / ROWS_PER_SET_ASIDE).max(2)
+}

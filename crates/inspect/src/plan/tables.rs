@@ -1,0 +1,567 @@
+//! Plans files other than plain ballots. Each table gets a reading, which becomes a description in `election.toml` or,
+//! failing that, a copy of the figures.
+
+use std::collections::BTreeSet;
+
+use saylau_cvr::System;
+use saylau_cvr::words::list_ballots_alone;
+use saylau_ingest::Options;
+use saylau_reading::column::Kind;
+use saylau_reading::verdict::Checked;
+use saylau_reading::{Verdict, words};
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::InputPath;
+use saylau_tally::message::{Message, say};
+
+use super::ballots;
+use super::reading::{self, choose_reading};
+use crate::amend::plan::Plan;
+use crate::ask::Answer;
+use crate::ask::assumed::Assumed;
+use crate::ask::error::{DraftError, TallyError};
+use crate::ask::ledger::Ledger;
+use crate::check::totals::TotalsCheck;
+use crate::check::totals::places::without_vote;
+use crate::check::totals::rows::{formulas_question, lost_cells, weights_question};
+use crate::compile::Open;
+use crate::compile::figures::has_abstentions;
+use crate::compile::source::{Contents, Source};
+use crate::compile::totals::TotalsLayout;
+use crate::compile::write::from_blank_form;
+use crate::count::totals::{Attempt, count_copy, count_in_place, expected_votes};
+use crate::explain::evidence::assumed_contests;
+use crate::explain::{self, Shown, explain_table};
+use crate::open::export::Export;
+use crate::open::lists::List;
+use crate::open::register::Register;
+use crate::propose::totals::reading::{TableReading, TableRoles, label};
+use crate::propose::totals::remarks::Remarks;
+use crate::propose::totals::stations::tell_stations_apart;
+use crate::propose::totals::{self, has_votes, sheets};
+use crate::propose::typed_lists;
+use crate::request::choices::DraftChoices;
+use crate::request::opening::InspectOptions;
+use crate::request::{Purpose, Request};
+use crate::state::rows::RowOptions;
+use crate::state::{self, OpenFiles, OpenTable, open_with_options};
+use crate::words::wording::sanitized;
+
+/// The opened tables, classified as results, registers or unreadable.
+#[derive(Default)]
+struct ClassifiedTables<'t> {
+    results: Vec<TableReading<'t>>,
+    registers: Vec<(&'t OpenTable, Register)>,
+    /// Notes on the tables that are not counted.
+    left_out: Vec<Message>,
+    /// The tables that have no reading.
+    unread: Vec<&'t OpenTable>,
+}
+
+/// Opens the request's files as tables or exports, chooses how to read them, and counts them.
+pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
+    let Request { paths, look, choices, .. } = request;
+    let may_be_long = look.described || request.purpose == Purpose::Draft;
+    let paper =
+        request.hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?.map(|list| list.paper());
+    let said = RowOptions { paper: paper.as_ref(), ..RowOptions::from_request(request) };
+    let mut opened = open_with_options(paths, look, choices, said, may_be_long)?;
+    let is_meant = |sheet: &str| request.sheets.is_empty() || request.sheets.iter().any(|meant| meant == sheet);
+    opened.tables.retain(|open| open.files[0].sheet().is_none_or(is_meant));
+    if opened.exports.is_empty() && !opened.tables.is_empty() {
+        RowOptions::from_request(request).ensure_matched(&opened.tables.iter().collect::<Vec<_>>())?;
+    }
+    if let Some(question) = opened.tables.iter().filter(|_| !look.described).find_map(formulas_question) {
+        return Err(question.into());
+    }
+    if let Some(error) = opened.tables.iter().filter(|_| choices.decides()).find_map(lost_cells) {
+        return Err(error.into());
+    }
+    let (lists, exports): (Vec<_>, Vec<_>) =
+        std::mem::take(&mut opened.exports).into_iter().partition(Export::lacks_votes);
+    if let Some(list) = lists.first().filter(|_| exports.is_empty() && opened.tables.is_empty()) {
+        return Err(DraftError::NoVotes(list.files[0].path.clone()).into());
+    }
+    if let ([], [], [file, ..]) = (&exports[..], &opened.tables[..], &opened.markup[..]) {
+        return Err(unknown_markup(file).into());
+    }
+    if let [table] = &opened.tables[..]
+        && exports.iter().all(|export| export.system == System::List)
+        && exports.iter().map(|export| export.files.len()).sum::<usize>() % table.files.len() == 0
+    {
+        return plan_one_table(&opened, &exports, request);
+    }
+    if opened.are_sheets {
+        match classify_sheets(&opened, choices)? {
+            Some(sorted) if sorted.results.len() > 1 || exports.is_empty() => {
+                return plan_classified(sorted, &[], request);
+            }
+            _ if exports.iter().all(|export| export.system == System::List) => {
+                return plan_one_table(&opened, &exports, request);
+            }
+            _ => opened.tables.clear(),
+        }
+    }
+    let is_export = |table: &OpenTable| exports.iter().flat_map(Export::paths).any(|path| path == table.files[0].path);
+    opened.tables.retain(|table| !is_export(table));
+    if let Some(reading) = choices.reading.filter(|_| opened.tables.is_empty()) {
+        return Err(DraftError::NoReading(reading).into());
+    }
+    plan_classified(classify(&opened, choices, !exports.is_empty())?, &exports, request)
+}
+
+/// Plans a single table, which may also be a hand-typed list of ballots. `lists` holds the same files parsed as such.
+fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    let (choices, open) = (&request.choices, &opened.tables[0]);
+    if open.given.is_empty() && list_ballots_alone(open.headers.iter().map(String::as_str)) {
+        return Err(DraftError::NoVotes(open.called()).into());
+    }
+    let (table, Checked { verdict, check }) = (&open.table, totals::read(open, choices));
+    if let Some(reading) = verdict.first() {
+        TableReading::ensure_no_duplicate_file(open, reading)?;
+        if let Some(question) = weights_question(open, reading).filter(|_| choices.columns.is_empty()) {
+            return Err(question.into());
+        }
+    }
+    if choices.reading.is_none()
+        && lists.is_empty()
+        && typed_lists::are_marks(table, &verdict)
+        && let Some(plan) = ballots::plan(request, true)?
+    {
+        return Ok(plan);
+    }
+    let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
+    if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
+        let plan = ballots::plan_exports(lists, &[], &[], request);
+        if let Err(TallyError::Draft(DraftError::Asked(_) | DraftError::Unmet { .. })) = plan {
+            return plan;
+        }
+        let counted = plan.as_ref().ok().and_then(|plan| plan.count.as_ref().ok());
+        let is_blank =
+            counted.is_some_and(|loaded| matches!(verdict, Verdict::Ask(_)) && typed_lists::are_blank(table, loaded));
+        if let Some(question) = counted
+            .filter(|_| !is_blank && choices.votes_each.is_none())
+            .and_then(|loaded| typed_lists::votes_each_question(&open.called(), loaded, choices))
+        {
+            return Err(question.into());
+        }
+        if !is_blank && (counted.is_some() || verdict.first().is_none()) {
+            return plan;
+        }
+    } else if !lists.is_empty() && !choices.columns.is_empty() {
+        // Reopen the files as a table, so that the `--column` options apply to it.
+        return plan_as_table(request);
+    }
+    if !lists.is_empty() && !open.is_whole() {
+        return plan_as_table(request);
+    }
+    if verdict.first().is_none()
+        && request.purpose == Purpose::Draft
+        && is_blank_form(open)
+        && choices.columns.is_empty()
+    {
+        crate::check::totals::refuse_unusable(request.hints)?;
+        return Ok(Plan::new(from_blank_form(open, choices), Err(no_votes_yet(open))));
+    }
+    let left_out = opened.markup.iter().map(|file| not_counted(file, &say!("it is no table")));
+    let sorted = ClassifiedTables {
+        results: vec![choose_reading(open, Checked { verdict, check }, choices)?],
+        left_out: left_out.collect(),
+        unread: opened.tables[1..].iter().collect(),
+        ..ClassifiedTables::default()
+    };
+    plan_classified(sorted, &[], request)
+}
+
+/// Plans files again as tables of results, after they turned out not to be lists of ballots.
+fn plan_as_table(request: &Request) -> Result<Plan, TallyError> {
+    plan(&Request { look: InspectOptions { described: true, ..request.look }, ..request.clone() })
+}
+
+/// Whether a table is a blank protocol form: several of its named columns are still empty.
+fn is_blank_form(open: &OpenTable) -> bool {
+    open.table.columns.iter().filter(|column| column.kind == Kind::Empty && !column.name.is_empty()).count() > 1
+}
+
+fn no_votes_yet(open: &OpenTable) -> Error {
+    Error::new(ErrorKind::Empty, open.called(), say!("the file has no votes yet"))
+}
+
+fn unknown_markup(file: &str) -> Error {
+    Error::new(
+        ErrorKind::Setting,
+        file,
+        say!("this is XML or JSON, and no voting system's export or known profile fits it"),
+    )
+    .help(say!(
+        "name a profile with --profile to see why it does not fit, or describe the file as docs/guides/describing.md shows"
+    ))
+}
+
+fn not_counted(label: &str, why: &Message) -> Message {
+    sanitized(&say!("“{label}” is not counted: {why}"))
+}
+
+/// The warning that other sheets have votes but are not counted, because an option applies to one sheet only.
+fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> {
+    let is_one = open.files[0].sheet().is_some() && request.choices.picks_one_sheet();
+    let sheets = is_one.then(|| voting_sheets(request.paths, &request.look, &request.options))?.join("”, “");
+    (!sheets.is_empty()).then(|| {
+        sanitized(&say!("several sheets have votes, and only one is counted; name it with --sheet: “{sheets}”"))
+    })
+}
+
+pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
+    let look = InspectOptions { max_bytes: options.max_bytes, described: true, ..*look };
+    let opened = state::open(paths, &look, &DraftChoices::default(), false).ok().filter(|opened| opened.are_sheets);
+    let results = opened
+        .as_ref()
+        .and_then(|opened| classify_sheets(opened, &DraftChoices::default()).ok()?)
+        .map(|sorted| sorted.results)
+        .filter(|results| results.len() > 1);
+    results.iter().flatten().map(label).collect()
+}
+
+/// Reads each sheet of a workbook as its own table. `None` if most sheets with figures are ambiguous, since the
+/// remaining few would not be the result.
+fn classify_sheets<'t>(
+    opened: &'t OpenFiles,
+    choices: &DraftChoices,
+) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
+    let (mut sorted, mut asked) = (ClassifiedTables::default(), 0);
+    for open in &opened.tables {
+        let sheet = open.files[0].sheet().unwrap_or_default();
+        let checked = totals::read(open, choices);
+        if !open.given.is_empty() && checked.verdict.first().is_some() {
+            sorted.add(choose_reading(open, checked, choices)?);
+            continue;
+        }
+        match checked.verdict {
+            Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false)),
+            Verdict::Ask(question) => {
+                asked += usize::from(!question.readings.is_empty());
+                let why = question.text;
+                sorted.unread.push(open);
+                sorted
+                    .left_out
+                    .push(sanitized(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
+            }
+        }
+    }
+    Ok((sorted.results.len() >= asked.max(1)).then_some(sorted))
+}
+
+/// Classifies tables with different columns. A table without votes is left out if another has votes or `others` says
+/// that other files do; else it is an error.
+fn classify<'t>(
+    opened: &'t OpenFiles,
+    choices: &DraftChoices,
+    others: bool,
+) -> Result<ClassifiedTables<'t>, TallyError> {
+    let (mut sorted, mut first_without) = (ClassifiedTables::default(), None);
+    sorted.left_out.extend(opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))));
+    let (mut told, mut lacking) = (choices.clone(), None);
+    for open in &opened.tables {
+        if let Some(mut register) =
+            Register::detect(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
+        {
+            for (column, cells) in &open.applied.skipped {
+                register.totals.entry(*column).or_default().extend(cells.iter().cloned());
+            }
+            sorted.registers.push((open, register));
+            continue;
+        }
+        let Checked { verdict, check } = totals::read(open, choices);
+        match verdict {
+            Verdict::Ask(question)
+                if open.given.is_empty()
+                    && (others || !has_votes(open, choices))
+                    && (question.readings.is_empty() || others)
+                    && (question.readings.is_empty() || question.readings[0].facts.ballots) =>
+            {
+                sorted.left_out.push(not_counted(&open.called(), &question.text));
+                sorted.unread.push(open);
+                first_without.get_or_insert((open, question, check));
+            }
+            verdict => match choose_reading(open, Checked { verdict, check }, &told) {
+                Ok(taken) => sorted.add(taken),
+                Err(error @ TallyError::Draft(DraftError::NoContest { .. } | DraftError::UnnamedContest(_))) => {
+                    lacking = Some(error);
+                }
+                Err(error) => return Err(error),
+            },
+        }
+        // `--column` applies to the first table only.
+        told.columns.clear();
+    }
+    match (lacking, first_without) {
+        _ if others || !sorted.results.is_empty() => Ok(sorted),
+        (Some(error), _) => Err(error),
+        (None, Some((open, question, check))) => Err(reading::unclear(open, question, check, choices).into()),
+        (None, None) => Err(DraftError::NothingToCount.into()),
+    }
+}
+
+impl<'t> ClassifiedTables<'t> {
+    /// Adds a table, unless it may be a copy or a summary of another one with the same votes.
+    fn add(&mut self, taken: TableReading<'t>) {
+        let votes = |taken: &TableReading| expected_votes(std::slice::from_ref(taken), false);
+        if self.results.iter().any(|other| votes(other) == votes(&taken) && !taken.is_apart_from(other)) {
+            let label = label(&taken);
+            self.left_out.push(sanitized(&say!("“{label}” has the votes of another table and is not counted again")));
+        } else {
+            self.results.push(taken);
+        }
+    }
+}
+
+/// Plans classified tables: checks the results for loose ends, then counts them with the remaining warnings.
+fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    tell_stations_apart(&mut sorted.results);
+    let summary = sheets::remove_summary(&mut sorted.results, &request.choices)?;
+    let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
+        return count_classified(sorted, exports, request);
+    };
+    let registers = sorted.registers.iter().map(|(open, _)| *open);
+    let opened: Vec<&OpenTable> = sorted.results.iter().map(|taken| taken.open).chain(registers).collect();
+    RowOptions::from_request(request).ensure_matched(&opened)?;
+    let together = sorted.results.len() == 1 || belong_together(&sorted.results, &request.choices);
+    let TotalsCheck { again, mut ledger, listed } =
+        crate::check::totals::check(&sorted.results, together, &sorted.unread, request)?;
+    if let Some((hints, lines)) = again {
+        match plan(&Request { hints: &hints, ..request.clone() }) {
+            Ok(mut plan) => {
+                plan.reading.lines.extend(lines);
+                return Ok(plan);
+            }
+            // `--reading` cannot select a reading that exists only after names are merged. The ledger asks about those
+            // names instead.
+            Err(TallyError::Draft(error)) if error.offers("reading") && hints.candidates.is_none() => {}
+            Err(error) => return Err(error),
+        }
+    }
+    if let Some(warning) = other_sheets_warning(first.open, request) {
+        ledger.warn(warning);
+    }
+    for left_out in &sorted.left_out {
+        ledger.guess(Answer::advice(left_out.clone()));
+    }
+    ledger.ensure_settled(&first.open.called(), request.is_strict)?;
+    sorted
+        .results
+        .iter()
+        .filter(|_| request.purpose == Purpose::Result)
+        .filter_map(without_vote)
+        .for_each(|note| ledger.note(note));
+    let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
+    sorted.left_out.extend(skipped.iter().cloned().chain(summary));
+    let is_given = listed.is_some() || request.choices.answers();
+    let commission = ledger.reading_toml(Some(is_given)) + &ledger.toml() + request.commission;
+    let mut plan = count_classified(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
+    plan.reading.lines.extend(skipped);
+    plan.reading.add_loose_ends(&ledger);
+    Ok(Plan { listed, ..plan })
+}
+
+/// Counts the result tables or, if there are `exports`, counts those and uses the tables to check them.
+fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    let ClassifiedTables { results, registers, left_out, .. } = sorted;
+    let choices = &request.choices;
+    let mut beside: Vec<Source> =
+        registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
+    let together = results.len() == 1 || belong_together(&results, choices);
+    let are_places = sheets::are_places(&results, choices);
+    let assumed = |left_out: &[Message], together: bool| -> Vec<Assumed> {
+        let apart = match () {
+            () if are_places => Some(say!("each sheet counts as a place, and the sheets are added up")),
+            () if together || !have_same_choices(&results) => None,
+            () => Some(counted_apart()),
+        };
+        let of_results = results.iter().flat_map(|taken| {
+            let lumped = taken.catch_all_note().filter(|_| request.purpose != Purpose::Sums);
+            let unplaced =
+                registers.first().filter(|_| results.len() == 1).and_then(|(_, one)| one.missing_stations_note(taken));
+            assumed_contests(taken, choices).into_iter().chain(unplaced).chain(taken.assumed()).chain(lumped)
+        });
+        apart.into_iter().chain(left_out.iter().cloned()).chain(of_results).map(Assumed::from).collect()
+    };
+    if !exports.is_empty() {
+        beside.extend(check_sources(&results, choices)?);
+        let mut plan = ballots::plan_exports(exports, &beside, &assumed(&left_out, true), request)?;
+        for taken in &results {
+            plan.reading.append(explain_table(taken, None, choices));
+        }
+        plan.tables = results.iter().map(TableReading::table_roles).collect();
+        return Ok(plan.with_registers(&registers));
+    }
+    let attempted = |request: &Request| {
+        let described = |together| count_in_place(&results, together, &beside, &assumed(&left_out, together), request);
+        let direct = together.then(|| described(true)).flatten();
+        let are_several = results.len() > 1 && !are_places;
+        let is_apart = direct.is_none() && are_several;
+        if is_apart {
+            crate::check::totals::refuse_separate_counts(&results, choices)?;
+        }
+        let direct = direct.or_else(|| are_several.then(|| described(false))?);
+        // Only a copy can turn abstentions into blank ballots. It keeps a false total, which stops it too.
+        let has_false_total = results.iter().any(|taken| taken.reading.misfit.is_some());
+        let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
+        match direct {
+            Some(direct)
+                if !asks(&direct) || (direct.has_objection() && !has_false_total) || !has_abstentions(&results) =>
+            {
+                Ok((direct, is_apart))
+            }
+            _ => {
+                let why = say!("the figures are counted from a copy, which cannot be checked against a register");
+                let unused = registers.iter().map(|(open, _)| not_counted(&open.called(), &why));
+                count_copy(
+                    &results,
+                    &assumed(&left_out.iter().cloned().chain(unused).collect::<Vec<_>>(), results.len() == 1),
+                    request,
+                )
+                .map(|copy| (copy, are_several))
+            }
+        }
+    };
+    let (mut attempt, is_apart) = attempted(request)?;
+    // The header may mean something else, or the votes of a candidate may be missing from every row.
+    let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
+    let is_torn = is_apart && may_be_parts(&results);
+    let warnings: Vec<Message> = unchecked.chain(is_torn.then(counted_apart)).collect();
+    if !warnings.is_empty() && choices.decides() {
+        let mut ledger = Ledger::default();
+        for warning in warnings {
+            ledger.warn(warning);
+        }
+        ledger.ensure_settled(&results[0].open.called(), request.is_strict)?;
+        (attempt, _) = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
+    }
+
+    let counted = attempt.count.as_ref().ok();
+    let mut reading = Shown::default();
+    for taken in &results {
+        reading.append(explain_table(taken, counted.filter(|_| together), choices));
+    }
+    let tables = results.iter().map(TableReading::table_roles).collect();
+    Ok(Plan {
+        reading,
+        tables,
+        are_tables: true,
+        originals: attempt.originals,
+        ..Plan::new(attempt.draft, attempt.count)
+    }
+    .with_registers(&registers))
+}
+
+fn counted_apart() -> Message {
+    say!("the same choices stand in several tables; each is counted by itself, and they are not added up")
+}
+
+impl Plan {
+    /// Adds the explanation and the column roles of each register to the plan.
+    fn with_registers(mut self, registers: &[(&OpenTable, Register)]) -> Self {
+        for (open, register) in registers {
+            self.reading.append(explain::register(open, register));
+            self.tables.push(TableRoles {
+                file: open.key(),
+                roles: register.roles(open.table.columns.len()),
+                totals: Vec::new(),
+            });
+        }
+        self
+    }
+}
+
+/// Whether tables with different columns are parts of the same contests: the contests have titles, or the same choices,
+/// or are constituencies under the law.
+fn belong_together(results: &[TableReading], choices: &DraftChoices) -> bool {
+    let are_sheets = results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path);
+    let have_titles = results.iter().flat_map(TableReading::contests).all(|contest| !contest.title.is_empty());
+    let have_districts = choices.kind.in_constituencies() && results.iter().all(|taken| taken.district().is_some());
+    let are_alike = results.iter().all(|taken| taken.contests().count() == 1) && papers(results).len() == 1;
+    !are_sheets && (have_titles || have_districts || are_alike)
+}
+
+/// The distinct ballot papers of all contests, each as its set of normalised option names.
+fn papers(results: &[TableReading]) -> BTreeSet<BTreeSet<String>> {
+    let paper =
+        |contest: &saylau_reading::Contest| contest.options.iter().map(|(_, name, _)| words::key(name)).collect();
+    results.iter().flat_map(TableReading::contests).map(paper).collect()
+}
+
+/// Whether tables in two files may be parts of one contest: they have the same title, or none, and share two choices.
+fn may_be_parts(results: &[TableReading]) -> bool {
+    let share = |one: &TableReading, other: &TableReading| {
+        let choices: BTreeSet<(&str, String)> = one.contests().flat_map(titled_choices).collect();
+        other.contests().any(|contest| titled_choices(contest).filter(|choice| choices.contains(choice)).count() > 1)
+    };
+    results.iter().enumerate().any(|(at, one)| {
+        results[..at].iter().any(|other| one.open.files[0].path != other.open.files[0].path && share(one, other))
+    })
+}
+
+fn titled_choices(contest: &saylau_reading::Contest) -> impl Iterator<Item = (&str, String)> {
+    contest.options.iter().map(|(_, name, _)| (contest.title.as_str(), words::key(name)))
+}
+
+fn have_same_choices(results: &[TableReading]) -> bool {
+    2 * papers(results).len() <= results.iter().flat_map(TableReading::contests).count()
+}
+
+/// Converts result tables into sources that are used only to check the count of ballots.
+fn check_sources(results: &[TableReading], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
+    let source = |taken: &TableReading| {
+        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::ask(taken.open.called(), say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""), []))?;
+        Ok(Source::of_table(taken.open, Remarks::default(), Contents::Results(described.listed().into())))
+    };
+    results.iter().map(source).collect()
+}
+
+/// The other files that were given along with plain ballot files.
+#[derive(Default)]
+pub(crate) struct OtherFiles {
+    /// A register, and protocols that the ballots are checked against.
+    pub sources: Vec<Source>,
+    /// Notes on the files that are not used.
+    pub left_out: Vec<Message>,
+    /// `other_ballots` is the first file with ballots in another format; `unknown` is the first other unused table.
+    pub other_ballots: Option<String>,
+    pub unknown: Option<String>,
+}
+
+/// Opens and classifies the files that were given along with plain ballots.
+pub(crate) fn open_other_files(
+    paths: &[InputPath],
+    look: &InspectOptions,
+    choices: &DraftChoices,
+) -> Result<OtherFiles, TallyError> {
+    if paths.is_empty() {
+        return Ok(OtherFiles::default());
+    }
+    // `--column` and `--contest` apply to the ballots, not to these files.
+    let choices = &DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
+    let opened = state::open(paths, &InspectOptions { described: false, ..*look }, choices, false)?;
+    let ClassifiedTables { results, registers, left_out, .. } = classify(&opened, choices, true)?;
+    let is_used = |open: &&OpenTable| {
+        results
+            .iter()
+            .map(|taken| taken.open)
+            .chain(registers.iter().map(|(open, _)| *open))
+            .any(|used| std::ptr::eq(used, *open))
+    };
+    let unknown =
+        opened.tables.iter().filter(|open| !is_used(open)).find(|open| open.headers.len() > 1).map(OpenTable::called);
+    let is_register = |path: &InputPath| registers.iter().any(|(open, _)| open.files[0].path == *path);
+    let exported = opened
+        .exports
+        .iter()
+        .flat_map(Export::paths)
+        .find(|path| !is_register(path))
+        .map(|path| path.display().to_string());
+    let other_ballots =
+        exported.or_else(|| Some(results.iter().find(|taken| taken.reading.facts.ballots)?.open.called()));
+    let mut sources: Vec<Source> =
+        registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
+    sources.extend(if other_ballots.is_none() { check_sources(&results, choices)? } else { Vec::new() });
+    Ok(OtherFiles { sources, left_out, other_ballots, unknown })
+}

@@ -1,0 +1,113 @@
+//! Finds the constituency column: the finest place column in which each candidate appears under one value only.
+
+use std::cmp::Reverse;
+
+use saylau_statement::compile::ColumnSource;
+
+use super::BallotSet;
+use crate::propose::BallotContext;
+use crate::request::choices::DraftKind;
+use crate::{Role, words};
+
+/// Per mille of ballots that must choose a name found in one place only, for that place to be a constituency. The rest
+/// allows for namesakes and unrecognised words for spoilt ballots.
+pub(super) const CONFINED_PER_MILLE: u64 = 800;
+
+/// The stricter per mille bound for the station column and for custom elections. Some constituencies have one station
+/// and others two, so a station is a constituency only if nearly every name is confined to it.
+const STRICTLY_CONFINED_PER_MILLE: u64 = 970;
+
+/// A place column that confines names at least this well, relative to the best column, competes on fineness instead.
+const AS_GOOD_PERCENT: u64 = 95;
+
+/// Finds the index of each ballot set's constituency column, if it has one.
+pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) -> Vec<Option<usize>> {
+    if !(asking.has_constituencies() || asking.choices.splits()) {
+        return vec![None; all.len()];
+    }
+    let found: Vec<Option<usize>> = all.iter().map(|read| read.constituency_column(asking)).collect();
+    // A file with a single constituency, as in a repeat vote, cannot reveal the column, so match it by header.
+    let headers: Vec<&String> =
+        all.iter().zip(&found).filter_map(|(read, area)| read.files.headers.get((*area)?)).collect();
+    let by_header = |read: &BallotSet| {
+        read.roles
+            .places
+            .iter()
+            .copied()
+            .find(|at| read.files.headers.get(*at).is_some_and(|header| headers.contains(&header)))
+    };
+    all.iter().zip(&found).map(|(read, area)| area.or_else(|| by_header(read))).collect()
+}
+
+impl BallotSet {
+    /// Per mille of the ballots for a name in column `choice` whose name appears under only one value of column
+    /// `place`.
+    pub(super) fn confined_per_mille(&self, choice: usize, place: usize) -> u64 {
+        self.table.determined_per_mille(choice, place, Some(&self.table.columns[choice].names()))
+    }
+
+    /// Whether the user or the header says that each value of column `place` elects its own seats, even if the same
+    /// candidates stand everywhere.
+    pub(super) fn elect_their_own(&self, place: usize) -> bool {
+        let column = &self.table.columns[place];
+        column.is_told || (words::is(&column.header, "own-seats") && self.roles.choices.len() == 1)
+    }
+
+    /// Picks this set's constituency column: by `--column`, by header, or else by how well it confines the names.
+    fn constituency_column(&self, asking: &BallotContext) -> Option<usize> {
+        let (columns, roles) = (&self.table.columns, &self.roles);
+        let hinted = |hint: Role, is_told: bool| {
+            let fits = |at: &&usize| columns[**at].hint == Some(hint) && columns[**at].is_told == is_told;
+            roles.places.iter().filter(fits).copied().max_by_key(|at| columns[*at].values.len())
+        };
+        let (is_senate, is_custom) =
+            (asking.choices.kind == DraftKind::Senate, asking.choices.kind == DraftKind::Custom);
+        let of_senate = |is_told| hinted(Role::Region, is_told).filter(|_| is_senate);
+        let named = hinted(Role::Constituency, true).or(of_senate(true)).or(of_senate(false));
+        if let Some(named) =
+            named.or(hinted(Role::Constituency, false).filter(|at| !is_custom || self.elect_their_own(*at)))
+        {
+            return Some(named);
+        }
+        if self.survey.is_some() {
+            return hinted(Role::Constituency, false);
+        }
+        let in_rows = asking.has_two_votes() && roles.choices.len() == 1;
+        let is_local = |paper: &usize| match roles.stations {
+            _ if in_rows => columns[*paper].values.len() > 2,
+            stations => !is_custom && stations.is_none_or(|stations| self.table.determines(stations, *paper)),
+        };
+        let places = roles.places.iter().copied().chain(roles.paper.filter(is_local));
+        let places = places.filter(|at| columns[*at].varies() && !columns[*at].values.contains(&String::new()));
+        let measured = places.filter_map(|at| {
+            // A constituency has at least two names on average; a column with a value per name is just an alias.
+            let choices = roles.choices.iter().filter(|choice| {
+                2 * columns[at].values.len() <= columns[**choice].names().iter().filter(|is_name| **is_name).count()
+            });
+            let stay = choices.map(|choice| self.confined_per_mille(*choice, at)).max()?;
+            let least =
+                if is_custom || Some(at) == roles.stations { STRICTLY_CONFINED_PER_MILLE } else { CONFINED_PER_MILLE };
+            (stay >= if in_rows { least / 2 } else { least }).then_some((at, stay))
+        });
+        let measured: Vec<(usize, u64)> =
+            measured.filter(|_| !is_custom || roles.paper.is_none_or(|at| !columns[at].varies())).collect();
+        // A file per ballot paper confines its names too, so only real place columns set the standard.
+        let is_cell = |at: usize| matches!(columns[at].at, ColumnSource::Cell(_));
+        let most = measured
+            .iter()
+            .filter(|(at, _)| is_cell(*at) && Some(*at) != roles.paper)
+            .map(|(_, stay)| *stay)
+            .max()
+            .unwrap_or(0);
+        let merit = |at: &usize| {
+            (
+                columns[*at].values.len(),
+                Some(*at) != roles.stations,
+                is_cell(*at),
+                columns[*at].is_coded() != is_senate,
+                Reverse(*at),
+            )
+        };
+        measured.iter().filter(|(_, stay)| 100 * stay >= AS_GOOD_PERCENT * most).map(|(at, _)| *at).max_by_key(merit)
+    }
+}

@@ -1,0 +1,91 @@
+//! Groups all plain ballots in one pass of the scanner, and names their files in the election folder.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_ballots::groups::Grouping;
+use saylau_ballots::weight::PlainWeight;
+use saylau_ingest::grouped::{BallotFile, Grouped};
+use saylau_sheets::error::Error;
+use saylau_sheets::form::Weight;
+
+use crate::Role;
+use crate::open::folder::name_ballot_files;
+use crate::open::heads::Head;
+use crate::propose::sample::FileSet;
+use crate::request::Request;
+
+/// Identical files with more bytes than this below the header are duplicates; those of two tiny stations may match by
+/// chance.
+const DUPLICATE_BYTES: u64 = 200;
+
+/// Scans the files and groups identical rows. Each file gets a name in the election folder that is not yet `taken`.
+///
+/// Unless it `adds_weights`, rows with different weights form different groups.
+pub(crate) fn scan(
+    all: Vec<(FileSet, Vec<Head>)>,
+    mut taken: BTreeSet<String>,
+    adds_weights: bool,
+    request: &Request,
+) -> Result<(Vec<FileSet>, Grouped), Error> {
+    let mut names = Vec::new();
+    for (is_second, folder) in [(false, "ballots"), (true, "second-round")] {
+        let of_round = all.iter().filter(|(files, _)| files.is_second == is_second);
+        let paths: BTreeSet<_> = of_round.flat_map(|(files, _)| &files.paths).map(|path| path.to_path_buf()).collect();
+        names.push(name_ballot_files(&mut taken, paths, folder));
+    }
+    let (mut sets, mut inputs) = (Vec::new(), Vec::new());
+    for (mut files, heads) in all {
+        // A column used by `--only` or `--skip` must be part of the group key.
+        for (at, _) in files.filters(request.filters) {
+            if files.serial.left_out.contains(&at) {
+                files.serial.left_out.retain(|other| *other != at);
+                files.hints[at] = files.hints[at].filter(|role| *role == Role::Voter).or(Some(Role::Beside));
+            }
+            files.serial.keeps_numbers |= files.serial.number == Some(at);
+        }
+        files.inputs = inputs.len()..inputs.len() + heads.len();
+        let weight = plain_weight(&files, request).filter(|_| adds_weights);
+        for mut head in heads {
+            head.shorten();
+            head.text.path.clone_from(&names[usize::from(files.is_second)][&*head.path]);
+            let grouping = Grouping {
+                delimiter: head.dialect.delimiter,
+                header_rows: head.above(),
+                width: head.headers.len(),
+                number: files.serial.scanned(),
+                keeps_words: files.serial.keeps_words,
+                left_out: files.serial.left_out.clone(),
+                weight,
+            };
+            inputs.push(BallotFile { path: head.path, opening: head.opening, head: head.text, grouping });
+        }
+        sets.push(files);
+    }
+    let grouped = Grouped::of(inputs, &request.options, request.digests)?;
+    reject_duplicate_files(&grouped)?;
+    Ok((sets, grouped))
+}
+
+/// The weight column, if the scanner can add it up. Otherwise a long file would have nearly as many groups as rows.
+fn plain_weight(files: &FileSet, request: &Request) -> Option<PlainWeight> {
+    let Weight { column, decimals, decimal_comma } = files.voters.weight.filter(|_| !files.is_whole)?;
+    let weight = PlainWeight { column: column.0, decimals, decimal_comma };
+    let is_taken = files.serial.number == Some(column.0)
+        || files.serial.left_out.contains(&column.0)
+        || files.filters(request.filters).contains_key(&column.0);
+    let is_plain = |row: &Vec<String>| row.get(column.0).is_some_and(|cell| weight.of(cell.as_bytes()).is_some());
+    (!is_taken && files.rows.iter().any(is_plain)).then_some(weight)
+}
+
+/// Fails if two files have identical content, because their ballots would count twice.
+fn reject_duplicate_files(grouped: &Grouped) -> Result<(), Error> {
+    let mut first = BTreeMap::new();
+    for (input, file) in grouped.files.iter().enumerate() {
+        let (sha256, length) = grouped.groups.digest(input);
+        let other = first.entry((sha256, length)).or_insert(&file.path);
+        if **other != file.path && length > DUPLICATE_BYTES + file.head.content.len() as u64 {
+            return Err(Error::held_twice(file.path.display().to_string(), &other.display().to_string()));
+        }
+    }
+    Ok(())
+}

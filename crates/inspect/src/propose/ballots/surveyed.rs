@@ -1,0 +1,282 @@
+//! Turns the ballots of a form or an export into a table of groups. Their reader supplies the contest and name of each
+//! mark; after that they are treated like any other ballots.
+
+use std::collections::BTreeMap;
+
+use saylau_cvr::ballot::folded;
+use saylau_cvr::describe::FileContest;
+use saylau_cvr::{System, votes_in};
+use saylau_sheets::form::{Form, Holds, Keep};
+use saylau_statement::compile::{ColumnSource, CsvDialect, visible};
+use saylau_tally::message::{Message, say};
+
+use super::BallotSet;
+use super::roles::Roles;
+use super::table::{Column, Table};
+use crate::Role;
+use crate::ask::error::{DraftError, TallyError};
+use crate::open::export::{Export, Members, Part};
+use crate::open::heads::Head;
+use crate::open::roles::Why;
+use crate::propose::sample::serial::GroupingColumns;
+use crate::propose::sample::{FileSet, cells};
+use crate::request::Request;
+use crate::request::choices::DraftChoices;
+use crate::request::filters::leaves_out;
+use crate::words::{self, Spoilt};
+
+/// The summary that the reader made of a form or an export.
+pub(crate) struct Survey {
+    pub export: Export,
+    /// The metadata fields of an export's ballots, such as the precinct; `None` for a form.
+    pub members: Option<Members>,
+}
+
+impl BallotSet {
+    /// Reads a form's responses and groups them.
+    pub(crate) fn from_form(mut files: FileSet, heads: &[Head], request: &Request) -> Result<Self, TallyError> {
+        let Some(mut guess) = files.form.take() else { return Err(DraftError::NothingToCount.into()) };
+        let filters = files.filters(request.filters);
+        let role = |at: usize| files.told[at].or(files.hints[at]);
+        let is_wanted = |at: usize| filters.contains_key(&at) || role(at).is_some_and(Role::is_place);
+        let is_asked =
+            |at: usize| guess.form.questions.iter().any(|question| question.positions().any(|own| own == at));
+        let is_summed = |at: &usize| {
+            is_wanted(*at) || !(is_asked(*at) || matches!(role(*at), Some(Role::Voter | Role::Weight | Role::Ballot)))
+        };
+        let columns: Vec<(usize, bool)> =
+            (0..files.headers.len()).filter(is_summed).map(|at| (at, is_wanted(at))).collect();
+        let surveyed = |form: &Form| {
+            let one = |head: &Head| {
+                Export::open_form(
+                    &head.path,
+                    &head.opening,
+                    &Form { delimiter: head.dialect.delimiter, ..form.clone() },
+                    &columns,
+                )
+            };
+            let all =
+                heads.iter().map(one).collect::<Result<Vec<_>, _>>()?.into_iter().flatten().reduce(|mut all, one| {
+                    all.add(one);
+                    all
+                });
+            all.ok_or(TallyError::from(DraftError::NothingToCount))
+        };
+        let mut export = surveyed(&guess.form)?;
+        // An abstention or spoilt ballot may first appear after the sampled rows.
+        let late = export.contests.iter().flat_map(|contest| contest.choices.clone()).filter(|name| {
+            cells::takes_no_side(name) || words::is_unanswered(name) || Spoilt::from_cell(name).is_some()
+        });
+        let late: Vec<String> = late.collect();
+        if !late.is_empty() && (request.choices.decides() || files.rows.len() as u64 != export.files[0].rows) {
+            for question in guess.form.questions.iter_mut().filter(|question| !question.holds.is_by_candidate()) {
+                cells::explain(question, &late.iter().map(|name| (name.as_str(), 1)).collect(), request.hints, true);
+            }
+            export = surveyed(&guess.form)?;
+        }
+        export.contests.iter_mut().for_each(|contest| fit_paper(contest, &guess.form, &guess.votes_each));
+        files.form = Some(guess);
+        Ok(Self::from_survey(files, Survey { export, members: None }, request))
+    }
+
+    /// Groups the ballots of a voting system's export, or of a hand-typed list.
+    pub(crate) fn from_export(
+        mut export: Export,
+        choices: &DraftChoices,
+        request: &Request,
+    ) -> Result<Self, TallyError> {
+        let members = export.members(choices)?;
+        let sums = &export.parts[0].sums;
+        let (mut hints, mut told) = (vec![None; sums.headers.len() + 2], vec![None; sums.headers.len() + 2]);
+        for (at, (role, why)) in sums.members.iter().zip(&members.roles.columns) {
+            hints[*at] = Some(*role).filter(|role| !matches!(role, Role::Beside | Role::Empty));
+            told[*at] = Some(*role).filter(|_| *why == Why::Person);
+        }
+        let names: Vec<[&str; 2]> = sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        for given in choices.told().filter(|given| matches!(given.role, Role::Beside | Role::Status)) {
+            given.find(&names).into_iter().flatten().for_each(|at| _ = told[at].get_or_insert(given.role));
+        }
+        let number = members
+            .roles
+            .columns
+            .iter()
+            .position(|(role, _)| *role == Role::Ballot)
+            .filter(|at| *at < sums.members.len());
+        let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
+        let dialect =
+            CsvDialect { delimiter: b',', has_header: true, encoding, sheet: choices.sheet.clone(), titles: 0 };
+        let files = FileSet {
+            display_name: export.files[0].path.clone(),
+            paths: export.paths().collect(),
+            dialects: vec![dialect; export.files.len()],
+            headers: sums.headers.clone(),
+            serial: GroupingColumns { number: number.map(|at| sums.members[at]), ..GroupingColumns::default() },
+            lacks_numbers: number.is_some_and(|at| members.columns[at].blank > 0),
+            hints,
+            told,
+            ..FileSet::default()
+        };
+        let is_told_place = |at: &usize| files.told[*at].is_some_and(Role::is_place);
+        let wanted: Vec<usize> =
+            (0..files.headers.len()).filter(is_told_place).chain(files.filters(request.filters).into_keys()).collect();
+        if !wanted.is_empty() {
+            export.sum_by(&wanted)?;
+        }
+        Ok(Self::from_survey(files, Survey { export, members: Some(members) }, request))
+    }
+
+    /// Builds the table and roles from a reader's summary, keeping only the contests that the rule can count.
+    fn from_survey(mut files: FileSet, mut survey: Survey, request: &Request) -> Self {
+        survey.export.contests.retain(|contest| !contest.choices.is_empty());
+        if survey.export.system == System::List && files.voters.keep != Some(Keep::Together) {
+            let taken = say!("each row is a ballot, and each column of choices or answers is a vote of its own");
+            files.voters.assumed.push(taken);
+        }
+        if request.choices.answers() {
+            files.voters.assumed.extend(keep_motions(&mut survey.export.contests));
+        }
+        if request.choices.counts_rounds() && request.choices.contest.is_none() {
+            files.voters.assumed.extend(keep_ranked(&mut survey.export.contests));
+        }
+        let mut table = table(&files, &survey.export, request);
+        let of = |role: Role| {
+            (0..files.headers.len())
+                .filter(|at| table.columns[*at].hint == Some(role) && !table.columns[*at].values.is_empty())
+                .collect::<Vec<_>>()
+        };
+        let (station, region, places) =
+            (of(Role::Station), of(Role::Region).pop(), [of(Role::Constituency), of(Role::Region)].concat());
+        let (paper, choices) = (Some(table.file() + 2), vec![table.file() + 3]);
+        let stations = (!station.is_empty()).then(|| table.join(&station));
+        let roles = Roles { station, stations, region, places, paper, choices, ..Roles::default() };
+        Self { files, table, roles, survey: Some(survey) }
+    }
+
+    pub(crate) fn is_export(&self) -> bool {
+        self.survey.as_ref().is_some_and(|survey| survey.members.is_some())
+    }
+
+    /// Whether the export's reader interprets the status column itself, as it does for Clear Ballot.
+    pub(crate) fn knows_statuses(&self) -> bool {
+        self.survey.as_ref().is_some_and(|survey| survey.export.system == System::ClearBallot)
+    }
+
+    /// The reader's description of the contest that `group` belongs to.
+    pub(crate) fn contest_in_file(&self, group: usize) -> Option<&FileContest> {
+        let contests = &self.survey.as_ref()?.export.contests;
+        contests.get(self.table.columns[self.roles.paper?].code(group))
+    }
+
+    /// Whether the files list the options of `contest` themselves, so that none of its names can be a voter's typo.
+    pub(super) fn lists_options(&self, contest: &FileContest) -> bool {
+        match (&self.files.form, self.survey.as_ref().map(|survey| survey.export.system)) {
+            (Some(guess), _) => guess
+                .form
+                .questions
+                .iter()
+                .any(|question| question.holds.is_by_candidate() && folded(&question.title) == contest.name),
+            (_, Some(System::Ess | System::List)) => {
+                contest.choices.iter().all(|name| self.files.headers.iter().any(|header| header.contains(name)))
+            }
+            _ => true,
+        }
+    }
+}
+
+/// Builds a table with one group per combination of cells and choice. Columns for the contest and the choice are
+/// appended.
+fn table(files: &FileSet, export: &Export, request: &Request) -> Table {
+    let (mut table, filters, width) = (Table::empty(files), files.filters(request.filters), files.headers.len());
+    table.columns.extend([Column::new(ColumnSource::Reader, ""), Column::new(ColumnSource::Reader, "")]);
+    table.columns[width + 2].values = export.contests.iter().map(|contest| contest.name.clone()).collect();
+    let contests: BTreeMap<&String, usize> = export.contests.iter().map(|contest| &contest.name).zip(0..).collect();
+    let place_in =
+        |part: &Part, at: usize| part.sums.columns.iter().position(|cells| cells.at == at && !cells.values.is_empty());
+    let parts = || export.parts.iter().filter(|part| !part.sums.places.is_empty());
+    let kept: Vec<usize> = (0..width).filter(|at| parts().all(|part| place_in(part, *at).is_some())).collect();
+    let mut known: Vec<BTreeMap<String, usize>> = vec![BTreeMap::new(); width + 4];
+    let mut code = |table: &mut Table, at: usize, value: &str| {
+        known[at].get(value).copied().unwrap_or_else(|| {
+            table.columns[at].values.push(value.to_owned());
+            *known[at].entry(value.to_owned()).or_insert(table.columns[at].values.len() - 1)
+        })
+    };
+    for (part, input) in parts().zip(0..) {
+        let columns: Vec<(usize, usize)> = kept.iter().filter_map(|at| Some((*at, place_in(part, *at)?))).collect();
+        let name = part.paths[0].file_name().unwrap_or_default().to_string_lossy();
+        let mut choices = vec![None; part.names.len()];
+        for place in &part.sums.places {
+            let cells =
+                || columns.iter().map(|(at, own)| (*at, part.sums.columns[*own].values[place.codes[*own]].as_str()));
+            let found = place.marked.iter().enumerate().filter(|(_, (ballots, _))| *ballots > 0);
+            if let Some((at, cell)) =
+                cells().find(|(at, cell)| filters.get(at).is_some_and(|filters| leaves_out(filters, cell)))
+            {
+                *table.left_out.entry((at, cell.to_owned())).or_default() += place.rows;
+                continue;
+            }
+            let named = [(width, &*name), (width + 1, "")];
+            let codes: Vec<(usize, usize)> =
+                cells().chain(named).map(|(at, cell)| (at, code(&mut table, at, cell))).collect();
+            let mut rows = place.rows;
+            for (choice, &(ballots, votes)) in found {
+                let Some(&contest) = contests.get(&part.names[choice].0) else { continue };
+                let choice = *choices[choice].get_or_insert_with(|| code(&mut table, width + 3, &part.names[choice].1));
+                for (at, code) in codes.iter().copied().chain([(width + 2, contest), (width + 3, choice)]) {
+                    table.columns[at].push(code, ballots);
+                }
+                table.ballots.push(ballots);
+                table.votes.push(votes);
+                table.rows.push(std::mem::take(&mut rows));
+                table.inputs.push(input);
+            }
+        }
+    }
+    for column in &mut table.columns {
+        column.spoilt = column.values.iter().map(|value| value.is_empty().then_some(Spoilt::Blank)).collect();
+    }
+    table
+}
+
+/// Drops the contests that are not yes/no questions, unless none is one. Returns a message for each dropped contest.
+fn keep_motions(contests: &mut Vec<FileContest>) -> Vec<Message> {
+    let is_motion = |contest: &FileContest| {
+        contest.choices.iter().any(|name| words::answer(name).is_some())
+            || contest.choices.iter().all(|name| words::parse_boolean(name).is_some())
+    };
+    let has_motions = contests.iter().any(is_motion);
+    let others = contests.extract_if(.., |contest| has_motions && !is_motion(contest));
+    others
+        .map(|other| say!("“{}” is not answered with yes or no; count it by another rule", visible(&other.name)))
+        .collect()
+}
+
+/// Drops the contests without ranks, unless none has any. Returns a message for each dropped contest.
+fn keep_ranked(contests: &mut Vec<FileContest>) -> Vec<Message> {
+    let has_ranks = contests.iter().any(|contest| contest.ranked);
+    let others = contests.extract_if(.., |contest| has_ranks && !contest.ranked);
+    others
+        .map(|other| say!("“{}” has no ranks, and is left out; count it by another rule", visible(&other.name)))
+        .collect()
+}
+
+/// Orders a form's ranked candidates like its columns, and sets the votes per voter from the title or else the columns.
+fn fit_paper(contest: &mut FileContest, form: &Form, votes_each: &[Option<u64>]) {
+    let mut questions = form.questions.iter().zip(votes_each);
+    let Some((question, shown)) = questions.find(|(question, _)| folded(&question.title) == contest.name) else {
+        return;
+    };
+    if question.holds == Holds::Ranks {
+        contest
+            .choices
+            .sort_by_key(|name| question.candidates.iter().position(|other| other == name).unwrap_or(usize::MAX));
+    }
+    let fits = |votes: &u64| !contest.ranked && *votes <= contest.choices.len() as u64;
+    let votes = match question.holds {
+        Holds::Scores => (*shown).max(Some(contest.votes_each)),
+        _ => votes_in(&contest.name).filter(fits).or(*shown),
+    };
+    if let Some(votes) = votes {
+        (contest.votes_each, contest.votes_found) = (votes, false);
+    }
+}

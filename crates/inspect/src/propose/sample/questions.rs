@@ -1,0 +1,570 @@
+//! Groups a form's columns into questions: a column per candidate, a column per rank or vote, or a single column.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::words::Word;
+use saylau_cvr::boxes::{Marked, of_candidates};
+use saylau_cvr::describe::WRITE_IN;
+use saylau_cvr::votes_in;
+use saylau_sheets::form::{Holds, Marker, Position, Question};
+
+use super::cells::{self, is_answer, takes_no_side};
+use super::columns::{Column, Kind, Sample, Voter};
+use super::form::ONE_ROW_EACH_PERCENT;
+use super::grids::{self, Cell, Grid};
+use super::header::Numbered;
+use super::ranks::rank_in;
+use crate::Role;
+use crate::request::choices::DraftChoices;
+use crate::request::hints::Hints;
+use crate::words::{counts, has, is, is_all, is_marked, is_unanswered, suggested_role};
+
+/// The title used for a contest that has no heading.
+pub(crate) const UNTITLED: &str = "contest";
+
+/// Columns of ranks have fewer distinct non-numeric values than this; more would be names.
+const NO_RANK_WORDS_LIMIT: usize = 3;
+
+/// A column names the motion if, together with the voter, it is unique in this share of the rows.
+const UNIQUE_PAIRS_PERCENT: usize = 95;
+
+/// Columns belong to one contest only if at most one in this many ballots repeats a name across them.
+const REPEATS_ONE_IN: usize = 8;
+
+/// The most distinct values in a column whose short numbers are codes for choices.
+const MOST_CODES: usize = 12;
+
+/// A code for a choice is shorter than this.
+const CODE_LENGTH_LIMIT: usize = 3;
+
+/// With fewer votes than this, a single repeated name is enough to make a column a question.
+const SMALL_VOTE: usize = 20;
+
+/// With fewer votes than this, all names may differ, so a full column headed like a vote is a question anyway.
+const TINY_VOTE: usize = 8;
+
+/// The error for candidate columns whose numbers could be either ranks or scores; holds their indices.
+pub(super) struct RanksOrScores(pub Vec<usize>);
+
+/// Collects a form's questions, marking their columns in the sample as used.
+pub(super) struct QuestionFinder<'f, 's> {
+    sample: &'f mut Sample<'s>,
+    choices: &'f DraftChoices,
+    hints: &'f Hints,
+    found: Vec<Question>,
+}
+
+/// Finds the questions of a form, in column order.
+pub(super) fn find(sample: &mut Sample, choices: &DraftChoices, hints: &Hints) -> Result<Vec<Question>, RanksOrScores> {
+    let mut finder = QuestionFinder { sample, choices, hints, found: Vec::new() };
+    finder.add_user_questions();
+    finder.find_contest_column();
+    let rank = finder.sample.rank_column(choices.counts_rounds());
+    let rank = rank.map(|rank| (rank, finder.sample.columns[rank].kind));
+    if let Some((rank, _)) = rank {
+        finder.find_ballot_key(rank);
+    }
+    if finder.found.is_empty() {
+        finder.add_numbered_series();
+        finder.add_grids()?;
+        finder.add_single_columns();
+        finder.drop_constants();
+    }
+    if let Some((rank, kind)) =
+        rank.filter(|(rank, _)| finder.found.iter().flat_map(Question::positions).all(|at| at != *rank))
+    {
+        finder.sample.columns[rank].kind = kind;
+        finder.attach_rank_column(rank);
+    }
+    let QuestionFinder { sample, mut found, .. } = finder;
+    found.sort_by_key(|question| question.columns.iter().min().copied());
+    let contest = sample.first(Kind::Is(Role::Contest)).map(Position);
+    let (is_only, mut titles) = (found.len() == 1, BTreeSet::new());
+    for question in &mut found {
+        if is_only && (contest.is_some() || names_the_choice(&question.title)) || question.title.is_empty() {
+            let untitled = if question.is_ranked() && question.title.is_empty() { "Choice" } else { UNTITLED };
+            question.title = if contest.is_some() { String::new() } else { untitled.to_owned() };
+        }
+        if !titles.insert(question.title.to_lowercase()) {
+            question.title = format!("{} ({})", question.title, question.columns[0].0 + 1);
+        }
+        question.contest = contest;
+    }
+    Ok(found)
+}
+
+/// Whether a heading is generic, like `Choice`: it marks the choice column without naming a contest.
+pub(super) fn names_the_choice(heading: &str) -> bool {
+    is(heading, "chosen") || is_all(heading, "the-choice")
+}
+
+/// Whether the heading or cells of `question` show that it is a vote, rather than some other survey question.
+pub(super) fn is_voted_on(sample: &Sample, question: &Question) -> bool {
+    let column = &sample.columns[question.columns[0].0];
+    let text = &column.heading.text;
+    question.columns.len() > 1
+        || column.is_told
+        || column.mostly(is_answer)
+        || names_the_choice(text)
+        || text.ends_with('?')
+        || has(text, "elects")
+        || Word::Office.is_in(text)
+}
+
+/// Whether `columns` are headed `Choice 1`, `Choice 2` and so on, so that their numbers may be candidates, not ranks.
+pub(super) fn are_numbered(sample: &Sample, columns: &[usize]) -> bool {
+    let is_rank = |(at, place): (&usize, u64)| {
+        Numbered::parse(sample.columns[*at].candidate())
+            .is_some_and(|rank| rank.title.is_empty() && rank.number == place)
+    };
+    columns.iter().zip(1..).all(is_rank)
+}
+
+impl QuestionFinder<'_, '_> {
+    /// Adds the questions that the user defined with `--column`.
+    fn add_user_questions(&mut self) {
+        let told: Vec<(Role, Vec<usize>)> =
+            self.sample.told.iter().map(|told| (told.role, told.columns.clone())).collect();
+        for (role, columns) in told {
+            let are_candidates = role != Role::Preference
+                && (columns.iter().all(|at| self.sample.columns[*at].may_be_candidate_column())
+                    || (role == Role::Rank && self.hold_ranks(&columns)));
+            let title = |at: usize| {
+                let heading = self.sample.columns[at].heading;
+                let numbered =
+                    || Numbered::parse(&heading.text).map(|numbered| numbered.title).filter(|_| !are_candidates);
+                numbered().or_else(|| Some(heading.of.as_ref()?.0.clone())).unwrap_or_default()
+            };
+            let title = title(columns[0]);
+            match role {
+                // A single rank column ranks the name in its row, and is handled later.
+                Role::Rank if columns.len() == 1 && are_candidates => {}
+                Role::Rank if are_candidates => self.add_candidates(title, &columns, Holds::Ranks),
+                Role::Rank | Role::Preference => self.add_names(title, &columns, Holds::Preferences),
+                Role::Score => self.add_candidates(title, &columns, Holds::Scores),
+                Role::Option
+                    if are_candidates
+                        && self.sample.voter().is_some_and(|(voter, _)| voter >= Voter::Headed)
+                        && Grid::new(self.sample, &columns).highest() > 1 =>
+                {
+                    self.add_candidates(title, &columns, Holds::Scores);
+                }
+                Role::Option
+                    if columns.len() > 1 || are_candidates || self.sample.columns[columns[0]].has_figures() =>
+                {
+                    self.add_candidates(title, &columns, Holds::Marks);
+                }
+                Role::Choice if self.are_one_vote(&columns) => self.add_names(title, &columns, Holds::Names),
+                Role::Choice | Role::Option => columns.iter().for_each(|at| self.add_alone(*at)),
+                _ => {}
+            }
+        }
+    }
+
+    /// Whether `columns` hold ranks: numbers including 1, and at most two words for "unranked".
+    fn hold_ranks(&self, columns: &[usize]) -> bool {
+        let cells: BTreeSet<&str> =
+            columns.iter().flat_map(|at| self.sample.columns[*at].values.keys().copied()).collect();
+        cells.contains("1") && cells.iter().filter(|cell| Cell::parse(cell, "").is_none()).count() < NO_RANK_WORDS_LIMIT
+    }
+
+    /// If voters have several rows, marks as the contest the column in which each voter has each value once.
+    fn find_contest_column(&mut self) {
+        let sample = &*self.sample;
+        let Some((_, voter)) = sample.voter().filter(|_| sample.first(Kind::Is(Role::Contest)).is_none()) else {
+            return;
+        };
+        let (voters, rows) = sample.voters(&voter);
+        let is_vote =
+            |at: &usize| sample.columns[*at].mostly(is_answer) || names_the_choice(&sample.columns[*at].heading.text);
+        let tells_apart = |at: &usize| {
+            let column = &sample.columns[*at];
+            !column.is_told
+                && !is_vote(at)
+                && !has(&column.heading.text, "ranking")
+                && 2 * column.values.len() <= rows
+                && 100 * sample.voters(&[&voter[..], &[Position(*at)]].concat()).0 >= UNIQUE_PAIRS_PERCENT * rows
+        };
+        let may_be = 100 * voters < ONE_ROW_EACH_PERCENT * rows && sample.all(Kind::Open).any(|at| is_vote(&at));
+        let found = sample.all(Kind::Open).chain(sample.all(Kind::Word)).filter(|_| may_be).find(tells_apart);
+        if let Some(at) = found {
+            self.sample.columns[at].kind = Kind::Is(Role::Contest);
+        }
+    }
+
+    /// Whether `columns` are the slots of one contest: they share names, and a ballot rarely repeats one.
+    fn are_one_vote(&self, columns: &[usize]) -> bool {
+        let names = |at: &usize| {
+            self.sample.columns[*at].values.keys().copied().filter(|name| !takes_no_side(name)).collect::<BTreeSet<_>>()
+        };
+        let repeats = |row: &&Vec<String>| {
+            let cells: Vec<&String> =
+                columns.iter().map(|at| &row[*at]).filter(|cell| !cell.is_empty() && !takes_no_side(cell)).collect();
+            cells.iter().collect::<BTreeSet<_>>().len() < cells.len()
+        };
+        let [first, second, ..] = columns else { return false };
+        !self.sample.columns[*first].mostly(is_answer)
+            && !names(first).is_disjoint(&names(second))
+            && REPEATS_ONE_IN * self.sample.rows.iter().filter(repeats).count() <= self.sample.rows.len()
+    }
+
+    /// Adds a question for each series of name columns whose headings are equal or differ only by a number.
+    fn add_numbered_series(&mut self) {
+        let mut groups: BTreeMap<_, Vec<(u64, usize)>> = BTreeMap::new();
+        let mut title = "";
+        for (at, column) in self.sample.columns.iter().enumerate() {
+            if !column.heading.text.is_empty() {
+                title = &column.heading.text;
+            }
+            // Under `1st choice` a number is a candidate's. Under `Rank these: 1` it may be a rank.
+            let is_rank = |rank: Numbered| rank.is_rank == Some(true) && !has(&rank.title, "ranking");
+            let holds_names = || {
+                ((column.filled == 0 || !column.may_be_candidate_column()) && !column.has_figures())
+                    || (self.choices.counts_rounds() && Numbered::parse(title).is_some_and(is_rank))
+            };
+            if matches!(column.kind, Kind::Open | Kind::Word) && !column.is_told && holds_names() {
+                let Numbered { title, number, is_rank } = Numbered::parse(title).unwrap_or(Numbered {
+                    title: title.to_owned(),
+                    number: 0,
+                    is_rank: Some(false),
+                });
+                groups.entry((title, is_rank)).or_default().push((number, at));
+            }
+        }
+        let several = self.choices.votes_each.is_some_and(|votes| votes > 1);
+        for ((title, is_rank), mut numbered) in groups {
+            numbered.sort_unstable();
+            let columns: Vec<usize> = numbered.iter().map(|(_, at)| *at).collect();
+            let first = &self.sample.columns[columns[0]];
+            let counts_up = numbered.len() > 1
+                && (numbered[0].0.min(1)..).zip(&numbered).all(|(place, (number, _))| place == *number);
+            let is_ranking = has(&title, "ranking") && self.are_one_vote(&columns);
+            // In a ranked count, `Chair[2]` and `Vote 2` can only be ranks.
+            let is_rank = is_rank.filter(|is_rank| *is_rank || !self.choices.counts_rounds());
+            let is_rank = || is_rank.unwrap_or_else(|| !several && self.are_one_vote(&columns));
+            if is_ranking || (counts_up && first.filled > 0 && !first.mostly(is_answer) && is_rank()) {
+                self.add_names(title, &columns, Holds::Preferences);
+            } else if self.are_one_vote(&columns) {
+                self.add_names(title, &columns, Holds::Names);
+            }
+        }
+    }
+
+    /// Adds a question for each run of columns with a mark, rank or score per candidate.
+    fn add_grids(&mut self) -> Result<(), RanksOrScores> {
+        let columns = &self.sample.columns;
+        let mut titled: BTreeMap<&String, usize> = BTreeMap::new();
+        columns
+            .iter()
+            .filter_map(|column| column.heading.of.as_ref())
+            .for_each(|(title, _)| *titled.entry(title).or_default() += 1);
+        let title =
+            |at: &usize| columns[*at].heading.of.as_ref().map(|(title, _)| title).filter(|title| titled[title] > 1);
+        let says_no = |column: &Column| {
+            column.values.keys().any(|cell| {
+                is_answer(cell)
+                    && is_marked(cell) == Some(false)
+                    && !["false", "n"].contains(&cell.to_lowercase().as_str())
+            })
+        };
+        // If somebody says no or abstains, a yes answers the motion in the header and is not a mark.
+        let motions: BTreeSet<_> = (0..columns.len())
+            .filter(|at| {
+                columns[*at].mostly(is_answer)
+                    && (self.choices.answers()
+                        || columns[*at].count_cells(takes_no_side) > 0
+                        || (says_no(&columns[*at]) && (title(at).is_none() || !columns[*at].values.contains_key("No"))))
+            })
+            .map(|at| title(&at))
+            .collect();
+        let may_be = |at: &usize| {
+            let column = &columns[*at];
+            matches!(column.kind, Kind::Open | Kind::Word)
+                && column.may_be_candidate_column()
+                && !column.candidate().is_empty()
+                && (title(at).is_some()
+                    || !(column.heading.text.ends_with('?')
+                        || counts(&column.heading.text)
+                        || (column.filled == 0 && column.kind == Kind::Word)))
+                && !(motions.contains(&title(at)) && column.mostly(is_answer))
+        };
+        let all: Vec<usize> = (0..columns.len()).filter(may_be).collect();
+        let runs = all.chunk_by(|one, next| title(one) == title(next) && (one + 1 == *next || title(one).is_some()));
+        let runs: Vec<(String, Vec<usize>)> =
+            runs.map(|run| (title(&run[0]).cloned().unwrap_or_default(), self.without_ballot_terms(run))).collect();
+        let is_alone = runs.iter().filter(|(_, run)| run.len() > 1).count() == 1;
+        for (title, run) in runs {
+            if run.len() < 2 || run.iter().all(|at| self.sample.columns[*at].filled == 0) {
+                continue;
+            }
+            let has_zeros = run.iter().any(|at| self.sample.columns[*at].values.contains_key("0"));
+            let grid = Grid::new(self.sample, &run);
+            let is_doubtful = |holds: &Holds| {
+                let lacks_ranks =
+                    self.choices.counts_rounds() && is_alone && self.found.is_empty() && *holds != Holds::Ranks;
+                grid.highest() > 1 && (lacks_ranks || (*holds == Holds::Ranks && are_numbered(self.sample, &run)))
+            };
+            let holds = grid.holds(&title, has_zeros).filter(|holds| !is_doubtful(holds));
+            let holds = holds.ok_or_else(|| RanksOrScores(run.clone()))?;
+            self.add_candidates(title, &run, holds);
+        }
+        Ok(())
+    }
+
+    /// Removes from `run` the columns headed by a ballot term such as `Page` or `Ward`, unless their cells show that it
+    /// is a candidate's surname.
+    fn without_ballot_terms(&self, run: &[usize]) -> Vec<usize> {
+        let column = |at: &usize| &self.sample.columns[*at];
+        let names: Vec<usize> = run.iter().copied().filter(|at| column(at).kind == Kind::Open).collect();
+        let (all, without) = (Grid::new(self.sample, run), Grid::new(self.sample, &names));
+        if names.len() == run.len() || names.is_empty() {
+            return names;
+        } else if without.highest() > 1 {
+            let fits = all.highest() <= without.highest().max(run.len() as u64)
+                && all.ranked_percent() >= without.ranked_percent();
+            return if fits { run.to_vec() } else { names };
+        }
+        let marked = |at: &usize| {
+            let is_marked = |row: &Vec<String>| {
+                Cell::parse(&row[*at], column(at).candidate()).is_some_and(|cell| cell != Cell::Nothing)
+            };
+            Marked {
+                column: *at,
+                is_word: column(at).kind == Kind::Word,
+                rows: self.sample.rows.iter().map(is_marked).collect(),
+            }
+        };
+        of_candidates(
+            &run.iter().filter(|at| Grid::new(self.sample, &[**at]).highest() < 2).map(marked).collect::<Vec<_>>(),
+        )
+    }
+
+    /// Adds a question for each remaining column in which a few names recur.
+    fn add_single_columns(&mut self) {
+        let is_survey = self.sample.header.is_survey;
+        for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
+            let column = &self.sample.columns[at];
+            let role = suggested_role(&column.heading.text);
+            let is_headed = (names_the_choice(&column.heading.text) && role != Some(Role::Rank))
+                || (role == Some(Role::Choice) && !self.sample.together.is_empty());
+            let is_coded = column.values.len() <= MOST_CODES
+                && column.mostly(|cell| cell.len() < CODE_LENGTH_LIMIT || is_unanswered(cell))
+                && (is_survey || is_headed);
+            if column.is_told || column.filled == 0 || (column.has_figures() && !is_coded) {
+                continue;
+            }
+            let question = self.question_with_names(String::new(), &[at], Holds::Names);
+            let names = self.names(&question);
+            let (different, all) = (names.len(), names.values().sum::<usize>());
+            let is_asked = is_voted_on(self.sample, &question);
+            if 2 * different <= all
+                || (all < SMALL_VOTE && different < all)
+                || (all < TINY_VOTE && is_asked && column.filled == self.sample.rows.len())
+            {
+                self.add_alone(at);
+            }
+        }
+    }
+
+    /// Drops questions that are really constants written by the platform. An uncontested office has a single value too,
+    /// but is kept because of its hand-written title.
+    fn drop_constants(&mut self) {
+        let sample = &*self.sample;
+        let stamped = sample.all(Kind::Is(Role::Time)).next();
+        let is_constant =
+            |at: usize| sample.columns[at].values.len() == 1 && sample.columns[at].filled == sample.rows.len();
+        let is_of_platform = |question: &Question| {
+            let (at, title) = (question.columns[0].0, &question.title);
+            let is_technical = is_all(title, "platform") || !title.contains(char::is_uppercase) || stamped > Some(at);
+            question.positions().all(is_constant)
+                && if question.columns.len() > 1 {
+                    title.is_empty()
+                } else {
+                    is_technical && !is_voted_on(sample, question)
+                }
+        };
+        if self.found.iter().all(is_of_platform) {
+            return;
+        }
+        let left: Vec<Question> = self.found.extract_if(.., |question| is_of_platform(question)).collect();
+        let is_code = |at: &usize| {
+            let column = &sample.columns[*at];
+            stamped.is_some() && is_constant(*at) && column.has_figures() && !counts(&column.heading.text)
+        };
+        let codes: Vec<usize> = sample.all(Kind::Open).filter(is_code).collect();
+        for at in left.iter().flat_map(Question::positions).chain(codes) {
+            self.sample.columns[at].kind = Kind::Is(Role::Beside);
+        }
+    }
+
+    /// For files with a row per rank, finds the columns that identify a ballot, before they or the `rank` column are
+    /// mistaken for questions.
+    fn find_ballot_key(&mut self, rank: usize) {
+        let sample = &mut *self.sample;
+        // Result tables also rank the candidates of each place.
+        let has_votes = sample.columns.iter().any(|column| column.has_figures() && counts(&column.heading.text));
+        let is_of_ballots = |at: &Position| {
+            let column = &sample.columns[at.0];
+            matches!(column.kind, Kind::Voter(voter) if voter >= Voter::Member)
+                || suggested_role(&column.heading.text) == Some(Role::Ballot)
+        };
+        let is_sure = self.choices.counts_rounds() || sample.columns[rank].is_told;
+        let key = sample.ballot_key(rank).filter(|key| is_sure || (!has_votes && key.iter().any(is_of_ballots)));
+        sample.together = key.unwrap_or_default();
+        let Some(&Position(at)) = sample.together.last() else { return };
+        if matches!(sample.columns[at].kind, Kind::Open | Kind::Word | Kind::Voter(Voter::Response | Voter::Unknown)) {
+            for other in sample.all(Kind::Is(Role::Ballot)).collect::<Vec<_>>() {
+                sample.columns[other].kind = Kind::Is(Role::Beside);
+            }
+            sample.columns[at].kind = Kind::Is(Role::Ballot);
+        }
+        if sample.voters(&sample.together).0 < sample.rows.len() {
+            sample.columns[rank].kind = Kind::Counted;
+            // A name that changes within a ballot is not the voter's.
+            let ballots = sample.voters(&sample.together).0;
+            let changes =
+                |name: &usize| sample.voters(&[&sample.together[..], &[Position(*name)]].concat()).0 > ballots;
+            for name in sample.all(Kind::Voter(Voter::Name)).filter(changes).collect::<Vec<_>>() {
+                sample.columns[name].kind = Kind::Open;
+            }
+        }
+    }
+
+    /// Attaches the `rank` column to the one question whose name varies within a ballot, and drops the other questions.
+    fn attach_rank_column(&mut self, rank: usize) {
+        let sample = &mut *self.sample;
+        let ballots = sample.voters(&sample.together).0;
+        let is_ranked = |question: &Question| {
+            self.found.len() == 1 || sample.voters(&[&sample.together[..], &question.columns].concat()).0 > ballots
+        };
+        let ranked: Vec<usize> = (0..self.found.len()).filter(|at| is_ranked(&self.found[*at])).collect();
+        let &[at] = &ranked[..] else { return };
+        if self.found[at].holds != Holds::Names {
+            return;
+        }
+        let mut question = self.found.swap_remove(at);
+        for other in self.found.drain(..) {
+            other.positions().for_each(|at| sample.columns[at].kind = Kind::Is(Role::Beside));
+        }
+        (question.rank, sample.columns[rank].kind) = (Some(Position(rank)), Kind::Counted);
+        question.from_zero = self.hints.same.iter().all(|(spelling, _)| spelling != "0")
+            && !sample.together.is_empty()
+            && sample.ranks_from_zero(&sample.together, rank);
+        let cells = sample.columns[rank].values.keys().filter(|cell| cell.parse::<u64>().is_err());
+        question.same.extend(cells.filter_map(|cell| Some(((*cell).to_owned(), rank_in(cell)?.to_string()))));
+        let no_ranks =
+            sample.columns[rank].values.keys().filter(|cell| grids::is_placeholder(cell) || is_unanswered(cell));
+        question.blank.extend(no_ranks.map(|cell| (*cell).to_owned()));
+        self.found.push(question);
+    }
+
+    fn add_alone(&mut self, at: usize) {
+        let heading = self.sample.columns[at].heading;
+        self.add_names(heading.text.clone(), &[at], Holds::Names);
+    }
+
+    /// Treats `Other` as a write-in, whose text may be in the next column. Voters who tick it did not all choose the
+    /// same person.
+    fn write_in(&self, question: &mut Question, names: &BTreeMap<&str, usize>) {
+        let is_free = |name: &&str| {
+            self.hints.same.iter().all(|(spelling, _)| spelling != name)
+                && !question.invalid.iter().any(|word| word == name)
+        };
+        let other = names.keys().copied().find(|name| is_all(name, "written-in"));
+        if self.choices.answers() || other.is_some_and(|other| !is_free(&other)) {
+            return;
+        }
+        let at = question.columns[0].0 + 1;
+        let is_text = |column: &&Column| {
+            let behind = column.heading.text.strip_prefix(&question.title).map(|text| text.replace("(other text)", ""));
+            question.columns.len() == 1 && !column.is_told && behind.is_some_and(|text| has(&text, "written-in"))
+        };
+        if let Some(column) = self.sample.columns.get(at).filter(is_text) {
+            // When exporting values instead of labels, Qualtrics has the choice's code in the id: 3 in `Q1_3_TEXT`.
+            let code = column.heading.own.rsplit('_').nth(1).filter(|code| names.contains_key(code));
+            let equals = other.or(code).unwrap_or("Other").to_owned();
+            question.written_in = Some(Marker { column: Position(at), equals });
+            let unanswered = column.values.keys().filter(|cell| is_unanswered(cell) && !names.contains_key(*cell));
+            question.blank.extend(unanswered.map(|cell| (*cell).to_owned()));
+        } else if let Some(other) = other.filter(|_| self.choices.decides()) {
+            question.same.values_mut().filter(|meant| *meant == other).for_each(|meant| WRITE_IN.clone_into(meant));
+            question.same.insert(other.to_owned(), WRITE_IN.to_owned());
+        }
+    }
+
+    /// Builds a question whose `columns` hold names, and detects the separator between them.
+    fn question_with_names(&self, title: String, columns: &[usize], holds: Holds) -> Question {
+        let several = self.choices.votes_each.or_else(|| votes_in(&title)).is_some_and(|votes| votes > 1);
+        let mut question =
+            Question { title, columns: columns.iter().copied().map(Position).collect(), holds, ..Question::default() };
+        let mut cells: BTreeMap<&str, usize> = BTreeMap::new();
+        for (cell, times) in columns.iter().flat_map(|at| &self.sample.columns[*at].values) {
+            *cells.entry(cell).or_default() += times;
+        }
+        // A name given by the user is never split.
+        let is_given = |cell: &&str| {
+            self.hints.same.iter().any(|(spelling, _)| spelling == cell)
+                || self.hints.invalid.iter().any(|word| word == cell)
+        };
+        let given: BTreeSet<&str> = cells.keys().copied().filter(is_given).collect();
+        cells.retain(|cell, _| !given.contains(cell));
+        cells::detect_separator(&mut question, &cells, several, self.choices.counts_rounds());
+        if let Some(sign) = question.separator.clone().or_else(|| question.order.clone()) {
+            let said = self.hints.same.iter().map(|(spelling, _)| spelling.as_str());
+            question.whole.extend(
+                given
+                    .into_iter()
+                    .chain(said)
+                    .filter(|name| name.contains(&sign))
+                    .map(str::to_owned)
+                    .collect::<BTreeSet<_>>(),
+            );
+        }
+        question
+    }
+
+    /// Counts how often each name occurs in the columns of `question`.
+    fn names(&self, question: &Question) -> BTreeMap<&str, usize> {
+        let mut names = BTreeMap::new();
+        for (cell, times) in question.columns.iter().flat_map(|at| &self.sample.columns[at.0].values) {
+            question.names(cell).into_iter().for_each(|(_, name)| *names.entry(name).or_default() += times);
+        }
+        names
+    }
+
+    fn add_names(&mut self, title: String, columns: &[usize], holds: Holds) {
+        let mut question = self.question_with_names(title, columns, holds);
+        let (names, decided) = (self.names(&question), self.choices.decides());
+        cells::explain(&mut question, &names, self.hints, decided);
+        self.write_in(&mut question, &names);
+        // Candidates are numbered from 1, so 0 is a blank.
+        if holds == Holds::Preferences
+            && names.contains_key("0")
+            && self.hints.same.iter().all(|(spelling, _)| spelling != "0")
+        {
+            question.blank.push("0".to_owned());
+        }
+        self.add(question);
+    }
+
+    fn add_candidates(&mut self, title: String, columns: &[usize], holds: Holds) {
+        let mut question =
+            Question { title, columns: columns.iter().copied().map(Position).collect(), holds, ..Question::default() };
+        grids::explain(&mut question, self.sample, self.hints);
+        if question.title.is_empty() {
+            question.candidates = columns.iter().map(|at| self.sample.columns[*at].heading.text.clone()).collect();
+        }
+        let is_other = |name: &&mut String| {
+            is_all(name, "written-in") && self.hints.same.iter().all(|(spelling, _)| spelling != *name)
+        };
+        if let Some(other) = question.candidates.iter_mut().find(is_other).filter(|_| self.choices.decides()) {
+            WRITE_IN.clone_into(other);
+        }
+        self.add(question);
+    }
+
+    fn add(&mut self, question: Question) {
+        question.positions().for_each(|at| self.sample.columns[at].kind = Kind::Counted);
+        self.found.push(question);
+    }
+}

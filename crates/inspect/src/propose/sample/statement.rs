@@ -1,0 +1,68 @@
+//! Holds ballots to their statement: a stated column of choices is counted as if `--column` had named it.
+
+use std::collections::BTreeSet;
+
+use saylau_statement::{Basis, Role, Shape, Statement, Vote};
+
+use super::columns::ColumnOption;
+use super::header::Header;
+use crate::propose::BallotContext;
+use crate::words::{counts, suggested_role};
+
+fn headers(header: &Header) -> Vec<&str> {
+    header.headings.iter().map(|heading| heading.text.as_str()).collect()
+}
+
+/// What the headers, the `--column` options and the ballot paper state of these rows.
+pub(super) fn statement(
+    header: &Header,
+    rows: &[Vec<String>],
+    told: &[ColumnOption],
+    asking: &BallotContext,
+) -> Statement {
+    let headers = headers(header);
+    let options: Vec<_> = told.iter().rev().flat_map(|told| told.columns.iter().map(|at| (*at, told.role))).collect();
+    let vote = if asking.elects_lists() { Vote::Lists } else { asking.choices.vote() };
+    let mut statement = Statement::new(&headers, &options, asking.paper, vote);
+    let may_choose =
+        |at: usize| !suggested_role(headers[at]).is_some_and(|role| role.is_place() || role == Role::Beside);
+    statement.find_choice(|at| rows.iter().filter(|_| may_choose(at)).map(|row| row[at].as_str()).collect());
+    statement
+}
+
+/// Whether the rows are stated to be totals: they have votes beside their choice, or each is a place of its own with
+/// nothing but numbers.
+pub(super) fn are_totals(statement: &Statement, rows: &[Vec<String>]) -> bool {
+    let is_number = |at: &usize| rows.iter().all(|row| row[*at].parse::<u64>().is_ok());
+    let places = [Role::Station, Role::Constituency, Role::Region].map(|role| statement.columns(role)).concat();
+    let names: Vec<usize> = statement.open().chain(statement.columns(Role::Option)).collect();
+    let mut seen = BTreeSet::new();
+    !statement.has_ballots()
+        && match statement.shape() {
+            Some(Shape::Long) => true,
+            _ if places.is_empty() || names.len() < 2 || !statement.choice().is_empty() => false,
+            _ => {
+                names.iter().all(is_number)
+                    && rows.iter().all(|row| seen.insert(places.iter().map(|at| &row[*at]).collect::<Vec<_>>()))
+            }
+        }
+}
+
+/// The column of the choice, if a header or the ballot paper states it and no other column may hold a further vote.
+pub(super) fn choice(statement: &Statement, header: &Header, asking: &BallotContext) -> Option<usize> {
+    let (headers, vote) = (headers(header), statement.vote());
+    let [choice] = statement.choice()[..] else { return None };
+    let has_one_vote = !matches!(vote, Vote::Open | Vote::Question) && !asking.has_two_votes();
+    let may_hold_votes = |at: usize| match suggested_role(headers[at]) {
+        Some(Role::Choice | Role::Party | Role::Rank) => true,
+        role => counts(headers[at]) || (role.is_none() && !has_one_vote),
+    };
+    let has_further_votes = statement.open().any(may_hold_votes)
+        || (statement.has(Role::Party) && statement.has(Role::Choice) && !has_one_vote)
+        || [Role::Rank, Role::Preference, Role::Score].into_iter().any(|role| statement.has(role));
+    // A list of candidates has the same headers, but neither ballot numbers nor stations.
+    let are_ballots =
+        statement.shape() == Some(Shape::Ballots) && (statement.has_ballots() || statement.has(Role::Station));
+    (are_ballots && asking.insists && !has_further_votes && statement.basis(choice) != Some(Basis::Option))
+        .then_some(choice)
+}

@@ -1,0 +1,110 @@
+//! Handles a workbook with one sheet per district of a single contest, and perhaps a summary sheet.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::words::{Word, begins_total, ends_in_total, key};
+use saylau_tally::message::{Message, say};
+
+use super::reading::{TableReading, label};
+use crate::ask::error::DraftError;
+use crate::ask::{Answer, Argument};
+use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use crate::words::wording::sanitized;
+use crate::words::{has, is_second};
+
+/// The vote totals of a table, by normalised option name.
+fn votes(taken: &TableReading) -> BTreeMap<String, u64> {
+    let mut votes = BTreeMap::new();
+    for (_, name, more) in taken.contests().flat_map(|contest| &contest.options).filter(|(.., votes)| *votes > 0) {
+        let sum: &mut u64 = votes.entry(key(name)).or_default();
+        *sum = sum.saturating_add(*more);
+    }
+    votes
+}
+
+fn are_sheets(results: &[TableReading]) -> bool {
+    results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
+}
+
+/// Whether the tables are sheets that each hold one place of the election's single contest. Sheets named as rounds or
+/// referendum questions are not places.
+pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bool {
+    let is_referendum = choices.kind == DraftKind::Referendum;
+    let title = |taken: &TableReading| taken.contests().map(|contest| contest.title.clone()).next();
+    // Nobody stands in two constituencies, so sheets with the same candidates are the stations of one.
+    let are_stations = choices.decides()
+        && results.iter().all(|taken| {
+            let label = label(taken);
+            let is_local = matches!(choices.kind, DraftKind::Maslikhat | DraftKind::MajilisConstituency);
+            (Word::Poll.begins(&label) || is_local)
+                && !has(&label, "constituency")
+                && title(taken) == title(&results[0])
+                && taken.district().is_none()
+        });
+    let is_place = |taken: &TableReading| {
+        let label = label(taken);
+        let is_round = has(&label, "round") && is_second(&label).is_some();
+        taken.contests().count() == 1
+            && !is_round
+            && !(is_referendum && !are_stations && (has(&label, "motion") || label.contains(char::is_numeric)))
+    };
+    let papers: Vec<BTreeSet<String>> = results.iter().map(|taken| votes(taken).into_keys().collect()).collect();
+    let all: BTreeSet<&String> = papers.iter().flatten().collect();
+    // A district may lack a candidate who has no votes there, but only two names out of many suggest a runoff.
+    let is_alike =
+        |paper: &BTreeSet<String>| paper.len() == all.len() || (paper.len() > 2 && 2 * paper.len() > all.len());
+    are_sheets(results)
+        && (is_one_contest(choices) || is_referendum || are_stations)
+        && results.iter().all(is_place)
+        && papers.iter().all(is_alike)
+}
+
+/// Removes the sheet that sums all others from `results`, and returns a note about it. Fails with a question if a sheet
+/// is named as a total but differs from the sum.
+pub(crate) fn remove_summary(
+    results: &mut Vec<TableReading>,
+    choices: &DraftChoices,
+) -> Result<Option<Message>, DraftError> {
+    if !are_sheets(results) || choices.kind == DraftKind::Custom {
+        return Ok(None);
+    }
+    let all: Vec<_> = results.iter().map(votes).collect();
+    let of_others = |at: usize| {
+        let mut sums: BTreeMap<String, u64> = BTreeMap::new();
+        for (name, votes) in all.iter().enumerate().filter(|(other, _)| *other != at).flat_map(|(_, votes)| votes) {
+            let sum = sums.entry(name.clone()).or_default();
+            *sum = sum.saturating_add(*votes);
+        }
+        sums
+    };
+    let has_own_stations = |at: usize| {
+        results[at].table.has_stations()
+            && (0..all.len()).all(|other| other == at || results[at].is_apart_from(&results[other]))
+    };
+    if let Some(at) = (0..all.len()).find(|at| of_others(*at) == all[*at] && !has_own_stations(*at)) {
+        let label = label(&results.remove(at));
+        return Ok(Some(sanitized(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
+    }
+    let is_total =
+        |label: &String| begins_total(&format!("{label} of")) || ends_in_total(label) || has(label, "summary");
+    let Some((at, label)) = results.iter().map(label).enumerate().find(|(_, label)| is_total(label)) else {
+        return Ok(None);
+    };
+    let others = of_others(at);
+    let names =
+        results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options).map(|(_, name, _)| name);
+    let of = |votes: &BTreeMap<String, u64>, name: &str| votes.get(&key(name)).copied().unwrap_or(0);
+    let name = names.into_iter().find(|name| of(&all[at], name) != of(&others, name)).map_or("", String::as_str);
+    Err(DraftError::ask(
+        results[at].open.called(),
+        sanitized(&say!(
+            "The sheet “{label}” gives “{name}” {} {0|vote|votes}, and the other sheets together {}. Which is right?",
+            of(&all[at], name),
+            of(&others, name)
+        )),
+        [
+            Answer::advice(say!("Correct the file.")),
+            Answer::new([Argument::new("sheet", &label)], say!("count this one")),
+        ],
+    ))
+}

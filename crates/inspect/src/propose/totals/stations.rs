@@ -1,0 +1,144 @@
+//! Names the stations of tables, and lists the figures of each.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashMap;
+use saylau_cvr::votes_in;
+use saylau_reading::facts::{Fact, Places};
+use saylau_reading::{Contest, Reading, Table};
+use saylau_sheets::alike::fold;
+use saylau_statement::Role;
+use saylau_tally::count::{Account, Count};
+use saylau_tally::text::{Id, is_control};
+
+use super::accounts;
+use super::reading::TableReading;
+
+/// A contest with the figures of each of its places.
+pub(crate) struct Copied {
+    pub id: String,
+    pub votes_each: u64,
+    pub names: Vec<String>,
+    pub stations: Vec<(String, Count)>,
+}
+
+impl Copied {
+    /// The contests of a table, each under its title.
+    pub(crate) fn of_table(taken: &TableReading) -> Vec<Self> {
+        let (facts, places) = (&taken.reading.facts, place_names(taken.table, &taken.reading));
+        let mut runs = vec![Vec::new(); facts.contests.len()];
+        for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+            runs[run[0].contest as usize].push(run);
+        }
+        let lines: Vec<_> = facts.choices.iter().map(|choice| taken.account_rows.get(&choice.text).copied()).collect();
+        let copied = |contest: &Contest| {
+            let said = votes_in(&contest.title).filter(|votes| *votes <= contest.options.len() as u64);
+            Self {
+                id: contest.title.clone(),
+                votes_each: taken.table.told.votes_each.or(said).unwrap_or(1),
+                names: contest.options.iter().map(|(_, name, _)| name.clone()).collect(),
+                stations: station_counts(taken, contest, &runs[contest.number as usize], &lines, &places),
+            }
+        };
+        taken.contests().map(copied).collect()
+    }
+}
+
+pub(crate) fn identifier(text: &str) -> Option<String> {
+    Id::new(text.replace(is_control, " ").trim()).ok().map(|id| id.to_string())
+}
+
+/// The name of each place of a reading. Tables of ballots have no places, and get the nation's id.
+fn place_names(table: &Table, reading: &Reading) -> Vec<String> {
+    let places = distinguishing_places(table, reading);
+    let name = |place| identifier(&places.name(place)).filter(|_| !reading.facts.ballots);
+    (0..).take(places.count()).map(|place| name(place).unwrap_or_else(|| Id::nation().to_string())).collect()
+}
+
+/// Builds the count of each place of `contest` from `runs`, its facts grouped by place. Places with the same name are
+/// merged. `lines` gives the account of each choice that is really an account.
+fn station_counts(
+    taken: &TableReading,
+    contest: &Contest,
+    runs: &[&[Fact]],
+    lines: &[Option<Account>],
+    names: &[String],
+) -> Vec<(String, Count)> {
+    let at: FxHashMap<u32, usize> = contest.options.iter().zip(0..).map(|((choice, ..), at)| (*choice, at)).collect();
+    let nation = Id::nation();
+    let mut places: BTreeMap<&str, Vec<&Fact>> = BTreeMap::new();
+    for run in runs {
+        places
+            .entry(names.get(run[0].place as usize).map_or(nation.as_str(), String::as_str))
+            .or_default()
+            .extend(*run);
+    }
+    let station = |facts: &[&Fact]| {
+        let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], BTreeMap::<Account, u64>::new());
+        // With one choice per row, a place's accounts repeat in all its rows, so take only the first.
+        let firsts =
+            facts.chunk_by(|one, next| if taken.is_wide() { one.row == next.row } else { one.place == next.place });
+        for (account, columns) in &taken.accounts {
+            let mut figures =
+                firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
+            accounts.extend(
+                figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?))).map(|sum| (*account, sum)),
+            );
+        }
+        for fact in facts {
+            let sum = match (at.get(&fact.choice), lines[fact.choice as usize]) {
+                (Some(at), _) => &mut votes[*at],
+                (None, Some(account)) => accounts.entry(account).or_default(),
+                (None, None) => continue,
+            };
+            *sum = sum.saturating_add(fact.figure);
+        }
+        Count::of_station(votes, accounts)
+    };
+    places.into_iter().map(|(name, facts)| (name.to_owned(), station(&facts))).collect()
+}
+
+/// The places of a reading, without the file name column if the other columns identify them.
+fn distinguishing_places<'t>(table: &Table, reading: &Reading<'t>) -> Places<'t> {
+    let mut places = reading.facts.places.clone();
+    let Some(file) = table.file_column().filter(|_| places.columns.len() > 1) else { return places };
+    places.columns.retain(|column| column.at != file.at);
+    let all = places
+        .rows
+        .iter()
+        .map(|row| places.columns.iter().map(|column| column.name_code(*row as usize)).collect::<Vec<_>>());
+    if all.collect::<BTreeSet<_>>().len() == places.rows.len() { places } else { reading.facts.places.clone() }
+}
+
+/// Names stations with their stated region and constituency in all tables, if two tables have one number in
+/// different ones.
+pub(crate) fn tell_stations_apart(results: &mut [TableReading]) {
+    let areas = |taken: &TableReading| {
+        let statement = taken.open.statement.as_ref()?;
+        let is_area = |at: &usize| matches!(statement.role(*at), Some(Role::Region | Role::Constituency));
+        let areas: Vec<usize> = taken.reading.roles.places.iter().copied().filter(is_area).collect();
+        Some(areas).filter(|areas| !areas.is_empty() && statement.has(Role::Station))
+    };
+    let Some(areas) = results
+        .iter()
+        .map(areas)
+        .collect::<Option<Vec<_>>>()
+        .filter(|all| all.len() > 1 && all.iter().all(|own| own.len() == all[0].len()))
+    else {
+        return;
+    };
+    let mut homes = BTreeMap::new();
+    let is_shared = results.iter().zip(&areas).any(|(taken, areas)| {
+        let cells = |columns: &[usize], row: u32| {
+            taken.table.at(columns).iter().map(|column| fold(column.text(row as usize))).collect::<Vec<_>>()
+        };
+        taken.reading.facts.list.chunk_by(|one, next| one.place == next.place).any(|place| {
+            let home = cells(areas, place[0].row);
+            *homes.entry(cells(&taken.station, place[0].row)).or_insert_with(|| home.clone()) != home
+        })
+    });
+    for (taken, areas) in results.iter_mut().zip(areas).filter(|_| is_shared) {
+        taken.station.retain(|at| !areas.contains(at));
+        taken.station.splice(0..0, areas);
+    }
+}

@@ -1,0 +1,267 @@
+//! The options with which the user supplies what the files do not say.
+
+use jiff::civil::{Date, date};
+use saylau_statement::Vote;
+use saylau_tally::law::Edition;
+use saylau_tally::message::{Message, say};
+
+use crate::Role;
+use crate::ask::Answer;
+use crate::words::answer;
+
+/// The kind of election, which selects the law that decides it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DraftKind {
+    /// The President.
+    President,
+    /// Majilis seats of party lists.
+    MajilisList,
+    /// Seats of the Kurultai, which all go to party lists.
+    KurultaiList,
+    /// Majilis seats of constituencies.
+    MajilisConstituency,
+    /// Senators.
+    Senate,
+    /// Deputies of maslikhats.
+    Maslikhat,
+    /// A question of a referendum.
+    Referendum,
+    /// An election decided by a rule that the user gives, rather than by a built-in law.
+    #[default]
+    Custom,
+    /// All elected seats of the Majilis, under the law in force on the day of voting.
+    Majilis,
+}
+
+impl DraftKind {
+    /// Every kind.
+    pub const ALL: &[Self] = &[
+        Self::President,
+        Self::Majilis,
+        Self::MajilisList,
+        Self::KurultaiList,
+        Self::MajilisConstituency,
+        Self::Senate,
+        Self::Maslikhat,
+        Self::Referendum,
+        Self::Custom,
+    ];
+
+    /// The kind's name on the command line and, except for the whole Majilis, in `election.toml`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::President => "president",
+            Self::Majilis => "majilis",
+            Self::MajilisList => "majilis-list",
+            Self::KurultaiList => "kurultai-list",
+            Self::MajilisConstituency => "majilis-constituency",
+            Self::Senate => "senate",
+            Self::Maslikhat => "maslikhat",
+            Self::Referendum => "referendum",
+            Self::Custom => "custom",
+        }
+    }
+
+    /// The default title of an election of this kind; `None` for a custom one.
+    pub(crate) fn title(self) -> Option<Message> {
+        Some(match self {
+            Self::President => say!("Election of the President"),
+            Self::Majilis => say!("Election of the Majilis"),
+            Self::MajilisList => say!("Election of the Majilis by party lists"),
+            Self::MajilisConstituency => say!("Election of the Majilis in constituencies"),
+            Self::KurultaiList => say!("Election of the Kurultai"),
+            Self::Senate => say!("Election of the Senate"),
+            Self::Maslikhat => say!("Election of the maslikhat"),
+            Self::Referendum => say!("Referendum"),
+            Self::Custom => return None,
+        })
+    }
+
+    /// Whether this kind of election is decided separately in each constituency.
+    pub(crate) fn in_constituencies(self) -> bool {
+        matches!(self, Self::MajilisConstituency | Self::Senate | Self::Maslikhat)
+    }
+}
+
+/// The rule of a custom contest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DraftRule {
+    /// Seats distributed among lists.
+    PartyList,
+    /// A candidate needs more than a threshold share of the votes.
+    Majority,
+    /// Those with the most votes are elected.
+    Plurality,
+    /// A question with yes and no.
+    Question,
+    /// Ranked ballots fill one seat.
+    InstantRunoff,
+    /// Ranked ballots fill seats by the single transferable vote.
+    Stv,
+}
+
+impl DraftRule {
+    /// Every rule.
+    pub const ALL: &[Self] =
+        &[Self::PartyList, Self::Majority, Self::Plurality, Self::Question, Self::InstantRunoff, Self::Stv];
+
+    /// The name in `election.toml`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::PartyList => "party-list",
+            Self::Majority => "majority",
+            Self::Plurality => "plurality",
+            Self::Question => "question",
+            Self::InstantRunoff => "instant-runoff",
+            Self::Stv => "stv",
+        }
+    }
+
+    /// Whether the rule counts ranked ballots in rounds.
+    pub fn is_ranked(self) -> bool {
+        matches!(self, Self::InstantRunoff | Self::Stv)
+    }
+}
+
+/// The user's options for drafting an election from files.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DraftChoices {
+    /// The kind of election.
+    pub kind: DraftKind,
+    /// The rule of a custom election.
+    pub rule: Option<DraftRule>,
+    /// Seats to fill, where the rule has seats.
+    pub seats: Option<u64>,
+    /// How many votes a voter has, where the files do not say it.
+    pub votes_each: Option<u64>,
+    /// The threshold, in per cent or as a fraction. With a leading `>` it must be exceeded; otherwise reaching it is
+    /// enough.
+    pub bar: Option<String>,
+    /// The denominator of vote shares: `ballots` or `valid`.
+    pub base: Option<String>,
+    /// The method of apportioning seats among lists, or of transferring surpluses.
+    pub method: Option<String>,
+    /// Further settings of a ranked rule, as keys and values of `election.toml`: `("batch", "true")`.
+    pub ranked: Vec<(&'static str, String)>,
+    /// The day of voting.
+    pub date: Option<Date>,
+    /// The election's id; defaults to the name of the first file.
+    pub id: Option<String>,
+    /// The election's title; defaults to that of its kind.
+    pub title: Option<String>,
+    /// The one contest to count, by its name in the files.
+    pub contest: Option<String>,
+    /// The `--column` options, each `ROLE=COLUMNS` with comma-separated positions, ranges or headers.
+    pub columns: Vec<String>,
+    /// The text encoding that the user specified.
+    pub encoding: Option<String>,
+    /// The archive member that the user specified.
+    pub member: Option<String>,
+    /// The workbook sheet that the user specified.
+    pub sheet: Option<String>,
+    /// The user's answer to a question about how to read a table: the number of the reading, from 1.
+    pub reading: Option<usize>,
+}
+
+impl DraftChoices {
+    /// The value of `votes_each` for approval voting, where a voter may mark any number of candidates.
+    #[doc(hidden)]
+    pub const ANY_NUMBER: u64 = 1_000_000;
+
+    /// Whether a `--column` option says which columns hold the votes.
+    pub fn describe_votes(&self) -> bool {
+        self.tells(&[Role::Choice, Role::Option, Role::Votes])
+    }
+
+    /// The default title of the election.
+    #[doc(hidden)]
+    pub fn called(&self) -> Message {
+        self.kind.title().unwrap_or_else(|| if self.answers() { say!("Vote") } else { say!("Election") })
+    }
+
+    /// Whether this is a Majilis election with both a list vote and a constituency vote, under this law.
+    pub(crate) fn has_both_votes(&self, edition: Option<&Edition>) -> bool {
+        self.kind == DraftKind::Majilis && edition.is_none_or(|edition| edition.constituency_seats().value > 0)
+    }
+
+    /// Whether this is a maslikhat election in which party lists fill some or all seats, under this law.
+    pub(crate) fn has_local_lists(&self, edition: Option<&Edition>) -> bool {
+        self.kind == DraftKind::Maslikhat && edition.is_some_and(|edition| edition.maslikhat_lists().is_some())
+    }
+
+    /// Whether a contest of this kind may be held in several constituencies.
+    pub(crate) fn splits(&self) -> bool {
+        let lists = matches!(self.rule, Some(DraftRule::PartyList | DraftRule::Question));
+        self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
+    }
+
+    /// Whether an option picks among the contests or readings of one table, and so applies to one sheet of a workbook.
+    pub(crate) fn picks_one_sheet(&self) -> bool {
+        self.contest.is_some() || self.reading.is_some()
+    }
+
+    /// The likely number of votes per voter: one per seat if there are several seats, else one per candidate.
+    pub(crate) fn likely_votes(&self, candidates: usize) -> u64 {
+        self.seats.filter(|seats| *seats > 1).unwrap_or(u64::MAX).min(candidates as u64)
+    }
+
+    /// A copy of these options that only adds up the votes: it has no rule, and a placeholder date.
+    pub(crate) fn only_counting(&self) -> Self {
+        Self { date: Some(date(2000, 1, 1)), kind: DraftKind::Custom, rule: None, ..self.clone() }
+    }
+
+    /// The votes per voter that the user gave, with "any number" resolved to the number of `candidates`.
+    pub(crate) fn votes_among(&self, candidates: u64) -> Option<u64> {
+        self.votes_each.map(|votes| if votes == Self::ANY_NUMBER && candidates > 0 { candidates } else { votes })
+    }
+
+    /// Whether nothing suggests that a voter has several votes.
+    pub(crate) fn has_one_vote(&self) -> bool {
+        self.votes_each.or(self.seats.filter(|_| self.vote() != Vote::Lists)).is_none_or(|votes| votes == 1)
+    }
+
+    /// Whether a law or a rule was given, so that the count decides an outcome.
+    pub(crate) fn decides(&self) -> bool {
+        self.kind != DraftKind::Custom || self.rule.is_some()
+    }
+
+    /// Whether ranked ballots are counted in rounds.
+    pub(crate) fn counts_rounds(&self) -> bool {
+        self.kind == DraftKind::Custom && self.rule.is_some_and(DraftRule::is_ranked)
+    }
+
+    /// What the law or the rule says is voted on.
+    pub(crate) fn vote(&self) -> Vote {
+        match self.kind {
+            _ if self.answers() => Vote::Question,
+            DraftKind::President => Vote::Nationwide,
+            DraftKind::MajilisList | DraftKind::KurultaiList => Vote::Lists,
+            DraftKind::MajilisConstituency | DraftKind::Maslikhat => Vote::Constituencies,
+            DraftKind::Senate => Vote::Regions,
+            _ if self.rule == Some(DraftRule::PartyList) => Vote::Lists,
+            _ => Vote::Open,
+        }
+    }
+
+    /// Whether the vote is a yes/no question.
+    pub(crate) fn answers(&self) -> bool {
+        self.kind == DraftKind::Referendum || self.rule == Some(DraftRule::Question)
+    }
+}
+
+/// The advice beside a question about votes against, if the rule would elect somebody in spite of them.
+pub(crate) fn veto_advice(name: &str, choices: &DraftChoices) -> Option<Answer> {
+    let advice = || {
+        Answer::advice(say!(
+            "Under --rule plurality, votes against all stop nobody. If they should, use --rule majority."
+        ))
+    };
+    (choices.rule == Some(DraftRule::Plurality) && answer(name) == Some(false)).then(advice)
+}
+
+/// Whether the election is by law a single nationwide contest.
+pub(crate) fn is_one_contest(choices: &DraftChoices) -> bool {
+    matches!(choices.kind, DraftKind::President | DraftKind::MajilisList | DraftKind::KurultaiList)
+}

@@ -1,0 +1,67 @@
+//! The facts of an election that its files of votes lack.
+
+use jiff::civil::Date;
+use saylau_sheets::form::Keep;
+use saylau_sheets::input::InputPath;
+
+use crate::words::whole_number;
+
+/// What the user says about an election, beyond its kind and the columns of its files.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Hints {
+    /// The files of the second round.
+    pub second_round: Vec<InputPath>,
+    /// The date of the second round.
+    pub second_date: Option<Date>,
+    /// Whether the main input files are themselves a second round.
+    pub is_runoff: bool,
+    /// The candidates who withdrew between the rounds.
+    pub withdrawn: Vec<String>,
+    /// How many electors were present at a sitting.
+    pub present: Option<u64>,
+    /// The number of eligible voters, or a table of them.
+    pub voters: Option<Voters>,
+    /// The path of the table of candidates.
+    pub candidates: Option<InputPath>,
+    /// Values that mark a spoilt ballot.
+    pub invalid: Vec<String>,
+    /// Alternative spellings, as pairs of a spelling and the name it stands for.
+    pub same: Vec<(String, String)>,
+    /// Whether the question of a referendum amends the Constitution.
+    pub amends_constitution: Option<bool>,
+    /// Which ballot counts if a voter cast several.
+    pub keep: Option<Keep>,
+}
+
+/// How the user gives the number of eligible voters.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Voters {
+    /// The number of voters in the only constituency.
+    Number(u64),
+    /// A table by station, constituency or region, or with a row for each voter.
+    Table(InputPath),
+}
+
+impl Voters {
+    /// Parses a number of voters, ignoring spaces between the digits and a trailing `.0`.
+    pub fn number(text: &str) -> Option<u64> {
+        whole_number(text)
+    }
+}
+
+impl Hints {
+    pub(crate) fn table_of_voters(&self) -> Option<&InputPath> {
+        if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
+    }
+
+    /// The paths of the table of candidates and the table of voters, where given.
+    pub fn tables(&self) -> impl Iterator<Item = InputPath> {
+        self.candidates.iter().chain(self.table_of_voters()).cloned()
+    }
+
+    /// Whether any hint has to be written into `election.toml` after the count: all but `invalid`, `same` and `keep`
+    /// do.
+    pub(crate) fn amend(&self) -> bool {
+        *self != Self { invalid: self.invalid.clone(), same: self.same.clone(), keep: self.keep, ..Self::default() }
+    }
+}

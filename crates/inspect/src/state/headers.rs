@@ -1,0 +1,218 @@
+//! Assigns roles from known headers before a table is read, as `--column` would. Figures that contradict a header are
+//! then reported as wrong figures.
+
+use std::collections::BTreeMap;
+
+use saylau_columns::headers::{self, Says};
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::hints::Is;
+use saylau_reading::words::{self, Header, Word};
+use saylau_sheets::alike::fold;
+use saylau_statement::documented;
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::rows::values;
+use crate::Role;
+use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use crate::words::choices::{counts_invalid, counts_voting_method};
+use crate::words::{has, is_all};
+
+/// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
+const VOTES_PER_BLANK: u128 = 8;
+
+/// The role hints that known headers give to the columns without a `--column`. `filtered` lists the columns that
+/// `--only` or `--skip` used.
+pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &DraftChoices) -> Vec<(usize, Is)> {
+    let is_open = |column: &&Column| {
+        column.kind == Kind::Figure && column.header.is_none() && column.account.is_none() && !column.coded()
+    };
+    let rivals = table.columns.iter().filter(is_open).filter(|column| !counts_voting_method(&column.name)).count();
+    let is_long = table.columns.iter().any(|column| column.kind == Kind::Text && is_choice_column(column));
+    let has_contests = table.columns.iter().any(|column| column.header == Some(Header::Contest));
+    let role = |column: &Column| {
+        let (is_figure, says) = (column.kind == Kind::Figure, headers::read(&column.name));
+        let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
+        let describes = || matches!(documented(&column.name), Some(Role::Round | Role::Status));
+        Some(match (column.account, says) {
+            (Some(account @ words::Account::Electors), Some(Says::Account(Account::OnList)))
+            | (Some(account @ words::Account::Ballots), Some(Says::Account(Account::InBoxes)))
+                if is_figure && (choices.decides() || documented(&column.name).is_some()) =>
+            {
+                Is::Account(account)
+            }
+            (Some(account @ words::Account::Invalid), _)
+                if is_figure && choices.decides() && counts_invalid(&column.name) =>
+            {
+                Is::Account(account)
+            }
+            _ if is_unknown && counts_invalid(&column.name) && !table.grouped => Is::Account(words::Account::Invalid),
+            _ if is_unknown && rivals > 1 && !is_long && counts_voting_method(&column.name) => {
+                Is::Account(words::Account::Other)
+            }
+            _ if is_unknown && column.distinct == 1 && (filtered.contains(&column.at) || describes()) => {
+                Is::Account(words::Account::Other)
+            }
+            _ if is_unknown && is_flag(column) => Is::Account(words::Account::Other),
+            (_, Some(Says::RowNumber)) if is_open(&column) && is_unknown && numbers_rows_above_total(column) => {
+                Is::Account(words::Account::Other)
+            }
+            // The electors of each region choose its senator.
+            (_, Some(Says::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
+                Is::Header(Header::Contest)
+            }
+            (None, Some(Says::Region)) if column.header.is_none() && column.kind == Kind::Text && choices.answers() => {
+                Is::Header(Header::Place)
+            }
+            // A remark must not distinguish two rows of one station. One such as `cancelled` is kept, to be asked about.
+            _ if column.kind == Kind::Text
+                && Word::Notes.is(&column.name)
+                && !column.texts.iter().any(|text| has(text, "void")) =>
+            {
+                Is::Nothing
+            }
+            _ if is_long
+                && column.kind != Kind::Share
+                && column.header == Some(Header::Place)
+                && is_one_contest(choices) =>
+            {
+                Is::Header(Header::Place)
+            }
+            _ => return None,
+        })
+    };
+    let is_untold = |at: usize| table.told.columns.iter().all(|(told, _)| *told != at);
+    let roles = table.columns.iter().filter_map(|column| Some((column.at, role(column)?)));
+    roles.chain(grouped_ballot_roles(table, choices).into_iter().flatten()).filter(|(at, _)| is_untold(*at)).collect()
+}
+
+/// Whether a column of ones and zeros says which rows count, like `is_test`. One headed `cancelled` counts ballots
+/// instead.
+pub(crate) fn is_flag(column: &Column) -> bool {
+    column.kind == Kind::Figure
+        && words::header_account(&column.name).is_none()
+        && ["state", "void", "admits"].iter().any(|meaning| has(&column.name, meaning))
+        && (0..column.cells.len()).all(|row| column.number(row) < 2)
+}
+
+/// Whether a column counts the rows from 1, all but the last. A sum that is dragged across a sheet adds them up too.
+fn numbers_rows_above_total(column: &Column) -> bool {
+    let above = column.cells.len().saturating_sub(1);
+    above > 2 && (0..above).zip(1..).all(|(row, number)| column.number(row) == number)
+}
+
+fn is_choice_column(column: &Column) -> bool {
+    matches!(column.header, Some(Header::Choice | Header::Party | Header::List))
+}
+
+/// Role hints for grouped ballots such as `precinct,vote,count`, where one column has the choice and another its number
+/// of ballots.
+fn grouped_ballot_roles(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
+    let counts = |column: &&Column| {
+        column.kind == Kind::Figure
+            && column.account.is_none()
+            && !column.name.is_empty()
+            && (column.header == Some(Header::Votes)
+                || is_all(&column.name, "sizes")
+                || (column.header.is_none() && !column.coded()))
+    };
+    let [votes] = table.columns.iter().filter(counts).collect::<Vec<_>>()[..] else { return None };
+    let is_size = is_all(&votes.name, "sizes");
+    let is_told = |header| table.told.columns.iter().any(|(_, is)| *is == Is::Header(header) || *is == Is::Option);
+    if !(is_size || votes.header == Some(Header::Votes)) || is_told(Header::Votes) {
+        return None;
+    }
+    let votes = (votes.at, Is::Header(Header::Votes));
+    if let Some(choice) = table.columns.iter().find(|column| is_choice_column(column)) {
+        // With a single name the figures show no pattern, so only the headers can identify a unanimous vote.
+        if choice.distinct == 1
+            && choices.decides()
+            && table.columns.iter().filter(|column| is_choice_column(column)).count() == 1
+        {
+            return Some(vec![votes, (choice.at, Is::Header(Header::Choice))]);
+        }
+        // A bare count may be of party members, so it is taken for votes only in an election.
+        return (is_size && (choices.decides() || is_all(&choice.name, "chosen"))).then(|| vec![votes]);
+    }
+    let choice = table.columns.iter().find(|column| {
+        column.kind == Kind::Text
+            && (is_all(&column.name, "chosen")
+                || (choices.answers() && column.distinct == 1 && words::is_answer(column.text(0))))
+    })?;
+    Some(vec![votes, (choice.at, Is::Header(Header::Choice))])
+}
+
+/// Merges constituency or contest names that differ only in trivial spelling, and adds a note for each merge.
+pub(crate) fn join_contests(table: &mut Table) {
+    for column in table.columns.iter_mut().filter(|column| column.header == Some(Header::Contest)) {
+        let mut values = values(column);
+        values.sort_by_key(|(_, rows)| std::cmp::Reverse(*rows));
+        let mut usual: BTreeMap<String, String> = BTreeMap::new();
+        let mut others = Vec::new();
+        for (text, _) in values.into_iter().filter(|(text, _)| !fold(text).is_empty()) {
+            let name = usual.entry(fold(text)).or_insert_with(|| text.to_owned());
+            others.extend((words::key(name) != words::key(text)).then(|| (text.to_owned(), name.clone())));
+        }
+        if !others.is_empty() {
+            column.rename(|text| usual.get(&fold(text)).cloned());
+            table.notes.extend(others.iter().map(|(written, name)| say!("“{written}” is counted as “{name}”.")));
+        }
+    }
+}
+
+/// The index of the only constituency column, if it spells some constituency in two ways. A count by raw cell values
+/// would split that constituency.
+pub(crate) fn spelt_twice(table: &Table, choices: &DraftChoices) -> Option<usize> {
+    let is_contest = |column: &&Column| column.header == Some(Header::Contest) && choices.kind.in_constituencies();
+    let [column] = table.columns.iter().filter(is_contest).collect::<Vec<_>>()[..] else { return None };
+    is_spelt_twice(column).then_some(column.at)
+}
+
+/// Whether two different cells of `column` are read as one name.
+pub(crate) fn is_spelt_twice(column: &Column) -> bool {
+    values(column).iter().filter(|(text, _)| !words::is_nothing(text)).count() > column.distinct
+}
+
+/// Counts the rows without a candidate name as blank ballots, which is how programs that group ballots write them.
+/// Subtotals also lack a name, but have far more votes.
+pub(crate) fn blank_ballots(table: &mut Table, choices: &DraftChoices) {
+    let headed = |fits: &dyn Fn(&Column) -> bool| {
+        table.columns.iter().filter(|column| fits(column)).map(|column| column.at).collect::<Vec<_>>()
+    };
+    let names = headed(&|column| column.kind == Kind::Text && is_choice_column(column));
+    let ([name], [votes]) = (&names[..], &headed(&|column| column.header == Some(Header::Votes))[..]) else { return };
+    let (name, votes) = (&table.columns[*name], &table.columns[*votes]);
+    let rows = (0..table.rows()).filter(|row| name.text(*row).is_empty() && name.name_code(*row) == 0);
+    let blank: u128 = rows.map(|row| u128::from(votes.number(row))).sum();
+    if choices.kind != DraftKind::Custom
+        && (1..=votes.whole() / VOTES_PER_BLANK).contains(&blank)
+        && !may_have_lost_name(table, name)
+    {
+        let at = name.at;
+        table.columns[at].spoil_nameless();
+        table.notes.push(say!("Rows without a name count as {blank} blank {blank|ballot|ballots}."));
+    }
+}
+
+/// Whether the only row without a name may be a candidate's: its place lacks a name, or no other place shows which
+/// names belong there.
+fn may_have_lost_name(table: &Table, names: &Column) -> bool {
+    let headed = |wanted: &[Header]| {
+        let columns =
+            table.columns.iter().filter(|column| column.header.is_some_and(|header| wanted.contains(&header)));
+        Groups::by(&columns.collect::<Vec<_>>(), table.rows())
+    };
+    let (contests, places) = (headed(&[Header::Contest]), headed(&[Header::Contest, Header::Place]));
+    let names_in = |groups: &Groups| {
+        let mut all = vec![0; groups.count()];
+        groups.and(names).first.iter().for_each(|row| all[groups.of[*row as usize] as usize] += 1);
+        all
+    };
+    let (in_contest, in_place) = (names_in(&contests), names_in(&places));
+    let has_others = contests.several(|row| places.of[row]);
+    let nameless: Vec<usize> = (0..table.rows()).filter(|row| names.text(*row).is_empty()).collect();
+    let [row] = nameless[..] else { return false };
+    let contest = contests.of[row] as usize;
+    in_place[places.of[row] as usize] < in_contest[contest] || (!has_others[contest] && contests.count() > 1)
+}

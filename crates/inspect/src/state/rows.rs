@@ -1,0 +1,209 @@
+//! Applies `--only`, `--skip`, `--same` and `--invalid` to a table before it is read.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::words::{self, Header, key};
+use saylau_statement::Paper;
+use saylau_statement::compile::RowMarkers;
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use super::OpenTable;
+use super::columns::{self, AssignedRole, role_of};
+use crate::Role;
+use crate::ask::Argument;
+use crate::ask::error::{DraftError, refused};
+use crate::request::Request;
+use crate::request::filters::{RowFilter, leaves_out};
+use crate::request::hints::Hints;
+use crate::words::choices::counts_invalid;
+use crate::words::wording::{sanitized, value_counts};
+
+/// The most line numbers listed for the rows that a filter leaves out.
+const MAX_LISTED_LINES: usize = 10;
+
+/// The user's options on rows and names: `--only`, `--skip`, `--same`, `--invalid` and `--candidates`.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct RowOptions<'s> {
+    pub filters: &'s [RowFilter],
+    pub same: &'s [(String, String)],
+    pub invalid: &'s [String],
+    pub paper: Option<&'s Paper>,
+}
+
+/// The effects of the row and name options on one table.
+#[derive(Default)]
+pub(crate) struct RowOptionEffects {
+    /// The zero-based indices of the columns that filters refer to.
+    pub filtered: Vec<usize>,
+    /// The cell values that identify the excluded rows. `left_out` has the messages about those rows.
+    pub skipped: RowMarkers,
+    pub left_out: Vec<Message>,
+    /// The options that matched something in the table, as typed.
+    met: BTreeSet<Argument>,
+    /// For each filter that matched no row, the values that its column has.
+    unmet: BTreeMap<Argument, Message>,
+}
+
+impl RowOptionEffects {
+    /// Whether `--same X=X` says that a place stands for itself.
+    pub(crate) fn confirms(&self, label: &str) -> bool {
+        !self.met.is_empty() && self.met.contains(&Argument::same(label, label))
+    }
+}
+
+/// A copy of `hints` with `spellings` added as `--same` pairs. Existing pairs that point to one of those spellings are
+/// redirected to its name.
+pub(crate) fn with_spellings(hints: &Hints, spellings: &BTreeMap<String, String>) -> Hints {
+    let mut hints = hints.clone();
+    for (_, name) in &mut hints.same {
+        *name = spellings.get(name).unwrap_or(name).clone();
+    }
+    hints.same.extend(spellings.clone());
+    hints
+}
+
+/// The distinct values of a column, each with its row count.
+pub(crate) fn values(column: &Column) -> Vec<(&str, u64)> {
+    let mut rows = vec![0; column.texts.len()];
+    for cell in &column.cells {
+        rows[*cell as usize] += 1;
+    }
+    column.texts.iter().map(|text| &**text).zip(rows).filter(|(_, rows)| *rows > 0).collect()
+}
+
+impl<'s> RowOptions<'s> {
+    pub(crate) fn from_request(request: &Request<'s>) -> Self {
+        Self { filters: request.filters, same: &request.hints.same, invalid: &request.hints.invalid, paper: None }
+    }
+
+    /// Removes the rows that `--only` and `--skip` exclude, and records the effects in `applied`.
+    pub(crate) fn filtered(self, table: Table, applied: &mut RowOptionEffects) -> Table {
+        let names: Vec<[&str; 2]> = table.columns.iter().map(|column| [column.name.as_str(); 2]).collect();
+        let mut of_columns: BTreeMap<usize, Vec<&RowFilter>> = BTreeMap::new();
+        for (at, filter) in self.filters.iter().filter_map(|filter| Some((filter.find(&names)?, filter))) {
+            of_columns.entry(at).or_default().push(filter);
+        }
+        if of_columns.is_empty() {
+            return table;
+        }
+        let mut rows: Vec<usize> = (0..table.rows()).collect();
+        for (at, filters) in of_columns {
+            let (column, values) = (&table.columns[at], values(&table.columns[at]));
+            for filter in &filters {
+                if values.iter().any(|(value, _)| filter.fits(value)) {
+                    applied.met.insert(filter.option());
+                } else {
+                    applied.unmet.insert(filter.option(), value_counts(&values));
+                }
+            }
+            let is_out: Vec<bool> = column.texts.iter().map(|text| leaves_out(&filters, text)).collect();
+            let out: Vec<usize>;
+            (out, rows) = rows.into_iter().partition(|row| is_out[column.cells[*row] as usize]);
+            applied.filtered.push(at);
+            if !out.is_empty() {
+                applied.skipped.insert(at + 1, out.iter().map(|row| column.text(*row).to_owned()).collect());
+                applied
+                    .left_out
+                    .extend(filters.iter().any(|filter| filter.is_said()).then(|| left_out(&table, &filters, &out)));
+            }
+        }
+        table.of_rows(&rows)
+    }
+
+    /// If `--invalid` names numeric columns, adds the equivalent `--column invalid=…` to `given`, including the columns
+    /// that are headed as invalid ballots.
+    pub(crate) fn invalid_columns(self, table: &Table, given: &mut Vec<AssignedRole>) {
+        let is_free = |column: &&Column| column.kind == Kind::Figure && role_of(given, column.at).is_none();
+        let is_named = |column: &Column| self.invalid.iter().any(|name| key(name) == key(&column.name));
+        let free = || table.columns.iter().filter(is_free);
+        if free().any(is_named) {
+            let role = Role::Account(Account::Invalid);
+            let is_invalid = |column: &&Column| is_named(column) || counts_invalid(&column.name);
+            let columns = free().filter(is_invalid).map(|column| column.at).chain(columns::columns(given, role));
+            given.push(AssignedRole::new(role, columns.collect()));
+        }
+    }
+
+    /// Applies `--same` and `--invalid` to the cells and headers of a table.
+    pub(crate) fn rename(self, table: &mut Table, applied: &mut RowOptionEffects) {
+        // A target name also maps to itself, unless another `--same` renames it.
+        let names = self.same.iter().map(|(_, name)| (key(name), name));
+        let meant: BTreeMap<String, &String> =
+            names.chain(self.same.iter().map(|(written, name)| (key(written), name))).collect();
+        let meant = |text: &str| meant.get(&key(text)).map(|name| (*name).clone());
+        let invalid: BTreeSet<String> = self.invalid.iter().map(|name| key(name)).collect();
+        let has_people = table.columns.iter().any(|column| column.header == Some(Header::Choice));
+        for column in &mut table.columns {
+            let chooses = match column.header {
+                Some(Header::Party | Header::List) => !has_people || column.kind == Kind::Text,
+                header => header == Some(Header::Choice),
+            };
+            let has_names = chooses || column.kind == Kind::Text;
+            if !self.same.is_empty() || !invalid.is_empty() {
+                self.record_matches(column, has_names, applied);
+                if has_names {
+                    column.rename(meant);
+                } else if let Some(name) = meant(&column.name) {
+                    column.rename_header(name);
+                }
+            }
+            if chooses || (has_names && !invalid.is_empty()) {
+                let is_line = |text: &str| chooses && words::account(text).is_none() && counts_invalid(text);
+                column.spoil(|text| is_line(text) || (!invalid.is_empty() && invalid.contains(&key(text))));
+            }
+        }
+    }
+
+    /// Records in `applied` which `--same` and `--invalid` options match `column`. `--same X=X` may also match a
+    /// station number.
+    fn record_matches(self, column: &Column, has_names: bool, applied: &mut RowOptionEffects) {
+        let cells: BTreeSet<String> = column.texts.iter().map(|text| key(text)).collect();
+        let has = |name: &str| if has_names { cells.contains(&key(name)) } else { key(name) == key(&column.name) };
+        let same =
+            self.same.iter().filter(|(written, name)| has(written) || (written == name && cells.contains(&key(name))));
+        applied.met.extend(same.map(|(written, name)| Argument::same(written, name)));
+        applied.met.extend(self.invalid.iter().filter(|name| has(name)).map(|name| Argument::invalid(name)));
+    }
+
+    /// Fails if an option matched nothing in these tables, or if a filter was given for a table too long for memory.
+    pub(crate) fn ensure_matched(self, tables: &[&OpenTable]) -> Result<(), DraftError> {
+        let is_met = |option: &Argument| tables.iter().any(|open| open.applied.met.contains(option));
+        if let Some(filter) = self.filters.iter().find(|filter| !is_met(&filter.option())) {
+            return Err(filter.unmet(tables.iter().find_map(|open| open.applied.unmet.get(&filter.option()))));
+        }
+        if let Some(filter) = self.filters.first().filter(|_| !tables.iter().all(|open| open.is_whole())) {
+            let why = say!(
+                "the table is too long to be held in memory; choose its rows by `keep` or `drop`, as docs/guides/describing.md shows"
+            );
+            return Err(refused(&filter.option().to_string(), why));
+        }
+        let same = self.same.iter().map(|(written, name)| Argument::same(written, name));
+        let unmet = same.chain(self.invalid.iter().map(|name| Argument::invalid(name))).find(|option| !is_met(option));
+        unmet.map_or(Ok(()), |option| {
+            Err(DraftError::Unmet { option, why: say!("no row and no column of these tables has this name") })
+        })
+    }
+}
+
+fn left_out(table: &Table, filters: &[&RowFilter], rows: &[usize]) -> Message {
+    let place = |row: &usize| match table.place(table.lines[*row]) {
+        (file, line) if table.files.len() > 1 => format!("{}:{line}", table.files[file].name),
+        (_, line) => line.to_string(),
+    };
+    let lines: Vec<String> = rows
+        .iter()
+        .take(MAX_LISTED_LINES)
+        .map(place)
+        .chain((rows.len() > MAX_LISTED_LINES).then(|| "…".to_owned()))
+        .collect();
+    let options: Vec<Argument> = filters.iter().map(|filter| filter.option()).collect();
+    let (options, lines, rows, all) = (Argument::typed(&options), lines.join(", "), rows.len(), table.rows());
+    sanitized(&if table.turned {
+        say!("{options} leaves out {rows} of {all} {all|column|columns} ({lines}).")
+    } else {
+        say!("{options} leaves out {rows} of {all} {all|row|rows} ({rows|line|lines} {lines}).")
+    })
+}

@@ -1,0 +1,84 @@
+//! Fits a table to its statement before the guesser sees it.
+
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Columns, Kind};
+use saylau_reading::hints::Is;
+use saylau_reading::words::{self, Header, Word};
+use saylau_statement::{Basis, Role, Shape, Statement, Vote};
+
+use super::columns::hint;
+use crate::words::choices;
+
+/// Tells the guesser the documented headers that its own vocabulary takes for something else.
+pub(crate) fn hints(statement: &Statement, table: &Table) -> Vec<(usize, Is)> {
+    let of = |column: &Column| {
+        let role = statement.role(column.at).filter(|_| statement.basis(column.at) == Some(Basis::Header))?;
+        let is_misread = match hint(role) {
+            Is::Account(account) => column.account != Some(account),
+            Is::Header(Header::Votes) => statement.shape() == Some(Shape::Long) && column.header != Some(Header::Votes),
+            Is::Header(Header::Place) => column.header.is_none(),
+            _ => false,
+        };
+        is_misread.then(|| (column.at, hint(role)))
+    };
+    table.columns.iter().filter_map(of).collect()
+}
+
+/// Where lists are chosen, gives a row without a party the line of the ballot paper that it has in place of a name,
+/// such as "against all". Returns whether there was one.
+pub(crate) fn name_lines_of_lists(statement: &Statement, table: &mut Table) -> bool {
+    let is_person = |at: &usize| statement.basis(*at) == Some(Basis::Header);
+    let (&[at], Some(people)) = (&statement.choice()[..], statement.columns(Role::Beside).into_iter().find(is_person))
+    else {
+        return false;
+    };
+    let (parties, people) = (&table.columns[at], &table.columns[people]);
+    let (mut cells, mut texts) = (parties.cells.clone(), parties.texts.clone());
+    let is_line = |name: &str| words::account(name).is_some() || choices::role(name).is_some();
+    for (row, cell) in cells.iter_mut().enumerate().filter(|(row, cell)| **cell == 0 && is_line(people.text(*row))) {
+        let line = people.text(row).into();
+        *cell = (1..).zip(&texts).take_while(|(_, text)| **text != line).last().map_or(0, |(code, _)| code);
+        texts.extend((*cell as usize == texts.len()).then_some(line));
+    }
+    let has_lines = cells != parties.cells;
+    if has_lines {
+        table.columns[at] = Column::new(at, parties.name.clone(), parties.above.clone(), cells, texts);
+    }
+    has_lines
+}
+
+/// Whether a column may tell apart rows of one station that are added up, as the way of voting does. Figures, times,
+/// remarks and the numbers of rows also differ between two reports of the same votes.
+pub(crate) fn may_split_figures(statement: &Statement, column: &Column) -> bool {
+    let numbers_rows = || {
+        column.kind == Kind::Figure
+            && column.header.is_none_or(|header| header == Header::Ballot)
+            && column.distinct == column.filled
+    };
+    match statement.role(column.at) {
+        Some(role) => matches!(role, Role::Party | Role::Status | Role::Beside),
+        None => {
+            (column.kind == Kind::Text || (column.kind == Kind::Figure && (column.coded() || column.header.is_some())))
+                && !column.time
+                && !Word::Notes.heads(&column.name)
+                && !numbers_rows()
+        }
+    }
+}
+
+/// Whether a statement says enough of a table to hold the guesser to it.
+pub(crate) fn applies(statement: &Statement, table: &Table) -> bool {
+    let has_places = [Role::Station, Role::Region, Role::Constituency].into_iter().any(|role| statement.has(role));
+    let has_ballots = statement.has(Role::Ballot) || statement.has(Role::Weight);
+    let has_accounts = table.columns.iter().any(|column| statement.role(column.at).and_then(Role::account).is_some());
+    table.rows() > 0
+        && !table.grouped
+        && match statement.shape() {
+            Some(Shape::Long) => table.at(&statement.columns(Role::Votes)).iter().any(|column| column.whole() > 0),
+            Some(Shape::Wide) => !has_ballots,
+            Some(Shape::Ballots) => false,
+            None => {
+                (has_places || has_accounts || (table.rows() == 1 && statement.vote() != Vote::Open)) && !has_ballots
+            }
+        }
+}

@@ -1,0 +1,293 @@
+//! Recognises the words in headers and cells, using the phrases in `words.txt`.
+
+pub(crate) mod choices;
+pub(crate) mod near;
+pub(crate) mod times;
+pub(crate) mod wording;
+
+use std::sync::LazyLock;
+
+use rustc_hash::FxHashMap;
+use saylau_columns::cell::{self, Written};
+use saylau_columns::headers::{self, Says};
+use saylau_columns::words::{self, Word, norm};
+use saylau_sheets::alike::fold;
+use saylau_tally::count::Account;
+
+use crate::Role;
+
+/// A line of `words.txt`: a meaning and its phrases.
+struct Line {
+    meaning: &'static str,
+    phrases: Vec<&'static str>,
+    /// Each phrase, normalised and padded with spaces for whole-word search.
+    sought: Vec<String>,
+}
+
+static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
+    let lines = include_str!("words.txt").lines().filter(|line| !line.starts_with('#'));
+    let line = |(meaning, phrases): (&'static str, &'static str)| {
+        let sought = |phrase: &str| format!(" {}{}", norm(phrase), if phrase.ends_with('*') { "" } else { " " });
+        Line { meaning, phrases: phrases.split(", ").collect(), sought: phrases.split(", ").map(sought).collect() }
+    };
+    lines.filter_map(|line| line.split_once(" = ")).map(line).collect()
+});
+
+/// The lines of `words.txt` that list phrases under `meaning`.
+fn lines_of(meaning: &str) -> impl Iterator<Item = &'static Line> {
+    static BY_MEANING: LazyLock<FxHashMap<&str, Vec<&Line>>> = LazyLock::new(|| {
+        let mut all: FxHashMap<&str, Vec<&Line>> = FxHashMap::default();
+        LINES.iter().for_each(|line| all.entry(line.meaning).or_default().push(line));
+        all
+    });
+    BY_MEANING.get(meaning).into_iter().flatten().copied()
+}
+
+/// Normalises `text` and pads it with spaces, like the phrases that are sought in it.
+fn padded(text: &str) -> String {
+    [" ", &norm(text), " "].concat()
+}
+
+/// The column roles, as named in `words.txt`, that have a phrase in the header `text`, in the order of that file.
+fn meanings(text: &str) -> impl Iterator<Item = &'static str> {
+    let said = padded(text);
+    let of_headers = LINES.iter().take_while(|line| line.meaning != "chosen");
+    of_headers.filter(move |line| line.sought.iter().any(|phrase| said.contains(phrase))).map(|line| line.meaning)
+}
+
+/// Whether `text` contains one of the phrases listed under `meaning` in `words.txt`.
+pub(crate) fn has(text: &str, meaning: &str) -> bool {
+    let said = padded(text);
+    lines_of(meaning).flat_map(|line| &line.sought).any(|phrase| said.contains(phrase))
+}
+
+/// Whether `text` equals one of the phrases listed under `meaning` in `words.txt`, ignoring only case.
+pub(crate) fn is(text: &str, meaning: &str) -> bool {
+    let lower = text.to_lowercase();
+    lines_of(meaning).any(|line| line.phrases.contains(&lower.as_str()))
+}
+
+/// Whether `text` equals one of the phrases listed under `meaning` in `words.txt`, ignoring case and punctuation.
+pub(crate) fn is_all(text: &str, meaning: &str) -> bool {
+    phrase_index(text, meaning).is_some()
+}
+
+/// The 0-based index of the phrase that `text` equals among those listed under `meaning`, such as a month's number.
+pub(crate) fn phrase_index(text: &str, meaning: &str) -> Option<usize> {
+    let said = padded(text);
+    let is_it = |phrase: &String| said == *phrase || (!phrase.ends_with(' ') && said.starts_with(phrase));
+    lines_of(meaning).find_map(|line| line.sought.iter().position(is_it))
+}
+
+/// Whether `text` begins with a phrase listed under `meaning` that is cut short by a full stop, as `Inv. ballots` does.
+pub(crate) fn abbreviates(text: &str, meaning: &str) -> bool {
+    let short = text.split_once('.').map(|(short, _)| short.to_lowercase()).filter(|short| short.chars().count() > 2);
+    short.is_some_and(|short| lines_of(meaning).flat_map(|line| &line.phrases).any(|phrase| phrase.starts_with(&short)))
+}
+
+/// The role that a header suggests for a column of ballots.
+pub(crate) fn suggested_role(header: &str) -> Option<Role> {
+    let named = |meaning: &str| {
+        Some(match meaning {
+            "rank" => Role::Rank,
+            "number" => Role::Ballot,
+            "row-number" => Role::RowNumber,
+            "paper" => Role::Contest,
+            "status" => Role::Status,
+            "aside" => Role::Beside,
+            "round" | "station" | "party" | "choice" | "constituency" | "region" => Role::from_option(meaning)?,
+            _ => return None,
+        })
+    };
+    // One stray cell gives a workbook thousands of columns without a header.
+    if header.is_empty() {
+        return None;
+    }
+    if is_flag(header) {
+        return Some(Role::Beside);
+    }
+    let ours = meanings(header).find_map(named);
+    let of_tables = || {
+        Some(match headers::read(header)? {
+            Says::Station => Role::Station,
+            Says::Region => Role::Region,
+            Says::Constituency => Role::Constituency,
+            Says::Place => Role::Place,
+            Says::Ballot => Role::Ballot,
+            Says::Contest => Role::Contest,
+            Says::Choice => Role::Choice,
+            Says::Party => Role::Party,
+            Says::RowNumber | Says::Code => Role::RowNumber,
+            Says::Day | Says::Beside | Says::VotesInOneWay => Role::Beside,
+            _ => return None,
+        })
+    };
+    // `District no.` is a place.
+    ours.filter(|hint| *hint != Role::RowNumber).or_else(of_tables).or(ours)
+}
+
+/// Whether a header such as `is_test` or `present` names a flag that says if the row counts. Such a column holds no
+/// votes.
+pub(crate) fn is_flag(header: &str) -> bool {
+    let words = norm(header);
+    let words = words.split(' ').filter(|word| !is(word, "of-a-flag")).collect::<Vec<_>>().join(" ");
+    is_all(&words, "void") || is_all(&words, "flag")
+}
+
+/// A key for comparing names or places that ignores case, spaces, Unicode form, look-alike letters and leading zeros.
+pub(crate) fn match_key(name: &str) -> String {
+    if name.is_ascii() { fold(whole(name)) } else { fold(&words::key(name)) }
+}
+
+/// Strips the `.0` that some programs append to a whole number.
+pub(crate) fn whole(cell: &str) -> &str {
+    cell.strip_suffix(".0").filter(|number| number.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(cell)
+}
+
+/// Parses a boolean as databases write it: `t`, `true`, `y` or `1`, and their opposites.
+pub(crate) fn parse_boolean(cell: &str) -> Option<bool> {
+    match whole(cell).to_ascii_lowercase().as_str() {
+        "t" | "true" | "y" | "1" => Some(true),
+        "f" | "false" | "n" | "0" => Some(false),
+        _ => None,
+    }
+}
+
+/// Whether `header` names a count of votes or ballots, so that a row stands for more than one ballot.
+pub(crate) fn counts(header: &str) -> bool {
+    let says = headers::read(header);
+    matches!(says, Some(Says::Votes | Says::VotesInOneWay | Says::Account(_) | Says::Part(_) | Says::Ballots))
+        || Word::Weight.heads(header)
+        || words::ends_in_votes(header)
+}
+
+/// The ways in which a ballot can count for nobody.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Spoilt {
+    Blank,
+    Invalid,
+    Overvoted,
+}
+
+impl Spoilt {
+    /// Recognises an empty cell, or one of the usual words for a blank, invalid or overvoted ballot.
+    pub(crate) fn from_cell(cell: &str) -> Option<Self> {
+        if cell.is_empty() || is(cell, "blank") || is_all(cell, "abstains") {
+            return Some(Self::Blank);
+        }
+        // A surname may begin like a word for a spoilt ballot.
+        let capitals = || cell.split_whitespace().filter(|word| word.starts_with(char::is_uppercase)).count();
+        let is_name = || words::account(cell).is_none() && capitals() == cell.split_whitespace().count();
+        // A title may contain such a word too: `Into the Void`.
+        if cell.is_ascii()
+            && cell.contains(char::is_lowercase)
+            && capitals() > 1
+            && words::account(cell).is_none()
+            && !has(cell, "of-ballots")
+            && saylau_cvr::words::mark(cell).is_none()
+        {
+            return None;
+        }
+        let of_protocols = match headers::read(cell) {
+            Some(Says::Account(account) | Says::Part(account)) if !is_name() && !Word::Refusal.is(cell) => {
+                Some(account)
+            }
+            _ => None,
+        };
+        match (of_protocols, saylau_cvr::words::mark(cell)) {
+            (Some(Account::Overvoted), _) | (_, Some("overvoted")) => Some(Self::Overvoted),
+            (Some(Account::Invalid), _) | (_, Some("invalid")) => Some(Self::Invalid),
+            _ if has(cell, "spoilt") => Some(Self::Invalid),
+            (Some(Account::Blank), _) => Some(Self::Blank),
+            // A number or a symbol may stand for a candidate.
+            (_, Some(_)) if cell.contains(char::is_alphabetic) => Some(Self::Blank),
+            _ => None,
+        }
+    }
+
+    /// The key for this kind of ballot in `[source.marks]`.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            Self::Blank => "blank",
+            Self::Invalid => "invalid",
+            Self::Overvoted => "overvoted",
+        }
+    }
+}
+
+/// Parses a cell in a candidate's column as marked or unmarked; `None` if it is neither.
+pub(crate) fn is_marked(cell: &str) -> Option<bool> {
+    if cell.is_empty() || is(cell, "unmarked") { Some(false) } else { is(cell, "marked").then_some(true) }
+}
+
+/// Whether a cell is a missing-value code of survey software, such as `-99`.
+pub(crate) fn is_unanswered(cell: &str) -> bool {
+    matches!(cell.strip_suffix(".0").unwrap_or(cell), "-9" | "-66" | "-77" | "-88" | "-98" | "-99" | "-999" | "-9999")
+}
+
+/// Parses a cell as yes (`true`) or no (`false`); `None` if it is neither.
+pub(crate) fn answer(cell: &str) -> Option<bool> {
+    match choices::role(cell) {
+        Some("yes") => Some(true),
+        Some("no") => Some(false),
+        _ => Word::Refusal.is(cell).then_some(false),
+    }
+}
+
+/// Whether a cell names the second round (`true`) or the first (`false`); `None` if it is unclear.
+pub(crate) fn is_second(cell: &str) -> Option<bool> {
+    match (has(cell, "first"), has(cell, "second")) {
+        (true, false) => Some(false),
+        (false, true) => Some(true),
+        _ => None,
+    }
+}
+
+/// Whether a cell is an e-mail address.
+pub(crate) fn is_address(cell: &str) -> bool {
+    cell.split_once('@').is_some_and(|(_, host)| host.contains('.') && !host.contains(' '))
+}
+
+pub(crate) fn has_digit(text: &str) -> bool {
+    text.bytes().any(|byte| byte.is_ascii_digit())
+}
+
+/// Parses a whole number, allowing spaces or commas as thousands separators.
+pub(crate) fn whole_number(text: &str) -> Option<u64> {
+    if let (Written::Grouped(','), number) = cell::read(text) {
+        return number;
+    }
+    whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_header_is_known_by_its_most_telling_word() {
+        for (header, hint) in [
+            ("№ бюллетеня", Role::Ballot),
+            ("Вид бюллетеня", Role::Contest),
+            ("Кандидат по округу", Role::Choice),
+            ("Партия кандидата", Role::Party),
+            ("Сайлау учаскесі", Role::Station),
+            ("District no.", Role::Place),
+            ("Vote method", Role::Beside),
+        ] {
+            assert_eq!(suggested_role(header), Some(hint), "{header}");
+        }
+    }
+
+    #[test]
+    fn a_phrase_for_a_spoilt_ballot_is_told_from_a_name() {
+        for cell in ["Недействительный Бюллетень", "признан недействительным", "SPOILT BALLOT", "Жарамсыз бюллетень"]
+        {
+            assert_eq!(Spoilt::from_cell(cell), Some(Spoilt::Invalid), "{cell}");
+        }
+        for cell in ["Пустовалов И.", "Anna Blank", "Против всех", "7", "Свободные избиратели", "Into the Void"]
+        {
+            assert_eq!(Spoilt::from_cell(cell), None, "{cell}");
+        }
+    }
+}

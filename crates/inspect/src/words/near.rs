@@ -1,0 +1,87 @@
+//! Compares the spellings of names.
+
+use std::collections::BTreeSet;
+
+use saylau_sheets::alike::fold;
+use saylau_sheets::nearest::{distance, nearest};
+
+/// The most pairs of neighbouring letters that two typos destroy.
+const MAX_LOST_PAIRS: u32 = 4;
+
+/// The pairs of neighbouring letters in a name, as sets of bits, and its digits.
+pub(crate) struct Sketch {
+    within_words: u128,
+    all: u128,
+    digits: String,
+}
+
+impl Sketch {
+    pub(crate) fn new(name: &str) -> Self {
+        let pairs = |text: &str| {
+            let letters: Vec<u32> = fold(text).chars().map(u32::from).collect();
+            letters.windows(2).fold(0, |set, pair| set | 1 << ((pair[0] * 37 + pair[1]) % 127))
+        };
+        let within_words = name.split(|letter: char| !letter.is_alphanumeric()).fold(0, |set, word| set | pairs(word));
+        Self { within_words, all: within_words | pairs(name), digits: fold(name).matches(char::is_numeric).collect() }
+    }
+
+    /// Whether one name may be a part of the other, in any order of words, or differ from it by two typos. Other
+    /// numbers tell two names apart.
+    pub(crate) fn may_be(&self, other: &Self) -> bool {
+        let lost = |one: &Self, other: &Self| (one.within_words & !other.all).count_ones();
+        lost(self, other).min(lost(other, self)) <= MAX_LOST_PAIRS
+            && (self.digits.is_empty() || other.digits.is_empty() || self.digits == other.digits)
+    }
+}
+
+pub(crate) fn folded_words(name: &str) -> BTreeSet<String> {
+    name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
+}
+
+/// Whether two names differ only in numbers or single letters, as `Group A` and `Group B` do. Those are there to tell
+/// them apart.
+pub(crate) fn differ_by_label(one: &str, other: &str) -> bool {
+    let (one, other) = (folded_words(one), folded_words(other));
+    let is_label = |word: &String| word.chars().count() < 2 || word.contains(char::is_numeric);
+    !one.is_subset(&other) && !other.is_subset(&one) && one.symmetric_difference(&other).all(is_label)
+}
+
+/// The one of `names` that a `written` name most likely stands for.
+pub(crate) fn meant_by<'n>(written: &str, names: impl Iterator<Item = &'n str> + Clone) -> Option<&'n str> {
+    names.clone().find(|name| may_be_same_name(written, name)).or_else(|| nearest(written, names))
+}
+
+/// One typo is tolerated per this many letters of a name, up to two typos.
+const LETTERS_PER_TYPO: usize = 4;
+
+/// Whether two names may be the same person: they have the same words in another order, or one has fewer words,
+/// initials, a truncated end or a typo.
+pub(crate) fn may_be_same_name(one: &str, other: &str) -> bool {
+    let (mine, theirs) = (folded_words(one), folded_words(other));
+    let only = |ones: &BTreeSet<String>, others| ones.difference(others).cloned().collect::<Vec<String>>();
+    let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
+    if differ_by_label(one, other) {
+        return false;
+    }
+    let begin =
+        |short: &[String], long: &[String]| short.iter().all(|word| long.iter().any(|whole| whole.starts_with(word)));
+    let shares = mine.intersection(&theirs).any(|word| word.chars().count() > 2);
+    let (one, other) = (fold(one), fold(other));
+    let slips = (one.chars().count().min(other.chars().count()) / LETTERS_PER_TYPO).min(2);
+    (shares && (begin(&only_mine, &only_theirs) || begin(&only_theirs, &only_mine)))
+        || (slips > 0 && (one.starts_with(&other) || other.starts_with(&one) || distance(&one, &other) <= slips))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_spelling_of_a_name_is_ruled_out() {
+        let name = Sketch::new("Irina Belova");
+        for other in ["Belova Irina", "Belova I.", "Irina Belova (2)", "Irina Bel", "Iryna Belowa", "IrinaBelova"] {
+            assert!(name.may_be(&Sketch::new(other)), "{other}");
+        }
+        assert!(!name.may_be(&Sketch::new("Nurlan Dosanuly")));
+    }
+}

@@ -1,0 +1,121 @@
+//! From files of ballots to a certified result, with nothing but the command line.
+
+mod as_saved;
+mod chambers;
+mod cli;
+mod commission;
+mod corrections;
+mod deciding;
+mod folders;
+mod going_on;
+mod law_cases;
+mod levels;
+mod made_up;
+mod observers;
+mod plain_words;
+mod protocol;
+mod questions;
+mod ranked;
+mod reports;
+mod summed;
+mod to_the_end;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::program::Run;
+
+/// The votes of a constituency by name, the kind of its outcome, and those whom it names, each with their seats.
+type Outcome = (BTreeMap<String, u64>, String, BTreeMap<String, u64>);
+
+/// A folder in which files are saved and the program is run.
+struct Desk(tempfile::TempDir);
+
+impl Desk {
+    fn new() -> Self {
+        Self(tempfile::tempdir().unwrap())
+    }
+
+    fn path(&self) -> &Path {
+        self.0.path()
+    }
+
+    fn save(&self, name: &str, content: impl AsRef<[u8]>) -> &Self {
+        let file = self.path().join(name);
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        fs::write(file, content).unwrap();
+        self
+    }
+
+    /// Runs the words of a command line, and `more` that may hold spaces.
+    fn run(&self, line: &str, more: &[&str]) -> Run {
+        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        program.env("LC_ALL", "C").current_dir(self.path()).args(line.split_whitespace()).args(more);
+        program.output().unwrap().into()
+    }
+
+    /// The outcomes that `certify` writes into `out`.
+    fn certify(&self, line: &str, more: &[&str]) -> BTreeSet<Outcome> {
+        let run = self.run(&format!("certify {line} --out out"), more);
+        assert_eq!(run.code, Some(0), "{line} {more:?}\n{}{}", run.stdout, run.stderr);
+        let record: Value = serde_json::from_slice(&fs::read(self.path().join("out/record.json")).unwrap()).unwrap();
+        let all = |list: &Value| list.as_array().cloned().unwrap_or_default();
+        let mut found = BTreeSet::new();
+        for (at, contest) in all(&record["election"]["contests"]).iter().enumerate() {
+            for (place, decided) in
+                all(&contest["constituencies"]).iter().zip(all(&record["results"][at]["determinations"]))
+            {
+                let options = all(&place["options"]);
+                let name = |id: &Value| {
+                    let option = options.iter().find(|option| option["id"] == *id).unwrap();
+                    option["name"].as_object().unwrap().values().next().unwrap_or(id).as_str().unwrap().to_owned()
+                };
+                let votes = all(&record["sums"][at]["constituencies"][place["id"].as_str().unwrap()]["votes"]);
+                let votes =
+                    options.iter().zip(votes).map(|(option, votes)| (name(&option["id"]), votes.as_u64().unwrap()));
+                let outcome = &decided["outcome"];
+                let people = [all(&outcome["elected"]), all(&outcome["between"])].concat();
+                let lists = all(&outcome["seats"])
+                    .into_iter()
+                    .map(|row| (name(&row["option"]), row["seats"].as_u64().unwrap()));
+                let named = people.iter().map(|id| (name(id), 1)).chain(lists.filter(|(_, seats)| *seats > 0));
+                found.insert((votes.collect(), outcome["kind"].as_str().unwrap().to_owned(), named.collect()));
+            }
+        }
+        found
+    }
+
+    /// What a command prints that must succeed, with plain spaces.
+    fn said(&self, line: &str) -> String {
+        let run = self.run(line, &[]);
+        assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
+        run.stdout.replace(['\u{a0}', '\u{202f}'], " ")
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path().join(name)).unwrap()
+    }
+
+    /// What `certify` says when it ends with this code and writes no result.
+    fn refused(&self, line: &str, code: i32) -> String {
+        let run = self.run(&format!("certify {line} --out out"), &[]);
+        assert_eq!(run.code, Some(code), "{line}\n{}{}", run.stdout, run.stderr);
+        assert!(!self.path().join("out").exists());
+        run.stdout + &run.stderr
+    }
+}
+
+fn outcome(votes: &[(&str, u64)], kind: &str, named: &[&str]) -> Outcome {
+    let votes = votes.iter().map(|(name, votes)| ((*name).to_owned(), *votes));
+    (votes.collect(), kind.to_owned(), named.iter().map(|name| ((*name).to_owned(), 1)).collect())
+}
+
+/// A file in which each row stands so many times, behind a number that counts up.
+fn numbered(header: &str, rows: &[(&str, usize)]) -> String {
+    let rows = rows.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times));
+    rows.zip(1..).fold(format!("{header}\n"), |text, (row, number): (_, u32)| text + &format!("{number},{row}\n"))
+}

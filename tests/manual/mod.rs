@@ -1,0 +1,5 @@
+//! The manual is followed to the letter.
+
+mod examples;
+mod findings_doc;
+mod links;

@@ -1,0 +1,8 @@
+//! A finished result is signed, checked and audited.
+
+mod audit;
+mod released;
+mod second_program;
+mod secrecy;
+mod signatures;
+mod strangers;
