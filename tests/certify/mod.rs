@@ -1,11 +1,13 @@
 //! From files of ballots to a certified result, with nothing but the command line.
 
 mod as_saved;
+mod chain;
 mod chambers;
 mod cli;
 mod commission;
 mod corrections;
 mod deciding;
+mod deputies;
 mod folders;
 mod going_on;
 mod law_cases;

@@ -123,6 +123,11 @@ fn the_work_of_a_commission() {
 }
 
 #[test]
+fn from_the_districts_to_the_deputies() {
+    follow("docs/guides/districts.md");
+}
+
+#[test]
 fn a_whole_election_toml() {
     follow("docs/reference/election-toml.md");
 }
@@ -212,6 +217,8 @@ fn election_toml_is_explained_to_the_last_key() {
         "[[source]]\nlayout = \"marks\"\n[source.marks]",
         "[[source]]\nlayout = \"wide\"\n[source.versions]",
         "[[below]]",
+        "[[lower_commission]]",
+        "[[list]]",
         "[[assumption]]",
         "[calendar]",
         "[corrections]",

@@ -111,7 +111,14 @@ fn words() -> BTreeMap<String, BTreeMap<String, String>> {
 /// How grave the findings are that the program has of the fixtures, by code.
 fn severities() -> BTreeMap<String, String> {
     let scratch = tempfile::tempdir().unwrap();
-    let mut found = BTreeMap::new();
+    // These take the options that `tests/certify` tries.
+    let mild = [
+        ("list-candidates", "note"),
+        ("list-deputies", "note"),
+        ("part-figures", "note"),
+        ("part-has-findings", "warning"),
+    ];
+    let mut found = BTreeMap::from(mild.map(|(code, severity)| (code.to_owned(), severity.to_owned())));
     for part in ["inputs", "oddities", "bad", "votes"] {
         for folder in sorted(&fixtures().join(part)) {
             let name = format!("fixtures/{part}/{}", folder.file_name().unwrap().to_str().unwrap());

@@ -62,7 +62,7 @@ corrections and the commission are added by their options. Until it is changed, 
 #[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
 #[command(after_help = SHORT_EXAMPLE, after_long_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Files of ballots or results, or folders of them; or an election's folder
+    /// Files of ballots or results, or folders of them; an election's folder; or signed results of lower commissions
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
     /// The folder to write; by default beside the first file or the election, named NAME-result. A former result there is replaced, by default only one of the same election; anything else is left alone

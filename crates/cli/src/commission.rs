@@ -1,4 +1,4 @@
-//! The options by which `init` and `certify` name the commission of an election that they draft.
+//! The options by which `init` and `certify` name a commission, and its place in the chain of commissions.
 
 use std::path::PathBuf;
 
@@ -13,12 +13,26 @@ pub(crate) struct Commission {
     #[arg(long = "commission", value_name = "FILE")]
     members: Option<PathBuf>,
     /// Its name; by default the title above that table, or "Election commission"
-    #[arg(long, value_name = "NAME", requires = "members", value_parser = clap::builder::NonEmptyStringValueParser::new())]
-    commission_name: Option<String>,
+    #[arg(long = "commission-name", value_name = "NAME", requires = "members", value_parser = clap::builder::NonEmptyStringValueParser::new())]
+    name: Option<String>,
+    /// Certify only this part of the election, such as a district: the result has its figures and elects nobody
+    #[arg(long, value_name = "NAME")]
+    pub(crate) part: Option<String>,
+    /// To add up signed results: the lower commissions as published, in a table of part, name, role and key, or in a folder with a table called after each part
+    #[arg(long, value_name = "FILE")]
+    lower_commissions: Vec<PathBuf>,
+    /// To name the deputies of party lists: a table of party, position, name, and chosen where the party chooses
+    #[arg(long, value_name = "FILE")]
+    lists: Option<PathBuf>,
 }
 
 impl Commission {
     pub(crate) fn add_to(&self, election: Election) -> Election {
-        election.with_files(Election::commission, &self.members).with("commission-name", &self.commission_name)
+        election
+            .with_files(Election::commission, &self.members)
+            .with("commission-name", &self.name)
+            .with("part", &self.part)
+            .with_files(Election::lower_commissions, &self.lower_commissions)
+            .with_files(Election::lists, &self.lists)
     }
 }

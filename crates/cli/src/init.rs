@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{Assumed, Beginning, Draft, DraftKind, DraftRule, NewContest, NewOption, Purpose};
+use saylau_inspect::{Assumed, Beginning, Draft, DraftKind, DraftRule, NewContest, NewOption, Purpose, Signatories};
 use saylau_job::paths::{exists, without_endings};
 use saylau_job::{Election, Reading, election_folder, guards};
 use saylau_tally::message::say;
@@ -46,7 +46,7 @@ pub(crate) struct Arguments {
     #[arg(required_unless_present = "ballot")]
     pub(crate) files: Vec<PathBuf>,
     /// Without files: a name on the ballot paper, with its constituency where there are several
-    #[arg(long, value_name = "[CONSTITUENCY=]NAME", conflicts_with = "files", requires = "date")]
+    #[arg(long, value_name = "[CONSTITUENCY=]NAME", conflicts_with_all = ["files", "lists", "lower_commissions"], requires = "date")]
     ballot: Vec<String>,
     /// The folder to write, which must not have an election.toml yet; by default a new one beside the first file, called after it
     #[arg(short, long, value_name = "FOLDER")]
@@ -153,7 +153,8 @@ fn begin(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> 
     let options = arguments.ballot.iter().map(option).collect();
     let contests = vec![NewContest { kind: arguments.drafting.by.kind, title: title.clone(), options, seats: None }];
     let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
-    let mut files = beginning.files();
+    let part = arguments.commission.part.as_deref().unwrap_or_default().trim().to_owned();
+    let mut files = beginning.files_signed_by(&Signatories { part, ..Signatories::default() });
     let tables = files
         .iter()
         .map(|(name, _)| name.as_str())

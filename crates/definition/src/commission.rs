@@ -104,7 +104,7 @@ fn refuse_repetition(file: &ElectionFile, format: &MemberFormat, new: &Member, o
 }
 
 /// The key as OpenSSH writes it, without its comment.
-fn public_key(file: &ElectionFile, key: &Spanned<String>) -> Result<String, Error> {
+pub(super) fn public_key(file: &ElectionFile, key: &Spanned<String>) -> Result<String, Error> {
     let complain = |message: Message| {
         file.complain(key.span(), message).help(say!(
             "write the line of the file `….pub`, such as \"ssh-ed25519 AAAA…\"; `ssh-keygen -t ed25519` makes one"

@@ -2,6 +2,7 @@
 //!
 //! Nothing is decided here. A key that is not listed is an error, so that a misspelt one is never silently ignored.
 
+use crate::{LowerCommission, PartyList};
 use std::collections::BTreeMap;
 
 use saylau_parliament::calendar::Occasion;
@@ -44,6 +45,10 @@ pub(crate) struct ElectionFormat {
     #[serde(default)]
     pub below: Vec<BelowFormat>,
     #[serde(default)]
+    pub lower_commission: Vec<Spanned<LowerCommission>>,
+    #[serde(default)]
+    pub list: Vec<Spanned<PartyList>>,
+    #[serde(default)]
     pub original: Vec<Original>,
     #[serde(default)]
     pub decision: Vec<DecisionFormat>,
@@ -82,7 +87,11 @@ pub(crate) struct AssumptionFormat {
 #[serde(deny_unknown_fields)]
 pub(crate) struct BelowFormat {
     pub result: Spanned<String>,
-    pub commission: Spanned<String>,
+    pub commission: Option<Spanned<String>>,
+    #[serde(default)]
+    pub contests: BTreeMap<String, String>,
+    #[serde(default)]
+    pub names: BTreeMap<String, String>,
 }
 
 #[derive(Deserialize)]

@@ -20,6 +20,8 @@ mod decisions;
 mod described;
 mod format;
 mod layouts;
+mod levels;
+mod lists;
 mod parties;
 mod premises;
 mod profile;
@@ -53,6 +55,10 @@ use self::format::BelowFormat;
 #[doc(hidden)]
 pub use self::format::Original;
 pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
+#[doc(hidden)]
+pub use self::levels::{LowerCommission, PartSettings};
+#[doc(hidden)]
+pub use self::lists::PartyList;
 #[doc(hidden)]
 pub use self::premises::{ControlFigures, Premises};
 pub use self::sources::{
@@ -261,8 +267,10 @@ impl ElectionFile {
         let together = secrecy.map_or(Ok(Vec::new()), |secrecy| self.together(&secrecy.together))?;
         let replaces =
             format.replaces.as_ref().map(|digest| self.digest(digest, &say!("a record.json"))).transpose()?;
-        let below = format.below.into_iter().map(|BelowFormat { result, commission }| {
-            Ok(BelowSettings { commission: self.digest(&commission, &say!("a commission"))?, result })
+        let below = format.below.into_iter().filter_map(|BelowFormat { result, commission, .. }| {
+            Some(
+                self.digest(&commission?, &say!("a commission")).map(|commission| BelowSettings { result, commission }),
+            )
         });
         Ok(Settings {
             election,

@@ -1,5 +1,5 @@
-//! What a result rests on besides its files: the law that was named, how the files came to be read, and the control
-//! figures.
+//! What a result rests on besides its files: the law that was named, how the files came to be read, the control
+//! figures, the lower commissions and the party lists.
 
 use saylau_sheets::error::Error;
 use saylau_tally::election::Election;
@@ -11,9 +11,9 @@ use toml::Spanned;
 
 use crate::format::{BarFormat, ElectionFormat};
 use crate::values::OneOrMany;
-use crate::{ElectionFile, rule};
+use crate::{ElectionFile, LowerCommission, PartSettings, PartyList, levels, lists, rule};
 
-/// What `[law]`, `[[reading]]` and `[[expect]]` say.
+/// What `[law]`, `[[reading]]`, `[[expect]]`, `[[lower_commission]]` and `[[list]]` say.
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Premises {
@@ -27,6 +27,12 @@ pub struct Premises {
     pub has_found_paper: Option<bool>,
     /// The figures that the count must have.
     pub controls: Vec<ControlFigures>,
+    /// The commissions whose results make up this one.
+    pub lower_commissions: Vec<LowerCommission>,
+    /// The results that are held against them.
+    pub parts: Vec<PartSettings>,
+    /// The candidates of the party lists.
+    pub lists: Vec<Spanned<PartyList>>,
 }
 
 /// One `[[expect]]`: what the stations of a place add up to.
@@ -103,6 +109,9 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
     };
     let readings = || format.reading.iter();
     Ok(Premises {
+        lower_commissions: levels::commissions(file, format)?,
+        parts: levels::parts(file, format)?,
+        lists: lists::read(file, format)?,
         edition: format.law.edition.as_ref().map(edition).transpose()?,
         quorum: format.law.quorum.as_ref().map(|quorum| rule::read_bar(file, quorum)).transpose()?,
         has_guessed_columns: readings().map(|reading| reading.columns == Columns::Guessed).max(),

@@ -8,8 +8,12 @@ use crate::evening::{begin, figures, receives};
 
 /// An evening of one vote, begun with these lists.
 pub fn small(desk: &Desk, kind: &str, ballot: &str, stations: &str) -> [Browser; 2] {
+    begun(desk, &lists(kind, ballot, stations))
+}
+
+fn begun(desk: &Desk, form: &[(&str, &str)]) -> [Browser; 2] {
     let mut chair = desk.browser(&desk.code);
-    let done = chair.post("/begin", &[&lists(kind, ballot, stations)[..], &[("checked", "yes")]].concat());
+    let done = chair.post("/begin", &[form, &[("checked", "yes")]].concat());
     assert_eq!(done.status, 303, "{}", done.body);
     let slips = chair.post("/slips", &[]).body;
     let second = slips.split("class=\"code\">").nth(2).unwrap().split('<').next().unwrap();
@@ -320,4 +324,22 @@ fn a_slip_on_paper_says_of_which_election_it_is_and_when_it_was_printed() {
     assert_eq!((title, made.len()), ("Maslikhat of the town", "2026-12-20 21:50".len()));
     let blank = chair.get("/blank?station=5").body;
     assert!(blank.contains("V. Vali") && !blank.contains("A. Akhmetov"), "each station has its own paper");
+}
+
+#[test]
+fn a_district_that_names_its_part_elects_no_president() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let form = [&lists("president", "A\nB", "001; School; 200")[..], &[("part", "Burabay")]].concat();
+    let review = desk.browser(&desk.code).post("/begin", &form).body;
+    assert!(review.contains("Only the part “Burabay” is counted."), "{review}");
+    let [mut chair, mut secretary] = begun(&desk, &form);
+    receives(&mut secretary, "001");
+    for reader in [&mut chair, &mut secretary] {
+        reads(reader, "001", &SOUND);
+    }
+    certifies(&mut chair);
+    for page in ["/result/report.html", "/protocol"].map(|page| chair.get(page).body) {
+        assert!(page.contains("this part are counted: Burabay") && !page.contains("is elected President"));
+    }
 }

@@ -9,13 +9,14 @@ use saylau_tally::message::say;
 use toml::Spanned;
 
 use crate::assemble::Usage;
+use crate::below::stations::set_shared_aside;
 use crate::described::{self, Described};
 use crate::grouped::DraftHints;
 use crate::load::Options;
 use crate::readers::mapping::MappingCache;
 use crate::readers::selection::rows_read;
 use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows};
-use crate::readers::{ballot_groups, ballot_source};
+use crate::readers::{ballot_groups, ballot_source, part};
 use crate::readers::{choice, columns, cvr, long, marks, wide};
 use crate::scope::Scope;
 use saylau_definition::{ElectionFile, Layout, Settings};
@@ -150,6 +151,7 @@ impl Inputs {
         let files =
             files.into_iter().collect::<Option<Vec<_>>>().ok_or_else(|| Error::internal("a file was not read"))?;
         self.reject_duplicate_files(scope, &files, &readings)?;
+        set_shared_aside(scope, self, &mut readings);
         Ok((files, readings))
     }
 
@@ -212,7 +214,13 @@ impl Inputs {
         let mut sheet = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file)?;
         let mut reading = SourceRows { usage, ..SourceRows::default() };
         match &source.layout {
-            Layout::Wide(_) => wide::read(scope, source, &mut sheet, &mut reading)?,
+            Layout::Wide(_) => match scope.parts.get(&self.usages[usage].source) {
+                Some(signed) => {
+                    ensure_unchanged(&bytes.path, &signed.results_sha256, &bytes.sha256)?;
+                    part::read(scope, source, signed, &mut sheet, &mut reading)?;
+                }
+                None => wide::read(scope, source, &mut sheet, &mut reading)?,
+            },
             Layout::Columns { .. } => columns::read(scope, source, bytes, &mut sheet, &mut reading)?,
             Layout::Long { .. } => long::read(scope, source, &mut sheet, &mut reading)?,
             Layout::Choice { .. } => choice::read(scope, source, &mut sheet, &mut reading)?,

@@ -24,13 +24,15 @@
 #![deny(unsafe_code)]
 
 mod assemble;
-mod below;
+#[doc(hidden)]
+pub mod below;
 mod corrections;
 mod described;
 pub mod doubts;
 #[doc(hidden)]
 pub mod grouped;
 pub mod inputs;
+mod lists;
 mod load;
 mod premises;
 mod rankings;

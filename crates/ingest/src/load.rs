@@ -30,7 +30,7 @@ use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
-use crate::{below, corrections, described, premises, register, unstated, withdrawals};
+use crate::{below, corrections, described, lists, premises, register, unstated, withdrawals};
 use saylau_ballots::Scanner;
 use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -216,17 +216,10 @@ fn run_pipeline(
 ) -> Result<Loaded, Error> {
     let mut sources = vec![source(toml, 0, 0)];
     let mut findings = below::import_results(folder, file, &mut settings, &mut sources)?;
+    let parts = below::parts::import(folder, file, &mut settings, &mut sources, &mut findings)?;
     let mut mappings = Mappings::default();
 
-    let registered = settings.register.as_ref().map(|register_settings| {
-        let bytes = read_register(folder, file, register_settings, options)?;
-        let read = register::read(&Scope::new(&settings, file, None), register_settings, &bytes)?;
-        let mappings = vec![mappings.number(Arc::new(read.mapping))];
-        sources.push(Source { rows_skipped: read.skipped.rows, mappings, ..source(&bytes, read.rows, 0) });
-        findings.extend(skipped::finding(&bytes.path, &read.skipped));
-        Ok::<_, Error>(read.register)
-    });
-    let registered = registered.transpose()?;
+    let registered = enter_register(folder, file, &settings, options, (&mut mappings, &mut sources, &mut findings))?;
 
     let inputs = Inputs::new(folder, file, &settings, options)?;
     let described = match read {
@@ -234,7 +227,8 @@ fn run_pipeline(
         None => described::read(folder, file, &settings, &inputs, options)?,
     };
     described::fill_in_options(&mut settings, file, &inputs, &described)?;
-    let scope = Scope::new(&settings, file, registered.as_ref());
+    let mut scope = Scope::new(&settings, file, registered.as_ref());
+    scope.parts = parts;
     let (mut files, readings) = inputs.read(&scope, folder, options, described, drafted)?;
     require_votes_each(&scope, &inputs, &readings)?;
     let mut rows_of = |reading: &SourceRows| RowCounts {
@@ -260,6 +254,7 @@ fn run_pipeline(
     findings.extend(protocol_contradictions(&scope, &inputs, &assembled)?);
     findings.extend(checks::compare(&scope, &inputs, &assembled));
     findings.extend(copies::check(&scope, &inputs, &assembled));
+    findings.extend(below::stations::summary(&scope, &inputs, &assembled).unwrap_or_default());
     sources.extend(inputs.sources(&files, &rows, &selected, &assembled.taken, &assembled.aside));
     add_originals(folder, file, &mut sources)?;
     inputs.read_again(&scope, folder, &mut files, &assembled.aside)?;
@@ -268,6 +263,7 @@ fn run_pipeline(
     let counts = counts(&scope, &mut assembled);
     let mut election = complete_election(&scope, &counts);
     findings.extend(withdrawals::carry_over(file, &mut election)?);
+    findings.extend(lists::enter(file, &mut election)?);
     findings.extend(days::findings(&settings, corrections.as_deref().unwrap_or_default()));
     let rankings = assembled.rankings.finish(&scope, &ranked);
     for contest in by_first() {
@@ -319,6 +315,23 @@ fn run_pipeline(
         together,
         lines,
     })
+}
+
+/// Reads the register of stations, if there is one, and accounts for its file.
+fn enter_register(
+    folder: &Folder,
+    file: &ElectionFile,
+    settings: &Settings,
+    options: &Options,
+    (mappings, sources, findings): (&mut Mappings, &mut Vec<Source>, &mut Vec<Finding>),
+) -> Result<Option<register::Register>, Error> {
+    let Some(register_settings) = &settings.register else { return Ok(None) };
+    let bytes = read_register(folder, file, register_settings, options)?;
+    let read = register::read(&Scope::new(settings, file, None), register_settings, &bytes)?;
+    let mappings = vec![mappings.number(Arc::new(read.mapping))];
+    sources.push(Source { rows_skipped: read.skipped.rows, mappings, ..source(&bytes, read.rows, 0) });
+    findings.extend(skipped::finding(&bytes.path, &read.skipped));
+    Ok(Some(read.register))
 }
 
 /// The indices of the contests whose counted sources contain ranked ballots.

@@ -10,6 +10,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::text::{Id, is_control};
 use toml::Spanned;
 
+use crate::below::parts::Parts;
 use crate::register::Register;
 use saylau_definition::{Constituencies, ContestSettings, ElectionFile, Settings, SourceSettings};
 use saylau_sheets::column_name::ColumnName;
@@ -25,6 +26,8 @@ pub(crate) struct Scope<'a> {
     pub file: &'a ElectionFile,
     /// The register of stations, where there is one.
     pub register: Option<&'a Register>,
+    /// The results of lower commissions that count.
+    pub parts: Parts<'a>,
     contests: FxHashMap<&'a str, usize>,
     /// For each contest, the index of each listed constituency.
     constituencies: Vec<FxHashMap<&'a str, usize>>,
@@ -46,6 +49,7 @@ impl<'a> Scope<'a> {
             settings,
             file,
             register,
+            parts: Parts::new(),
             contests: contests.iter().enumerate().map(|(at, contest)| (contest.id.as_str(), at)).collect(),
             constituencies: contests
                 .iter()

@@ -1,6 +1,21 @@
 //! This crate's messages in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "one of this election"
+        "осы сайлауда бары"
+        "из числа имеющихся на этих выборах"
+    "the same kind, rule and round"
+        "сол сайлау түрі, ережесі және туры"
+        "те же вид выборов, правило и тур"
+    "another"
+        "басқасы"
+        "другое"
+    "the list `{option}` is not on this ballot paper; check `contest`, `constituency` and `option`"
+        "бұл бюллетеньде `{option}` тізімі жоқ; `contest`, `constituency` және `option` мәндерін тексеріңіз"
+        "списка `{option}` нет в этом бюллетене; проверьте `contest`, `constituency` и `option`"
+    "the length of the list `{option}` is stated as {stated}, and its names make {length}"
+        "`{option}` тізімінде {stated} кандидат бар деп көрсетілген, ал есімдер саны – {length}"
+        "для списка `{option}` указано число кандидатов {stated}, а имён в нём {length}"
     "did you mean `{meant}`?"
         "мүмкін, `{meant}`?"
         "возможно, имелось в виду `{meant}`?"

@@ -50,6 +50,8 @@ pub use self::open::export::FileRead;
 pub use self::open::files::is_clutter;
 #[doc(hidden)]
 pub use self::open::first_rows::{FirstRows, first_rows};
+#[doc(hidden)]
+pub use self::open::results::{is_result, results_in};
 pub use self::open::roles::{Layout, Roles, Why};
 #[doc(hidden)]
 pub use self::plan::{continued, plan};
@@ -71,6 +73,8 @@ pub use self::request::filters::RowFilter;
 pub use self::request::hints::{Hints, Voters};
 #[doc(hidden)]
 pub use self::request::law::law_toml;
+#[doc(hidden)]
+pub use self::request::levels::Levels;
 pub use self::request::opening::{BYTES, InspectOptions};
 pub use self::request::profiles::Profile;
 #[doc(hidden)]

@@ -9,7 +9,7 @@ use saylau_record::certification::Certification;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::default_out::{is_free_for_draft, is_free_for_folder};
+use crate::default_out::{is_free_for_draft, is_free_for_folder, name_of_sum};
 use crate::drafted_folder::{DraftedFolder, Stamps, place_beside, result_of};
 use crate::election_folder::TOML;
 use crate::history::{History, is_amended};
@@ -119,13 +119,16 @@ impl Given<'_> {
     }
 
     fn of_files(&self) -> Result<(Decided, Reading, Origin), Error> {
-        if !self.settings.elects() {
+        let has_results = self.has_results();
+        if !self.settings.elects() && !has_results {
             return Err(say!(
                 "say what is elected and when, as in --kind president --date 1999-01-10, or name a --rule; an election.toml is certified by naming its folder"
             )
             .into());
         }
-        guards::has_rule_and_day(&self.settings.choices)?;
+        if !has_results {
+            guards::has_rule_and_day(&self.settings.choices)?;
+        }
         let before = Stamps::of_inputs(self);
         let mut planned = self.plan(Purpose::Result, Digests::Wanted)?;
         guards::has_every_day(&planned.plan)?;
@@ -170,6 +173,10 @@ impl Counted {
     pub fn default_out(&self) -> Result<PathBuf, Error> {
         let election = self.decided.election();
         if let Origin::Drafted(first, planned, _) = &self.origin {
+            if planned.plan.has_lower_commissions() {
+                let out = first.with_file_name(name_of_sum(election));
+                return is_free_for_folder(&out, election).map(|()| out);
+            }
             let out = result_beside(&without_endings(first));
             return is_free_for_draft(&out, election, &planned.plan.draft, first).map(|()| out);
         }

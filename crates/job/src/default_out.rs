@@ -8,6 +8,7 @@ use saylau_inspect::Draft;
 use saylau_record::record::{Record, record_at};
 use saylau_tally::election::{Election, Round};
 use saylau_tally::message::say;
+use saylau_tally::text::Language;
 
 use crate::Error;
 use crate::drafted_folder::place_beside;
@@ -34,6 +35,12 @@ pub(crate) fn is_free_for_draft(out: &Path, election: &Election, draft: &Draft, 
             && (former.sources.iter().any(|source| counted.contains(&Path::new(&source.path).file_name()))
                 || names().any(|name| folder.join(name).exists()))
     })
+}
+
+/// The folder for the sum of several results, which cannot be called after any of them.
+pub(crate) fn name_of_sum(election: &Election) -> String {
+    let part = election.part.as_ref().map_or("total", |part| part.get(Language::English));
+    format!("{}-result", part.replace(|sign: char| !sign.is_alphanumeric(), "-"))
 }
 
 fn is_the_same(one: &Election, other: &Election) -> bool {

@@ -32,6 +32,8 @@ pub(crate) enum Holds {
     Controls,
     Corrections,
     Commission,
+    LowerCommissions,
+    Lists,
     /// What another input or an option names.
     Attachment,
 }
@@ -51,7 +53,7 @@ impl Election {
         election.ballots(folder)
     }
 
-    /// Adds a file or a folder with the votes, as ballots or as totals.
+    /// Adds a file or a folder with the votes, as ballots, as totals or as the signed result of a lower commission.
     pub fn ballots(self, input: Input) -> Self {
         self.add(Holds::Votes, input)
     }
@@ -98,6 +100,22 @@ impl Election {
     /// Gives the table of the commission's members, with their roles and public keys.
     pub fn commission(self, input: Input) -> Self {
         self.replace(Holds::Commission, input)
+    }
+
+    /// Certifies only a part of the election, such as a district. The result has its figures, and elects nobody.
+    pub fn part(self, name: &str) -> Self {
+        self.option("part", name)
+    }
+
+    /// Adds a table of the lower commissions as they were published: part, name, role and key. Their signed results are
+    /// then the [votes](Self::ballots), a folder each.
+    pub fn lower_commissions(self, input: Input) -> Self {
+        self.add(Holds::LowerCommissions, input)
+    }
+
+    /// Gives the candidates of the party lists: party, position, name, and `chosen` where the party chooses.
+    pub fn lists(self, input: Input) -> Self {
+        self.replace(Holds::Lists, input)
     }
 
     /// Adds a file that is named elsewhere: a public key in the table of the commission, or the value of an [option](Self::option).

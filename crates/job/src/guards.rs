@@ -54,15 +54,16 @@ pub(crate) fn fit_together(given: &Given) -> Result<(), Error> {
 }
 
 /// Whether all that is said can be added to an election that has its folder. How files are read can only be said of those of a runoff.
-pub(crate) fn adds_to_a_folder(Given { settings, hints, files, .. }: &Given) -> bool {
+pub(crate) fn adds_to_a_folder(given @ Given { settings, hints, files, levels, .. }: &Given) -> bool {
     let Hints { invalid, same, keep, second_date, .. } = hints;
     let reads = settings.tells_of_files()
         || !(invalid.is_empty() && same.is_empty() && keep.is_none() && second_date.is_none())
         || settings.profile.is_some();
-    files.len() == 1
+    (files.len() == 1 || given.adds_results())
+        && levels.lower_commissions.is_empty()
         && settings.choices == settings.of_files()
         && !hints.is_runoff
-        && !(reads && hints.second_round.is_empty())
+        && !(reads && hints.second_round.is_empty() && files.len() == 1)
 }
 
 /// What a person has to say before anybody can be elected.
@@ -193,7 +194,8 @@ pub(crate) fn has_voters_for_its_quorum(given: &Given, plan: &Plan) -> Result<()
     let mut constituencies =
         plan.count.iter().flat_map(|loaded| &loaded.election.contests).flat_map(|contest| &contest.constituencies);
     let has_voters = given.hints.voters.is_some() || constituencies.any(|one| one.entitled.is_some());
-    if has_quorum && plan.are_ballots() && !has_voters && !given.settings.is_provisional {
+    if has_quorum && given.levels.part.is_none() && plan.are_ballots() && !has_voters && !given.settings.is_provisional
+    {
         return Err(say!("the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters").into());
     }
     Ok(())

@@ -1,5 +1,6 @@
 //! Who stood in a constituency, with how many votes, and what the law makes of them.
 
+use saylau_record::deputies;
 use saylau_record::record::Record;
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::{Constituency, Contest};
@@ -63,6 +64,8 @@ impl BallotPaper {
 pub struct Outcome {
     paper: BallotPaper,
     decided: Decided,
+    /// The list and the name of each deputy of a list.
+    deputies: Vec<(Id, String)>,
 }
 
 impl Outcome {
@@ -72,7 +75,14 @@ impl Outcome {
             let sums = record.sums.iter().find(|sums| sums.contest == contest.id);
             all.extend(result.determinations.iter().filter_map(|one| {
                 let paper = BallotPaper::of(contest, contest.constituency(&one.constituency)?, sums);
-                Some(Self { paper, decided: one.outcome.clone() })
+                let mut named = Vec::new();
+                for (list, ..) in paper.options.iter().filter(|_| matches!(one.outcome, Decided::Seats { .. })) {
+                    let note = deputies::of_list(record, (&contest.id, &one.constituency, list));
+                    named.extend(
+                        note.into_iter().flat_map(deputies::named).map(|(_, name)| (list.clone(), name.to_owned())),
+                    );
+                }
+                Some(Self { paper, decided: one.outcome.clone(), deputies: named })
             }));
         }
         all
@@ -98,6 +108,11 @@ impl Outcome {
     pub fn runoff(&self, language: Language) -> Vec<&str> {
         let Decided::Runoff { between } = &self.decided else { return Vec::new() };
         between.iter().map(|id| self.paper.name(id, language)).collect()
+    }
+
+    /// The deputies of the [lists](crate::Election::lists) who are named so far: the list, and the name.
+    pub fn deputies(&self, language: Language) -> Vec<(&str, &str)> {
+        self.deputies.iter().map(|(list, name)| (self.paper.name(list, language), name.as_str())).collect()
     }
 
     /// The lists with the seats that they fill.

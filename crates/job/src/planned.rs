@@ -3,8 +3,9 @@
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};
 use saylau_inspect::{
-    ByProfile, Controls, Decisions, DraftChoices, DraftError, FirstRows, Hints, InspectOptions, Members, Plan, Profile,
-    Purpose, Request, TallyError, View, Voters, continued, first_rows, law_toml, plan, view,
+    ByProfile, Controls, Decisions, DraftChoices, DraftError, FirstRows, Hints, InspectOptions, Levels, Members, Plan,
+    Profile, Purpose, Request, TallyError, View, Voters, continued, first_rows, is_result, law_toml, plan, results_in,
+    view,
 };
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
@@ -44,6 +45,7 @@ pub(crate) struct Given<'e> {
     pub hints: Hints,
     pub decisions: Decisions,
     pub controls: Controls,
+    pub levels: Levels,
     pub members: Option<InputPath>,
     pub edition: Option<&'static Edition>,
 }
@@ -73,7 +75,13 @@ impl Election {
         let (files, members) = (all(Holds::Votes), all(Holds::Commission).pop());
         let edition = settings.law.as_deref().map(edition_named).transpose()?;
         let controls = settings.controls.with_tables(all(Holds::Controls));
-        let given = Given { election: self, settings, store, files, hints, decisions, controls, members, edition };
+        let levels = Levels {
+            part: settings.part.clone(),
+            lower_commissions: all(Holds::LowerCommissions),
+            lists: all(Holds::Lists).pop(),
+        };
+        let given =
+            Given { election: self, settings, store, files, hints, decisions, controls, levels, members, edition };
         guards::fit_together(&given).map(|()| given)
     }
 
@@ -97,7 +105,7 @@ impl Election {
     /// The first rows of the files with votes, but for those that an election's folder has already.
     #[doc(hidden)]
     pub fn first_rows(&self) -> Vec<FirstRows> {
-        let Ok(given) = self.given() else { return Vec::new() };
+        let Some(given) = self.given().ok().filter(|given| !given.has_results()) else { return Vec::new() };
         let files: Vec<InputPath> = given.files.iter().filter(|path| !path.join(TOML).exists()).cloned().collect();
         [&files, &given.hints.second_round].into_iter().flat_map(|round| first_rows(round, &given.look())).collect()
     }
@@ -136,6 +144,18 @@ impl Given<'_> {
             || self.members.is_some()
             || !self.controls.is_empty()
             || self.settings.quorum.is_some()
+            || self.levels != Levels::default()
+            || self.adds_results()
+    }
+
+    /// Whether the votes are signed results, which say themselves what is elected and when.
+    pub(crate) fn has_results(&self) -> bool {
+        !self.levels.lower_commissions.is_empty() || self.files.iter().any(is_result)
+    }
+
+    /// Whether results are named beside one other path, which may be an election's folder.
+    pub(crate) fn adds_results(&self) -> bool {
+        self.files.len() > 1 && self.files.iter().filter(|path| results_in(path).is_empty()).take(2).count() == 1
     }
 
     /// Whether a person says what the columns are, so that no profile is looked for.
@@ -218,6 +238,7 @@ impl Given<'_> {
             digests,
             commission,
             controls: &self.controls,
+            levels: &self.levels,
             quorum: settings.quorum.as_deref(),
             ..request
         }) {

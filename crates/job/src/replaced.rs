@@ -8,6 +8,7 @@ use saylau_record::record::{Record, record_at};
 use saylau_record::signatures;
 use saylau_record::staging::parent;
 use saylau_sheets::input::InputPath;
+use saylau_tally::finding::LaterCode;
 
 use crate::Error;
 use crate::history::{History, Made, State, digests_of, is_amended};
@@ -35,8 +36,9 @@ pub(crate) fn results_near(path: &InputPath) -> Vec<Found> {
 /// earlier one, it was a draft.
 pub(crate) fn in_folder(folder: &InputPath, loaded: &Loaded, is_added_to: bool) -> Result<Option<String>, Error> {
     let corrections = loaded.corrections.as_deref().unwrap_or_default();
+    let has_new_part = is_added_to && has_new_part(folder, loaded)?;
     // Two results that name the same one would be a fork.
-    let goes_on = is_added_to && loaded.replaces.is_some();
+    let goes_on = is_added_to && (loaded.replaces.is_some() || has_new_part);
     if corrections.is_empty() && !goes_on {
         return Ok(None);
     }
@@ -56,9 +58,17 @@ pub(crate) fn in_folder(folder: &InputPath, loaded: &Loaded, is_added_to: bool) 
     }
     let is_touched = |one: &Found| corrections.iter().any(|made| one.record.election.contest(&made.contest).is_some());
     let mut earlier = results.iter().rev().map(|(_, result)| result).filter(|_| seen.is_some_and(|one| !one.is_signed));
-    let signed = earlier.find(|(_, seen)| seen.is_some_and(|one| one.is_signed && is_touched(one)));
+    let signed = earlier.find(|(_, seen)| seen.is_some_and(|one| one.is_signed && (has_new_part || is_touched(one))));
     let record = &signed.map_or(last, |(made, _)| made).record;
     Ok((loaded.replaces.as_ref() != Some(record)).then(|| record.clone()))
+}
+
+/// Whether a lower commission's result is counted that the folder's last result did not have.
+fn has_new_part(folder: &InputPath, loaded: &Loaded) -> Result<bool, Error> {
+    let history = History::of(folder)?;
+    let Some(last) = history.states.iter().rfind(|state| state.result.is_some()) else { return Ok(false) };
+    let rows = loaded.findings.iter().filter(|finding| finding.code == LaterCode::PartFigures.name());
+    Ok(rows.filter_map(|row| row.text("record")).any(|record| last.files.values().all(|known| known != record)))
 }
 
 /// The result of a state: a signed one, else the one that the history names, else any.

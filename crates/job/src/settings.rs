@@ -26,6 +26,7 @@ pub(crate) struct Settings {
     pub is_strict: bool,
     pub profile: Option<String>,
     pub commission_name: Option<String>,
+    pub part: Option<String>,
     /// The attached files that options name.
     pub named: Vec<(Holds, String)>,
     pub law: Option<String>,
@@ -147,6 +148,9 @@ impl Settings {
             "commission" => self.named.push((Holds::Commission, own)),
             "commission-name" => self.commission_name = Some(value.text()?),
 
+            "part" => self.part = Some(Value { option, text: text.trim() }.text()?),
+            "lower-commissions" => self.named.push((Holds::LowerCommissions, own)),
+            "lists" => self.named.push((Holds::Lists, own)),
             "law" => self.law = Some(own),
             "quorum" => self.quorum = Some(value.text()?),
             "expect" if text.contains('=') => self

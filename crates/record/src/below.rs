@@ -48,28 +48,36 @@ impl Below {
     /// Holds a result against what is known of it. `election` says what its definition must be, from the one that it has; the
     /// finding why it does not count.
     pub fn of(given: &Given, election: impl FnOnce(&Election) -> Election) -> Result<Self, Box<Finding>> {
-        let refused = |code: Code| refused(code, given.path);
-        let differs = |code: Code, difference: &Difference| {
-            Err(Box::new(refused(code).with("difference", Value::Text(difference.to_string()))))
-        };
-        let altered = |difference: &Difference| differs(Code::BelowAltered, difference);
-        let record: Record = match reading::read(given.record) {
-            Ok(record) => record,
-            Err(Unread::Later(program)) => {
-                return Err(Box::new(refused(Code::BelowLater).with("program", Value::Text(program))));
-            }
-            Err(Unread::Misfit(misfit)) => return altered(&misfit),
-            Err(Unread::Form(error)) => {
-                return altered(&difference("record.json", "", say!("a record of a result"), error.to_string()));
-            }
-        };
-        if let Some(difference) = json_difference("election", &election(&record.election), &record.election) {
-            return differs(Code::BelowOtherElection, &difference);
+        let record = Self::read(given.path, given.record)?;
+        match json_difference("election", &election(&record.election), &record.election) {
+            Some(difference) => Err(differs(Code::BelowOtherElection, given.path, &difference)),
+            None => Self::of_record(given, &record),
         }
+    }
+
+    /// Reads the record of the result at `path`.
+    #[doc(hidden)]
+    pub fn read(path: &str, record: &[u8]) -> Result<Record, Box<Finding>> {
+        reading::read(record).map_err(|unread| match unread {
+            Unread::Later(program) => Box::new(refused(Code::BelowLater, path).with("program", Value::Text(program))),
+            Unread::Misfit(misfit) => differs(Code::BelowAltered, path, &misfit),
+            Unread::Form(error) => differs(
+                Code::BelowAltered,
+                path,
+                &difference("record.json", "", say!("a record of a result"), error.to_string()),
+            ),
+        })
+    }
+
+    /// Checks all but the election of a record that was [read](Self::read) from `given`.
+    #[doc(hidden)]
+    pub fn of_record(given: &Given, record: &Record) -> Result<Self, Box<Finding>> {
+        let refused = |code: Code| refused(code, given.path);
+        let altered = |difference: &Difference| Err(differs(Code::BelowAltered, given.path, difference));
         let signatures = Signatures::of(given.signatures, given.record, record.commission.as_ref());
         let backing = match Known::Digest(given.commission.to_owned()).backing(&signatures, &record.election) {
             Ok(backing) => backing,
-            Err(difference) => return differs(Code::BelowOtherCommission, &difference),
+            Err(difference) => return Err(differs(Code::BelowOtherCommission, given.path, &difference)),
         };
         if let Some(wrong) = signatures.first_wrong() {
             return altered(&wrong);
@@ -82,9 +90,9 @@ impl Below {
             return Err(Box::new(finding.with("foreign", u64::try_from(foreign).unwrap_or(u64::MAX))));
         }
         if record.digests.results_csv != given.results_csv {
-            return altered(&difference("results.csv", "SHA-256", record.digests.results_csv, given.results_csv));
+            return altered(&difference("results.csv", "SHA-256", &record.digests.results_csv, given.results_csv));
         }
-        if !State::of(&record, None).is_final() {
+        if !State::of(record, None).is_final() {
             return Err(Box::new(refused(Code::BelowNotFinal)));
         }
         if !record.secrecy.merged.is_empty() {
@@ -94,7 +102,7 @@ impl Below {
             path: given.path.to_owned(),
             sha256: digest::sha256(given.record),
             commission: given.commission.to_owned(),
-            replaces: record.replaces,
+            replaces: record.replaces.clone(),
         })
     }
 
@@ -114,4 +122,10 @@ impl Below {
 
 fn refused(code: Code, path: &str) -> Finding {
     Finding::new(code, Severity::Blocking).with("result", Value::Text(path.to_owned()))
+}
+
+/// The finding that the result at `path` is not what it must be.
+#[doc(hidden)]
+pub fn differs(code: Code, path: &str, difference: &Difference) -> Box<Finding> {
+    Box::new(refused(code, path).with("difference", Value::Text(difference.to_string())))
 }

@@ -17,6 +17,7 @@ use crate::reading::PROGRAM;
 use crate::record::Record;
 use crate::secrecy::DEFINITION;
 use crate::signers;
+use crate::{deputies, parts};
 
 /// The first thing in a record that fits nothing else in it, or that no program wrote.
 pub fn misfit(record: &Record) -> Option<Difference> {
@@ -29,6 +30,8 @@ pub fn misfit(record: &Record) -> Option<Difference> {
         .or_else(|| twice(record))
         .or_else(|| contests(record))
         .or_else(|| sums(record))
+        .or_else(|| parts::misfit(record))
+        .or_else(|| deputies::misfit(record))
 }
 
 /// The program is named with its version and with nothing else: what stands there is at the foot of the page.

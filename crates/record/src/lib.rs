@@ -23,6 +23,8 @@ pub mod cell;
 pub mod certification;
 pub mod closeness;
 pub mod corrections;
+#[doc(hidden)]
+pub mod deputies;
 pub mod difference;
 pub mod digest;
 pub mod disclosure;
@@ -35,6 +37,8 @@ pub mod left_behind;
 pub mod mappings;
 #[doc(hidden)]
 pub mod openssh;
+#[doc(hidden)]
+pub mod parts;
 pub mod previous;
 pub mod private_key;
 pub mod proof;

@@ -14,7 +14,7 @@ use saylau_tally::commission::Commission;
 use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::expected::Expected;
-use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
+use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Severity, Source};
 use saylau_tally::law::{self, Certainty, Closeness, ContestResult, Parameter};
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::RecordedDecision;
@@ -48,6 +48,12 @@ pub const ALWAYS_LISTED: [Code; 8] = [
     Code::SecondRoundDay,
     Code::StationsNotStated,
 ];
+
+/// Whether the notes of this code are rows of a table, which a record holds in full.
+#[doc(hidden)]
+pub fn is_table_row(code: &str) -> bool {
+    [LaterCode::PartFigures, LaterCode::ListCandidates, LaterCode::ListDeputies].iter().any(|row| row.name() == code)
+}
 
 /// What was counted, what the law makes of it, and why.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -236,6 +242,12 @@ pub struct Digests {
 }
 
 impl Record {
+    /// The findings of a code that it holds word for word.
+    #[doc(hidden)]
+    pub fn listed(&self, code: &'static str) -> impl Iterator<Item = &Finding> {
+        self.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
+    }
+
     /// The sums of a constituency; nothing where none of its stations is counted.
     pub fn count_of(&self, contest: &Id, constituency: &Id) -> Option<&Count> {
         self.sums.iter().find(|sums| &sums.contest == contest)?.constituencies.get(constituency)

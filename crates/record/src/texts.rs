@@ -1,6 +1,12 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "rows that add up to the totals"
+        "қосындысы қорытындыға тең жолдар"
+        "строки, сумма которых равна итогу"
+    "the names that follow from the lists"
+        "тізімдерден шығатын есімдер"
+        "имена, которые следуют из списков"
     "cannot audit {}: {reason}"
         "{} тексерілмейді: {reason}"
         "проверить {} нельзя: {reason}"

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::{Code, Finding, SetAside, Severity};
+use saylau_tally::finding::{Code, Finding, LaterCode, SetAside, Severity};
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Id;
 
@@ -21,7 +21,7 @@ use saylau_record::record::{Digests, FORMAT, Record, record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
 use saylau_record::write::Written;
-use saylau_record::{digest, rejected_csv, results_csv, tree};
+use saylau_record::{deputies, digest, rejected_csv, results_csv, tree};
 
 /// What the result of an election looks like in a folder.
 pub(crate) static ELECTION: Form = Form {
@@ -63,6 +63,16 @@ impl Documents {
         let mut findings = secrecy::withhold(&findings, &merged);
         let mut told = told(certification, &counts)?;
         told.extend(rare_paths(certification, &sums));
+        if !certification.provisional {
+            told.extend(deputies::notes(
+                certification.election,
+                &certification.edition,
+                certification.results,
+                findings.iter(),
+            ));
+        }
+        // The sum of a part could give away a station that is merged with one of another part.
+        findings.retain(|finding| merged.is_empty() || finding.code != LaterCode::PartFigures.name());
         findings.extend(told.iter().cloned());
         let secrecy = Secrecy { merged, min_ballots: certification.bounds().map(|(_, bound)| bound).collect() };
         let ordered = findings_csv::ordered(&findings, certification.acceptances);
@@ -151,7 +161,7 @@ impl Documents {
         &self.record
     }
 
-    /// The warnings about published rows that tell how somebody voted. They are known only when the rows are.
+    /// The findings that are known only with the result: rows that tell how somebody voted, and the deputies of lists.
     pub fn told(&self) -> &[Finding] {
         &self.told
     }

@@ -13,7 +13,7 @@ use saylau_tally::text::{Id, Language};
 use crate::comparison::ComparedFinding;
 use saylau_record::cell;
 use saylau_record::error::Error;
-use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding};
+use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, is_table_row};
 use saylau_record::secrecy::WITHHELD;
 use saylau_words::{Values, Words};
 
@@ -60,7 +60,10 @@ pub(crate) fn in_short(ordered: &[ListedFinding], rows_set_aside: u64) -> Findin
 
 /// Whether a record holds the finding of this code that stands in this place of the file, 0 for the first.
 fn is_listed(at: usize, code: &str) -> bool {
-    at < LISTED || code == LaterCode::RestsOn.name() || ALWAYS_LISTED.iter().any(|always| always.name() == code)
+    at < LISTED
+        || is_table_row(code)
+        || code == LaterCode::RestsOn.name()
+        || ALWAYS_LISTED.iter().any(|always| always.name() == code)
 }
 
 /// The header of a `findings.csv` and the rows that a record holds, to the byte.

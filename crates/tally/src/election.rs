@@ -113,6 +113,13 @@ impl Contest {
         }
     }
 
+    /// Whether it is of lists by its kind, or of a maslikhat with several seats in a constituency.
+    #[doc(hidden)]
+    pub fn may_have_lists(&self) -> bool {
+        let is_open = matches!(self.kind, ContestKind::Maslikhat { by: None, .. });
+        self.is_of_lists() || (is_open && self.constituencies.iter().any(|one| one.seats > Some(1)))
+    }
+
     /// How marks become rankings, where its rule counts ranked ballots in rounds; nothing under any other rule.
     pub fn ranked_reading(&self) -> Option<Reading> {
         match self.kind {

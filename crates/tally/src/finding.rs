@@ -57,6 +57,22 @@ impl Finding {
         Self { code: code.to_owned(), severity, place: None, contest: None, station: None, values: BTreeMap::new() }
     }
 
+    /// The value of this name, if it is a text or an option.
+    #[doc(hidden)]
+    pub fn text(&self, name: &str) -> Option<&str> {
+        match self.values.get(name)? {
+            Value::Text(text) => Some(text),
+            Value::Option(id) => Some(id.as_str()),
+            _ => None,
+        }
+    }
+
+    /// The value of this name, if it is a number.
+    #[doc(hidden)]
+    pub fn number(&self, name: &str) -> Option<u64> {
+        if let Value::Number(number) = self.values.get(name)? { Some(*number) } else { None }
+    }
+
     /// The same finding at a place.
     #[must_use]
     pub fn at(mut self, place: Place) -> Self {

@@ -84,6 +84,9 @@ codes! {
     MorePresentThanElectors = "more-present-than-electors", TooManyRegions = "too-many-regions",
     TooManyConstituencies = "too-many-constituencies", RunoffLacksStation = "runoff-lacks-station",
     RunoffLacksRegion = "runoff-lacks-region", ControlFigureDiffers = "control-figure-differs", RestsOn = "rests-on",
+    PartMissing = "part-missing", PartRepeated = "part-repeated", PartLacksOption = "part-lacks-option",
+    PartHasFindings = "part-has-findings", PartFigures = "part-figures", StationInTwoParts = "station-in-two-parts",
+    ListCandidates = "list-candidates", ListDeputies = "list-deputies",
 }
 
 impl Code {

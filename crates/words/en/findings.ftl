@@ -530,3 +530,52 @@ finding-below-repeated = The result { $result } is the same as { $other }.
 finding-below-replaced = The result { $result } is replaced by { $other }.
     .heading = Result of a lower commission replaced
     .help = Remove the one that is replaced; the other one counts.
+finding-part-missing = { $vote ->
+        [any] No result of { $part } is counted.
+       *[other] No result of { $part } is counted for “{ $vote }”.
+    }
+    .heading = Part missing
+    .help = Add the result that its commission signed.
+finding-part-repeated = { $part } has two results, { $result } and { $other }, and neither replaces the other.
+    .heading = Two results of one part
+    .help = Ask its commission which one holds, and certify from the results again without the other.
+finding-part-lacks-option = The result of { $part } has no line for { $options }.
+    .heading = Ballot papers of the parts differ
+    .help = If a name is spelt in two ways, add --same SPELLING=NAME. If it had no votes there, the commission may accept this.
+finding-part-has-findings = The result of { $part } was signed with warnings or accepted errors ({ $codes }).
+    .heading = Warnings in the result of a part
+    .help = Read them in the report of that part.
+finding-part-figures = The result of { $part } is counted.
+    .heading = Row of the summary table
+    .help = Compare it with the protocol of that commission.
+finding-station-in-two-parts = Station { $station } is in the results of both { $other } and { $part }.
+    .heading = Station in two parts
+    .help = Have the wrong result corrected. If each part numbers its own stations, add --column station=part,station.
+finding-list-candidates = The list of { $list }: { $names }.
+    .heading = Candidates of a list
+    .help = Compare them with the registered list.
+finding-list-deputies = { $list }, { $seats } { $seats-plural ->
+        [one] seat
+       *[other] seats
+    }. { $basis ->
+        [list-order] The order of the list decides.
+        [party-choice] The party chose its deputies.{ $open-any ->
+        [yes] {" "}{ $open } { $open-plural ->
+        [one] name is
+       *[other] names are
+    } still open.
+       *[no] {""}
+    }
+        [not-chosen] The names are still open: the party has yet to choose.
+        [too-many] The names are still open: more candidates are chosen than there are seats.
+        [not-given] The names are still open: the list was not given.
+       *[not-established] Nobody is named: it is not established whether list order or the party decided under the law of that day.
+    }{ $vacant-any ->
+        [yes] {" "}The list is too short, so { $vacant } { $vacant-plural ->
+        [one] seat stays
+       *[other] seats stay
+    } vacant.
+       *[no] {""}
+    }
+    .heading = Deputies of a list
+    .help = Give every list with --lists. Where the party chooses, write yes in the column “chosen”, once for each seat.

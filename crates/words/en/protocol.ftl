@@ -70,3 +70,9 @@ protocol-annex-reading = { $warnings-any ->
 }
 protocol-law-in-part = Some rules of the Law on Elections of that day are inferred from its other versions.
 protocol-corrected = The decision rests on the corrected figures above.
+parts-title = Summary table
+parts-commission = Lower commission
+parts-total = Total
+seated-title = Deputies of the party lists
+seated-position = Position in the list
+seated-name = Deputy

@@ -55,3 +55,9 @@ protocol-annex-reading = { $warnings-any ->
 }
 protocol-law-in-part = Сайлау туралы заңның сол күнгі кейбір нормалары оның басқа редакциялары бойынша анықталды.
 protocol-corrected = Шешім жоғарыда көрсетілген түзетілген деректерге негізделген.
+parts-title = Жиынтық кесте
+parts-commission = Төменгі комиссия
+parts-total = Барлығы
+seated-title = Партиялық тізімдер бойынша депутаттар
+seated-position = Тізімдегі нөмірі
+seated-name = Депутат

@@ -84,3 +84,9 @@ protocol-annex-reading = { $warnings-any ->
 }
 protocol-law-in-part = Отдельные нормы Закона о выборах на тот день определены по другим его редакциям.
 protocol-corrected = Решение принято с учётом приведённых выше исправлений.
+parts-title = Сводная таблица
+parts-commission = Нижестоящая комиссия
+parts-total = Итого
+seated-title = Депутаты по партийным спискам
+seated-position = Номер в списке
+seated-name = Депутат

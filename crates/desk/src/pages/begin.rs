@@ -31,6 +31,8 @@ pub struct Review<'a> {
     typed: &'a Typed,
     title: &'a str,
     date: String,
+    /// That only a part of the election is counted.
+    part: Option<String>,
     papers: Vec<Paper>,
     stations: &'a [Station],
     in_all: String,
@@ -79,6 +81,7 @@ impl<'a> Review<'a> {
             typed,
             title: definition.election.title.get(language),
             date: definition.election.date.to_string(),
+            part: definition.election.part.as_ref().map(|part| words.about("review-part", part.get(language))),
             papers: papers.collect(),
             stations: &definition.stations,
             in_all: words.with("review-stations", &[&words.figure(stations), &words.figure(voters)]),

@@ -155,10 +155,13 @@ fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &
         return None;
     }
     let (found, all) = (regions(count), regions_on(election.date)?);
+    // A part has only some of the regions. A stored one may have had to accept that, and keeps its finding.
+    let is_accepted = scope.settings.acceptances.iter().any(|(_, one)| one.code == Code::RegionsNotListed);
+    let needs_all = announced_regions.is_none() && (election.part.is_none() || is_accepted);
     let finding = if found.len() > all {
         let names = found.iter().map(|region| region.as_str()).collect::<Vec<_>>().join(", ");
         LaterCode::TooManyRegions.finding(Severity::Blocking).with("names", Value::Text(names))
-    } else if announced_regions.is_none() && (1..all).contains(&found.len()) {
+    } else if needs_all && (1..all).contains(&found.len()) {
         Finding::new(Code::RegionsNotListed, Severity::Blocking)
     } else {
         return None;

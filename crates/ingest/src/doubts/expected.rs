@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
-use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
+use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
@@ -59,12 +59,15 @@ fn expected_in_contest(
     let absent = absent.filter(|station| !counted.contains(station));
     let missing: BTreeSet<MissingStation> = absent.filter_map(|station| missing(scope, contest, station)).collect();
     let regions = open.iter().filter(|finding| finding.code == Code::RegionWithoutStations);
+    // Nobody knows how many stations a missing part has, so it is awaited like a region.
+    let parts = open.iter().filter(|finding| finding.code == LaterCode::PartMissing.name());
     let regions: Vec<Id> = regions
         .filter_map(|finding| match finding.values.get("region") {
             Some(Value::Text(region)) => election.regions.iter().find(|one| one.id.as_str() == region),
             _ => None,
         })
         .map(|region| region.id.clone())
+        .chain(parts.filter_map(|finding| Id::new(finding.text("part")?).ok()))
         .collect();
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let all = number(count.stations.len()).saturating_add(number(missing.len()));

@@ -10,6 +10,7 @@ pub(crate) mod long;
 pub(crate) mod mapping;
 pub(crate) mod marks;
 pub(crate) mod option_columns;
+pub(crate) mod part;
 pub(crate) mod selection;
 pub mod source_rows;
 pub(crate) mod stated_total;

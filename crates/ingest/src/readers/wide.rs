@@ -150,7 +150,7 @@ pub(crate) fn read(
     Ok(())
 }
 
-fn account_columns(
+pub(super) fn account_columns(
     scope: &Scope,
     accounts: Option<&BTreeMap<Account, Vec<Spanned<ColumnName>>>>,
     sheet: &Sheet,
@@ -251,7 +251,7 @@ fn votes(columns: &OptionColumns, empty_is_zero: bool, constituency: &Id, row: &
 }
 
 /// Parses a row's ballot accounts. An account summed from several columns is reported only if all are filled.
-fn accounts(columns: &[(Account, Vec<usize>)], row: &Row) -> Result<Vec<(Account, u64)>, Reason> {
+pub(super) fn accounts(columns: &[(Account, Vec<usize>)], row: &Row) -> Result<Vec<(Account, u64)>, Reason> {
     let mut accounts = Vec::with_capacity(columns.len());
     for (account, columns) in columns {
         let (mut sum, mut complete) = (0_u64, true);
@@ -270,6 +270,6 @@ fn accounts(columns: &[(Account, Vec<usize>)], row: &Row) -> Result<Vec<(Account
     Ok(accounts)
 }
 
-fn number(row: &Row, column: usize, cell: &[u8]) -> Result<u64, Reason> {
+pub(super) fn number(row: &Row, column: usize, cell: &[u8]) -> Result<u64, Reason> {
     row.whole_number(cell).ok_or_else(|| not_a_number(column, cell))
 }

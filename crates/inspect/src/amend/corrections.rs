@@ -156,7 +156,7 @@ fn columns(list: &List) -> Result<[Option<usize>; 9], Error> {
     }
 }
 
-fn is_called(id: &Id, name: &Text, cell: &str) -> bool {
+pub(super) fn is_called(id: &Id, name: &Text, cell: &str) -> bool {
     id.as_str() == cell || Language::ALL.iter().any(|language| match_key(name.get(*language)) == match_key(cell))
 }
 
@@ -197,7 +197,7 @@ fn table(rows: &[&Row]) -> String {
     String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
 }
 
-fn at_row(list: &List, at: usize, kind: ErrorKind, why: Message) -> Error {
+pub(super) fn at_row(list: &List, at: usize, kind: ErrorKind, why: Message) -> Error {
     let text = list.rows[at].join(&char::from(list.dialect.delimiter).to_string());
     let spot = Spot { line: list.lines[at], span: 0..text.len(), text, cell: None };
     Error::new(kind, list.path.display().to_string(), why).spot(spot)

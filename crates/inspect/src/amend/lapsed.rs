@@ -47,9 +47,11 @@ fn warning(text: &Message) -> String {
 }
 
 impl Election<'_> {
-    /// Without `--corrections`, a decision that answers nothing is a mistake, and stays to be refused.
+    /// Without corrections or new results, a decision that answers nothing is a mistake, and stays to be refused.
     pub(super) fn end_lapsed_decisions(&mut self) -> Result<(), TallyError> {
-        let Some(edition) = self.edition().filter(|_| self.request.decisions.corrections.is_some()) else {
+        let is_corrected =
+            self.request.decisions.corrections.is_some() || (self.plan.is_stored && self.request.paths.len() > 1);
+        let Some(edition) = self.edition().filter(|_| is_corrected) else {
             return Ok(());
         };
         let loaded @ Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;

@@ -4,6 +4,7 @@
 //! This works alike for a fresh draft, from ballots or from totals, and for an election stored in a folder. Each step
 //! inspects the count, edits the text, and has the engine recount.
 
+pub(crate) mod below;
 mod candidates;
 mod controls;
 mod corrections;
@@ -11,6 +12,8 @@ mod decisions;
 mod impossible;
 mod joined;
 pub(crate) mod lapsed;
+mod lists;
+mod part;
 pub(crate) mod plan;
 mod runoff;
 mod terms;
@@ -40,6 +43,7 @@ use crate::compile::Open;
 use crate::open::folder;
 use crate::request::Request;
 use crate::request::decisions::Decisions;
+use crate::request::levels::Levels;
 
 /// An election being amended: its plan, the editable `election.toml` and the latest count.
 pub(crate) struct Election<'r> {
@@ -69,6 +73,7 @@ impl<'r> Election<'r> {
         // A draft that cannot be counted yet is still written.
         if plan.count.is_err()
             && request.controls.is_empty()
+            && *request.levels == Levels::default()
             && !request.hints.amend()
             && *request.decisions == Decisions::default()
         {
@@ -80,10 +85,13 @@ impl<'r> Election<'r> {
         }
         let mut election = Self::new(plan, request)?;
         election.enter_commission()?;
+        election.enter_results()?;
         election.enter_amendment()?;
         let left = election.enter_candidates()?;
         election.enter_lone_runoff()?;
         runoff(&mut election)?;
+        election.enter_part()?;
+        election.enter_lists()?;
         election.enter_corrections()?;
         election.enter_voters()?;
         election.enter_withdrawals(&left)?;

@@ -233,7 +233,7 @@ pub(super) fn has_dropped_out(contests: &[Contest], (first, place): (&Id, &Id), 
 }
 
 /// The first of `name`, `name-2`, `name-3`… that is free.
-fn numbered(name: &str, is_free: impl Fn(&str) -> bool) -> String {
+pub(super) fn numbered(name: &str, is_free: impl Fn(&str) -> bool) -> String {
     let later = (2..usize::MAX).map(|number| format!("{name}-{number}"));
     [name.to_owned()].into_iter().chain(later).find(|name| is_free(name)).unwrap_or_default()
 }

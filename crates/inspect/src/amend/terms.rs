@@ -14,7 +14,7 @@ use crate::request::choices::DraftKind;
 use crate::words::has;
 
 /// How the identifier of a term's contest begins.
-const TERM: &str = "term-";
+pub(super) const TERM: &str = "term-";
 
 impl Election<'_> {
     /// Names the only contest after its term.

@@ -112,7 +112,7 @@ pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTab
 }
 
 /// The table whose `id` matches, appended if there is none.
-fn with_id<'t>(tables: &'t mut ArrayOfTables, id: &Id) -> &'t mut Table {
+pub(super) fn with_id<'t>(tables: &'t mut ArrayOfTables, id: &Id) -> &'t mut Table {
     let found = tables.iter().position(|table| text_of(table, "id") == Some(id.as_str()));
     let at = found.unwrap_or_else(|| {
         tables.push(Table::from_iter([("id", id.as_str())]));

@@ -83,6 +83,8 @@ pub struct Signatories {
     pub secretary: String,
     /// The name of the member who is its deputy chair.
     pub deputy: String,
+    /// The part of the election that it certifies; empty for the whole.
+    pub part: String,
 }
 
 /// The header of the register column that puts every station into the single constituency of a maslikhat's list vote.
@@ -103,7 +105,8 @@ impl Beginning {
     /// Like [`Self::files`], but also names the commission and its secretary.
     #[doc(hidden)]
     pub fn files_signed_by(&self, signatories: &Signatories) -> Vec<(String, String)> {
-        let mut toml = self.toml_head();
+        let part = (!signatories.part.is_empty()).then(|| format!("part = {}\n", text(&signatories.part)));
+        let mut toml = part.unwrap_or_default() + &self.toml_head();
         let mut files = Vec::new();
         for (contest, id) in self.contests.iter().zip(self.contest_ids()) {
             let file = format!("protocols-{id}.csv");

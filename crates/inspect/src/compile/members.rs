@@ -42,11 +42,14 @@ impl Members {
     /// Reads a table of members. A key cell holds the line of a `.pub` file, or the name of such a file beside the
     /// table.
     pub fn read(path: &InputPath) -> Result<Self, Error> {
-        let list = List::read(path, &InspectOptions::default())?;
+        Self::of(List::read(path, &InspectOptions::default())?)
+    }
+
+    pub(crate) fn of(list: List) -> Result<Self, Error> {
         let columns = MemberColumns::detect(&list)?;
         let mut all: Vec<Member> = Vec::new();
         for (row, line) in list.rows.iter().zip(&list.lines).skip(usize::from(columns.has_header)) {
-            let member = columns.member(row, path, &all).map_err(|(why, help)| {
+            let member = columns.member(row, &list.path, &all).map_err(|(why, help)| {
                 // Do not show the key cell: it may hold a private key.
                 let text = columns.name(row);
                 list.wrong(why, help).spot(Spot { line: *line, span: 0..text.len(), text, cell: None })

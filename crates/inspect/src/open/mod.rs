@@ -7,6 +7,7 @@ pub(crate) mod folder;
 pub(crate) mod heads;
 pub(crate) mod lists;
 pub(crate) mod register;
+pub(crate) mod results;
 pub(crate) mod roles;
 pub(crate) mod roll;
 pub(crate) mod stations;

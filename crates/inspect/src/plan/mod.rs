@@ -22,6 +22,7 @@ use saylau_sheets::opening::explain;
 use saylau_tally::message::say;
 use tempfile::TempDir;
 
+use crate::amend::below;
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
@@ -39,6 +40,9 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
     let is_kept = matches!(request.purpose, Purpose::Draft | Purpose::Result);
     if is_kept && request.paths.iter().any(is_pipe) {
         return Err(DraftError::StandardInput.into());
+    }
+    if below::are_given(request) {
+        return below::plan(request);
     }
     let mut piped = None;
     let paths = resolve_lone_file(request.paths)?

@@ -7,6 +7,7 @@ pub(crate) mod decisions;
 pub(crate) mod filters;
 pub(crate) mod hints;
 pub(crate) mod law;
+pub(crate) mod levels;
 pub(crate) mod opening;
 pub(crate) mod profiles;
 pub(crate) mod standing;
@@ -24,6 +25,7 @@ use self::controls::Controls;
 use self::decisions::Decisions;
 use self::filters::RowFilter;
 use self::hints::Hints;
+use self::levels::Levels;
 use self::opening::InspectOptions;
 use self::profiles::Profile;
 
@@ -50,6 +52,8 @@ pub struct Request<'a> {
     pub quorum: Option<&'a str>,
     /// The figures that the count must have.
     pub controls: &'a Controls,
+    /// The part, the lower commissions and the party lists.
+    pub levels: &'a Levels,
     /// The workbook sheets to read; all if empty.
     pub sheets: &'a [String],
     /// The `--only` and `--skip` row filters.
@@ -94,7 +98,7 @@ pub enum Purpose {
 impl<'a> Request<'a> {
     /// The tables that options name. They hold no votes, though they may lie among the files that do.
     pub(crate) fn side_tables(&self) -> impl Iterator<Item = InputPath> {
-        self.hints.tables().chain(self.controls.tables.iter().cloned())
+        self.hints.tables().chain(self.controls.tables.iter().cloned()).chain(self.levels.lists.clone())
     }
 
     /// A request to add up the votes in `paths`, with defaults for all other options.
@@ -104,7 +108,8 @@ impl<'a> Request<'a> {
         choices: &DraftChoices,
         options: &Options<'a>,
     ) -> Self {
-        static UNSAID: std::sync::LazyLock<(Hints, Decisions, Controls)> = std::sync::LazyLock::new(Default::default);
+        static UNSAID: std::sync::LazyLock<(Hints, Decisions, Controls, Levels)> =
+            std::sync::LazyLock::new(Default::default);
         let mut choices = choices.clone();
         for (chosen, looked) in [
             (&mut choices.encoding, look.encoding),
@@ -120,6 +125,7 @@ impl<'a> Request<'a> {
             day: choices.date,
             quorum: None,
             controls: &UNSAID.2,
+            levels: &UNSAID.3,
             choices,
             hints: &UNSAID.0,
             decisions: &UNSAID.1,

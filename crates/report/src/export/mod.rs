@@ -37,7 +37,8 @@ static EXPORT: Form = Form {
     name: say!("export"),
     key_file: PACKAGE,
     format: "saylau-export-1",
-    files: &["ballots.csv", PACKAGE, nist::FILE, "options.csv", "votes.csv"],
+    // An export is never checked for all of them, and has the deputies and the parts only if its result does.
+    files: &["ballots.csv", PACKAGE, "deputies.csv", nist::FILE, "options.csv", "parts.csv", "votes.csv"],
     sometimes: Some(rctab::FILES),
     signed: false,
 };

@@ -3,8 +3,13 @@
 
 use csv::{Terminator, Writer, WriterBuilder};
 
+use saylau_record::deputies;
+use saylau_record::parts::PartRow;
+use saylau_record::record::Record;
+use saylau_record::results_csv::heading;
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Contest, Role};
+use saylau_tally::finding::LaterCode;
 use saylau_tally::text::Id;
 
 use crate::export::Source;
@@ -72,7 +77,59 @@ fn place() -> Vec<Column> {
 
 /// All tables, in the order in which a reader needs them.
 pub(super) fn all(source: &Source) -> Result<Vec<Table>, Error> {
-    Ok(vec![votes(source)?, ballots(source)?, options(source)?])
+    let has = |code: LaterCode| source.record.listed(code.name()).next().is_some();
+    let mut tables = vec![votes(source), ballots(source), options(source)];
+    tables.extend(has(LaterCode::PartFigures).then(|| parts(source.record)));
+    tables.extend(has(LaterCode::ListDeputies).then(|| list_deputies(source.record)));
+    tables.into_iter().collect()
+}
+
+/// The columns that say which ballot paper it is.
+fn paper() -> Vec<Column> {
+    place().into_iter().filter(|column| OPTIONS.key.contains(&column.name)).collect()
+}
+
+/// `parts.csv`: the summary table, with a row for each lower commission and figure.
+fn parts(record: &Record) -> Result<Table, Error> {
+    let mut columns = paper();
+    columns.extend([
+        Column::text("part", "parts-commission"),
+        Column::text("figure", "column-figure"),
+        Column::number("number", "column-number"),
+    ]);
+    let (mut sheet, election) = (Sheet::new("parts.csv", &columns)?, &record.election);
+    for PartRow { part, contest, constituency, count, .. } in PartRow::all(record) {
+        let papers = election.contest(contest).into_iter().flat_map(|contest| &contest.constituencies);
+        let options = papers.filter(|paper| paper.id.as_str() == constituency).flat_map(|paper| &paper.options);
+        let mut figures = vec![("stations".to_owned(), count.stations)];
+        figures.extend(count.accounts.iter().map(|(account, figure)| (account.name().to_owned(), figure.sum)));
+        figures.extend(options.map(|option| heading(&option.id)).zip(count.votes));
+        for (figure, number) in figures {
+            sheet.row([election.id.as_str(), contest.as_str(), constituency, part, &figure, &number.to_string()])?;
+        }
+    }
+    let key = &["election", "contest", "constituency", "part", "figure"];
+    Ok(Table { file: "parts.csv", title: "parts-title", columns, key, refers_to: &[], bytes: sheet.bytes()? })
+}
+
+/// `deputies.csv`: a row for each deputy of a list who is named.
+fn list_deputies(record: &Record) -> Result<Table, Error> {
+    let mut columns = paper();
+    columns.extend([
+        Column::text("option", "column-list"),
+        Column::number("position", "seated-position"),
+        Column::text("name", "seated-name"),
+    ]);
+    let mut sheet = Sheet::new("deputies.csv", &columns)?;
+    for note in record.listed(LaterCode::ListDeputies.name()) {
+        let place = [note.contest.as_ref().map(Id::as_str), note.text("paper"), note.text("list")];
+        let [contest, constituency, list] = place.map(Option::unwrap_or_default);
+        for (position, name) in deputies::named(note) {
+            sheet.row([record.election.id.as_str(), contest, constituency, list, position, name])?;
+        }
+    }
+    let (key, bytes) = (&["election", "contest", "constituency", "option", "position"], sheet.bytes()?);
+    Ok(Table { file: "deputies.csv", title: "seated-title", columns, key, refers_to: &[&OPTIONS], bytes })
 }
 
 /// `votes.csv`: a row for each station and option.
@@ -121,8 +178,7 @@ fn ballots(source: &Source) -> Result<Table, Error> {
 /// `options.csv`: what stands on each ballot paper. The same identifier on another paper may be another candidate.
 fn options(source: &Source) -> Result<Table, Error> {
     let bare = |name, is_full| Column { name, title: None, is_number: false, is_full };
-    let mut columns = place();
-    columns.retain(|column| OPTIONS.key.contains(&column.name));
+    let mut columns = paper();
     columns.push(Column::text("option", "column-option"));
     columns.extend([bare("role", true), bare("kk", false), bare("ru", false), bare("en", false)]);
     let mut sheet = Sheet::new("options.csv", &columns)?;
@@ -188,6 +244,11 @@ impl Sheet {
         self.text(station.region.as_ref().map(Id::as_str).unwrap_or_default())?;
         self.text(station.constituency.as_str())?;
         self.text(station.station.as_str())
+    }
+
+    fn row<const N: usize>(&mut self, cells: [&str; N]) -> Result<(), Error> {
+        cells.into_iter().try_for_each(|cell| self.text(cell))?;
+        self.end()
     }
 
     /// Writes a text that no spreadsheet runs.

@@ -26,10 +26,12 @@ use crate::view::closeness::{self, Certain, Near};
 use crate::view::commission::{CommissionView, signs_by_hand};
 use crate::view::contest::{self, ContestView, Decided};
 use crate::view::corrections::CorrectionsView;
+use crate::view::deputies::ListDeputies;
 use crate::view::facts::{self, Fact};
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
 use crate::view::near_bar::Lens;
+use crate::view::parts::PartsTable;
 use crate::view::since::Since;
 use crate::view::status::{self, banner, reasons};
 use crate::view::{palette, rounds, titles};
@@ -96,6 +98,8 @@ struct Part<'a> {
     nearest: Vec<Near>,
     /// What changed since an earlier result.
     since: Option<Since>,
+    deputies: Vec<ListDeputies>,
+    parts: Vec<PartsTable>,
     /// Said in place of the stations until a script opens them; nothing where one row is all there is.
     stations_note: Option<String>,
     /// What is open about the result.
@@ -160,6 +164,8 @@ impl Part<'_> {
         let sections = [
             ("certain", "section-certain", self.certain().is_some()),
             ("1", self.places, one.is_some() && decided.is_none()),
+            ("deputies", "seated-title", !self.deputies.is_empty()),
+            ("parts", "parts-title", !self.parts.is_empty()),
             ("close", "section-close", !self.nearest.is_empty() || self.lens().is_some()),
             ("since", "section-since", self.since.is_some()),
             ("map", "section-regions", one.is_some_and(|one| one.map.is_some() || one.regions.is_some())),
@@ -348,6 +354,8 @@ fn part(
         chamber,
         nearest: closeness::nearest(record, NEAREST, words),
         since: Since::of(record, words),
+        deputies: ListDeputies::all(record, words),
+        parts: PartsTable::all(record, words),
         stations_note: (stations > 1).then(note),
         reasons: reasons(record, words),
         commission: record.commission.as_ref().map(|commission| CommissionView::of(commission, signed, words)),

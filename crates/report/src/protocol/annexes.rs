@@ -11,11 +11,15 @@ use super::blocks::{Block, Column, Section, headed};
 use super::contest::{ContestPart, Race};
 use super::reading;
 use crate::view::contest::{Decided, ballot_order, bar, region_name, share};
+use crate::view::parts::PartsTable;
 use crate::view::regions::{all_ballots, base};
 use crate::view::steps::{self, Sentence, Table};
 
 /// So many regions fit across a sheet.
 const SIDE_BY_SIDE: usize = 3;
+
+/// So many figures of the summary table fit beside the name of a commission.
+const FIGURES_ACROSS: usize = 4;
 
 #[derive(Default)]
 pub(super) struct Annexes {
@@ -27,6 +31,11 @@ pub(super) struct Annexes {
 impl Annexes {
     pub(super) fn of(record: &Record, contests: &[ContestPart], words: &Words) -> Self {
         let mut annexes = Self::default();
+        annexes.add(
+            &words.plain("parts-title"),
+            PartsTable::all(record, words).iter().flat_map(summary).collect(),
+            words,
+        );
         for part in contests {
             let contest = if contests.len() > 1 { format!(" ({})", part.view.title) } else { String::new() };
             if part.has_annex() {
@@ -58,6 +67,17 @@ impl Annexes {
         self.list.push(Block::note(&title));
         self.sections.extend(headed([Block::title(title)], sections));
     }
+}
+
+/// A summary table, cut into as many as fit across a sheet.
+fn summary(table: &PartsTable) -> Vec<Section> {
+    let piece = |from: usize| {
+        let cut = |row: &Vec<String>| row[..1].iter().chain(row[from..].iter().take(FIGURES_ACROSS)).cloned().collect();
+        let head: Vec<String> = cut(&table.head);
+        let columns = [Column::Text].into_iter().chain(head[1..].iter().map(|_| Column::Number)).collect();
+        Section::of([Block::Table { columns, head, rows: table.rows.iter().map(cut).collect() }])
+    };
+    headed(table.place.iter().map(Block::heading), (1..table.head.len()).step_by(FIGURES_ACROSS).map(piece).collect())
 }
 
 /// Every region with every option (Law on Elections, Art. 44(5)), in the order of the election.

@@ -8,6 +8,7 @@ use super::contest::{ContestPart, Race};
 use super::reading::without_advice;
 use crate::terminal::summary;
 use crate::view::chamber::Chamber;
+use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
 use crate::view::{assumed, places, rounds, status};
 
@@ -34,6 +35,7 @@ pub(super) fn sections(
             }
         }
     }
+    blocks.extend(deputies(record, words));
     let mut sections = Vec::new();
     if blocks.iter().map(Block::lines).sum::<usize>() > BESIDE_SIGNATURES {
         sections.push(Section { blocks: std::mem::take(&mut blocks), is_whole: false });
@@ -41,6 +43,16 @@ pub(super) fn sections(
     blocks.extend(in_short(record, words).into_iter().chain(end));
     sections.push(Section { blocks, is_whole: true });
     sections
+}
+
+fn deputies(record: &Record, words: &Words) -> Vec<Block> {
+    let lists = ListDeputies::all(record, words);
+    let mut blocks = Vec::from_iter(lists.first().map(|_| Block::heading(words.plain("seated-title"))));
+    for ListDeputies { said, named } in lists {
+        blocks.push(Block::text(said));
+        blocks.extend(Block::table([(Column::Label, "seated-position"), (Column::Text, "seated-name")], named, words));
+    }
+    blocks
 }
 
 /// The constituencies of a contest in which no later round has been held.

@@ -2,7 +2,7 @@
 
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
-use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_words::{Values, Words, numbers, wording};
@@ -44,7 +44,7 @@ pub(super) fn lines(
             let account = |account| number(round.count.account(account));
             [account(Account::OnList), number(round.ballots()), account(Account::Invalid), round.turnout()]
         });
-        let outcome = round.and_then(|round| in_short(&round, words));
+        let outcome = round.and_then(|round| in_short(&round, contest.constituency(&one.constituency)?, words));
         let outcome = outcome.unwrap_or_else(|| standing::outcome(record, contest, one, words));
         let figures = figures.unwrap_or_default().map(Option::unwrap_or_default);
         [format!("  {}", name.unwrap_or_default())].into_iter().chain(figures).chain([outcome]).collect()
@@ -64,19 +64,21 @@ pub(super) fn lines(
 }
 
 /// The usual outcomes with their votes, and how many were needed; nothing for the others, which take their whole sentence.
-fn in_short(round: &Round, words: &Words) -> Option<String> {
+fn in_short(round: &Round, paper: &Constituency, words: &Words) -> Option<String> {
     let Round { of, names, .. } = round;
     if !round.is_whole || !of.rounds.is_empty() || names.are_answers() || wording::is_won_by_lot(of) {
         return None;
     }
+    let with_votes = |id| Some(format!("{} {}", names.option(id), numbers::whole(round.votes(id)?, words.language())));
     let (said, least) = match &of.outcome {
+        Outcome::Figures => {
+            (paper.options.iter().map(|one| with_votes(&one.id)).collect::<Option<Vec<_>>>()?.join(", "), None)
+        }
         Outcome::Elected { elected } if elected.len() == 1 => {
             let values = Values::default().text("option", names.option(&elected[0]));
             (words.say("text-elected", &values.number("votes", round.votes(&elected[0])?, words)), round.least())
         }
         Outcome::Runoff { between } => {
-            let with_votes =
-                |id| Some(format!("{} {}", names.option(id), numbers::whole(round.votes(id)?, words.language())));
             let options = between.iter().map(with_votes).collect::<Option<Vec<_>>>()?.join(", ");
             (words.say("text-runoff", &Values::default().text("options", options)), round.least())
         }

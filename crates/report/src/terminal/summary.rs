@@ -19,7 +19,9 @@ use crate::terminal::votes::{self, Round};
 use crate::terminal::{constituencies, notes, steps};
 use crate::view::chamber::{Chamber, PartySeats};
 use crate::view::closeness::{self, Certain};
+use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
+use crate::view::parts::PartsTable;
 use crate::view::{accounts, contest, rounds, standing, status, titles};
 
 /// A result in the parts that a terminal shows. No line has a control character.
@@ -52,6 +54,10 @@ impl Summary {
         let headline: Vec<String> = [first + &then].into_iter().chain(stand).collect();
         let mut figures: Vec<Vec<String>> = chamber.iter().filter_map(|chamber| seats(chamber, words)).collect();
         figures.extend(contests(record, steps, words));
+        figures.extend(ListDeputies::all(record, words).into_iter().map(deputies));
+        if steps {
+            figures.extend(PartsTable::all(record, words).into_iter().map(parts));
+        }
         figures.extend(if steps { steps::paragraphs(record, words) } else { Vec::new() });
         let state = State::of(record, signatures);
         let lacks_voters = |contest| accounts::in_all(record, contest).account(Account::OnList).is_none();
@@ -80,6 +86,15 @@ pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, lang
     notes.extend(record.sha256().map(|sha256| format!("SHA-256 {sha256}")));
     let paragraphs = [vec![title, state], headline].into_iter().chain(figures).chain([notes]);
     paragraphs.map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
+}
+
+fn deputies(ListDeputies { said, named }: ListDeputies) -> Vec<String> {
+    [said].into_iter().chain(named.iter().map(|[position, name]| format!("{position:>5}  {name}"))).collect()
+}
+
+fn parts(PartsTable { place, head, rows }: PartsTable) -> Vec<String> {
+    let columns: Vec<Align> = [Align::Left].into_iter().chain(head[1..].iter().map(|_| Align::Right)).collect();
+    place.into_iter().chain(table::lines(&[vec![head], rows].concat(), &columns)).collect()
 }
 
 /// The seats of the parties, where several ballot papers give them.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_record::record::{ALWAYS_LISTED, Record};
+use saylau_record::record::{ALWAYS_LISTED, Record, is_table_row};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
@@ -36,7 +36,9 @@ fn is_fact(finding: &Finding) -> bool {
 /// Whether a finding of this code is told in full wherever a result is shown, and needs no place in a list of findings.
 pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
     severity == Severity::Note
-        && (code == LaterCode::RestsOn.name() || ALWAYS_LISTED.iter().any(|always| always.name() == code))
+        && (code == LaterCode::RestsOn.name()
+            || is_table_row(code)
+            || ALWAYS_LISTED.iter().any(|always| always.name() == code))
 }
 
 /// Whether all notes of a code, of which so many were `found`, stand among the assumptions.
@@ -108,7 +110,12 @@ pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
     let facts = findings.clone().filter(|finding| is_fact(finding));
     let conditions = findings.filter(|finding| finding.code == Code::ReadingAssumed).filter(is_condition);
     let said = |finding| findings_csv::message(finding, Some(&record.election), words);
-    let mut lines: Vec<String> = not_covered(record).chain(conditions.take(FEW)).chain(facts).map(said).collect();
+    let mut parts = BTreeSet::new();
+    let missing = record
+        .listed(LaterCode::PartMissing.name())
+        .filter(|one| !record.provisional && parts.insert(one.text("part")));
+    let mut lines: Vec<String> =
+        missing.chain(not_covered(record)).chain(conditions.take(FEW)).chain(facts).map(said).collect();
     // Both seats of the Senate cover the same regions.
     lines.dedup();
     lines

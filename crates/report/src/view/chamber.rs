@@ -113,6 +113,9 @@ fn same_body(a: &Contest, b: &Contest) -> bool {
 impl Chamber {
     /// The first body of an election that has several seats; nothing where one contest fills it and no seat is known to be a party's.
     pub(crate) fn of(record: &Record, words: &Words) -> Option<Self> {
+        if record.election.part.is_some() {
+            return None;
+        }
         let contests =
             || record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
         let several = |contest: &Contest| {

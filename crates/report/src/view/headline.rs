@@ -49,7 +49,9 @@ impl Headline {
         let body = chamber.filter(|chamber| chamber.is_of_many && chamber.kind != ContestKind::Senate);
         let last: Vec<_> =
             contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
+        let is_whole_part = record.election.part.is_some() && !matches!(State::of(record, None), State::Counting(_));
         let said = match (body, &last[..]) {
+            _ if is_whole_part => Self { first: words.plain("outcome-figures"), ..Self::default() },
             (Some(chamber), _) => of_chamber(record, chamber, words),
             _ if contests.len() > 1 => of_contests(record, &last, words),
             (_, [(contest, determination)]) => of_one(record, contest, determination, words),

@@ -9,7 +9,7 @@ use crate::findings_csv;
 use crate::view::assumed;
 use crate::view::mappings::MappingsView;
 use crate::view::titles::place;
-use saylau_record::record::{FindingsRecord, Record};
+use saylau_record::record::{FindingsRecord, Record, is_table_row};
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, numbers};
 
@@ -189,7 +189,12 @@ fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &W
             accepted: listed.accepted,
         }
     };
-    findings.listed.iter().map(row).collect()
+    findings
+        .listed
+        .iter()
+        .filter(|one| one.finding.severity != Severity::Note || !is_table_row(&one.finding.code))
+        .map(row)
+        .collect()
 }
 
 fn acceptances(record: &Record, words: &Words) -> Vec<AcceptanceRow> {

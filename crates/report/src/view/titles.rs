@@ -132,3 +132,8 @@ pub(crate) fn place(election: &Election, contest: &Contest, id: &Id, words: &Wor
     }
     round(election, contest, words).map_or(name.clone(), |round| format!("{name}, {round}"))
 }
+
+/// Every ballot paper of an election, with its contest.
+pub(crate) fn papers(election: &Election) -> impl Iterator<Item = (&Contest, &Constituency)> {
+    election.contests.iter().flat_map(|contest| contest.constituencies.iter().map(move |paper| (contest, paper)))
+}

@@ -20,7 +20,7 @@ function readFindings({ files }) {
 
 const ALWAYS_LISTED = [
   "ballot-paper-assumed", "ballots-not-numbered", "constituencies-not-all", "law-not-available", "reading-assumed", "rule-not-available", "second-round-day", "stations-not-stated",
-  "rests-on",
+  "rests-on", "list-candidates", "list-deputies", "part-figures",
 ];
 
 function checkFindings(result) {

@@ -11,6 +11,8 @@ pub mod citation;
 mod custom;
 mod decide;
 mod decisive;
+#[doc(hidden)]
+pub mod deputies;
 mod edition;
 mod effect;
 mod entitled;

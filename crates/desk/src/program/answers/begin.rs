@@ -25,10 +25,15 @@ fn seats(form: &Typed, number: usize) -> Option<u64> {
     form.get(&format!("seats{number}")).trim().parse().ok().filter(|seats| (1..1000).contains(seats))
 }
 
-/// The name of the commission, and who of its members are the secretary and the deputy chair.
+/// The name and the part of the commission, and who of its members are the secretary and the deputy chair.
 pub fn signatories(form: &Typed) -> Signatories {
     let field = |name| form.get(name).trim().to_owned();
-    Signatories { commission: field("commission-name"), secretary: field("secretary"), deputy: field("deputy") }
+    Signatories {
+        commission: field("commission-name"),
+        secretary: field("secretary"),
+        deputy: field("deputy"),
+        part: field("part"),
+    }
 }
 
 /// The rows of a pasted text with the numbers of their lines: cells behind each other by `;` or, out of a table, by a tab.

@@ -81,7 +81,7 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
     let mut plan = Plan::new(Draft { toml, files, ..Draft::default() }, loaded);
     plan.is_stored = true;
     let paths = request.hints.second_round.clone();
-    let second = (!paths.is_empty()).then(|| Part { paths, ..Part::default() });
+    let second = (!paths.is_empty() && !plan.has_lower_commissions()).then(|| Part { paths, ..Part::default() });
     let mut reader = PartReader { request, is_split: false, parts: 0, unmet: BTreeMap::new() };
     Election::amended(plan, request, |election| reader.runoff(election, second))
 }

@@ -1,0 +1,141 @@
+//! Opens the result of a lower commission, and holds it against the commission that was published.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use jiff::civil::Date;
+use saylau_definition::{ElectionFile, LowerCommission};
+use saylau_record::below::{Below, Given, differs};
+use saylau_record::difference::difference;
+use saylau_record::record::Record;
+use saylau_record::signatures::{FOLDER, SignatureFiles};
+use saylau_record::signers::commission_sha256;
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::folder::{Bytes, Folder};
+use saylau_tally::election::Contest;
+use saylau_tally::finding::{Code, Finding, Source};
+use saylau_tally::message::ToMessage;
+use saylau_tally::outcome::Value;
+use saylau_tally::text::Language;
+use toml::Spanned;
+
+use crate::doubts::invalid;
+use crate::load::source;
+
+/// What the level above needs of a result.
+pub struct ResultFiles {
+    path: String,
+    record: Bytes,
+    results_sha256: String,
+    signatures: SignatureFiles,
+}
+
+impl ResultFiles {
+    /// Reads the result at `path` in a folder.
+    pub fn open(folder: &Folder, path: &str) -> Result<Self, Error> {
+        let read = |name: &str| folder.read(&format!("{path}/{name}"));
+        let (record, results_sha256) = (read("record.json")?, read("results.csv")?.sha256);
+        let lies = folder.input(&record.path)?;
+        let signatures = if lies.is_on_disk() {
+            SignatureFiles::read(lies.parent().unwrap_or(Path::new("")))
+                .map_err(|error| Error::new(ErrorKind::Setting, path, error.to_message()))?
+        } else {
+            let names = folder.matching(&format!("{path}/{FOLDER}/*")).unwrap_or_default();
+            let files = names.iter().map(|name| folder.read(name)).collect::<Result<Vec<_>, _>>()?;
+            let contents = files.iter().filter_map(|file| Some((file.path.rsplit_once('/')?.1, &file.content[..])));
+            SignatureFiles::of_files(contents)
+        };
+        Ok(Self { path: path.to_owned(), record, results_sha256, signatures })
+    }
+
+    /// Reads the `result` that `election.toml` names, and adds its record to the `sources`.
+    pub(super) fn named(
+        folder: &Folder,
+        file: &ElectionFile,
+        result: &Spanned<String>,
+        sources: &mut Vec<Source>,
+    ) -> Result<Self, Error> {
+        let files = Self::open(folder, result.get_ref().trim_end_matches('/'))
+            .map_err(|error| error.spot_in(file, result.span()))?;
+        if sources.iter().all(|other| other.path != files.record.path) {
+            sources.push(source(&files.record, 0, 0));
+        }
+        Ok(files)
+    }
+
+    pub(super) fn given<'g>(&'g self, commission: &'g str) -> Given<'g> {
+        let Self { path, record, results_sha256, signatures } = self;
+        Given { path, record: &record.content, results_csv: results_sha256, signatures, commission }
+    }
+
+    /// Parses the record.
+    pub fn read(self) -> Result<Received, Box<Finding>> {
+        Ok(Received { record: Below::read(&self.path, &self.record.content)?, files: self })
+    }
+}
+
+/// A result that can be read. Nothing in it is to be believed before it is [checked](Self::check).
+pub struct Received {
+    /// Its record.
+    pub record: Record,
+    files: ResultFiles,
+}
+
+impl Received {
+    /// The SHA-256 digest of its record.
+    pub fn sha256(&self) -> &str {
+        &self.files.record.sha256
+    }
+
+    pub(super) fn results_sha256(&self) -> &str {
+        &self.files.results_sha256
+    }
+
+    /// The name of its part.
+    pub fn part(&self) -> Option<&str> {
+        self.record.election.part.as_ref().map(|part| part.get(Language::English))
+    }
+
+    /// The day on which one of its contests was held.
+    pub fn day(&self, contest: &Contest) -> Date {
+        let mut days = self.record.listed(Code::SecondRoundDay.name());
+        match days.find(|day| day.contest.as_ref() == Some(&contest.id)).and_then(|day| day.values.get("date")) {
+            Some(Value::Date(day)) => *day,
+            _ => self.record.election.date,
+        }
+    }
+
+    /// Whether it assumes of some stations of a contest that they had no invalid ballots.
+    pub fn assumes_no_invalid(&self, contest: &Contest) -> bool {
+        let mut notes = self.record.listed(Code::ReadingAssumed.name());
+        notes.any(|note| note.contest.as_ref() == Some(&contest.id) && invalid::is_note(note))
+    }
+
+    /// Checks that it is final, and that enough members of this commission signed exactly it.
+    pub fn check(&self, published: &LowerCommission) -> Result<Below, Box<Finding>> {
+        let (code, own) = (Code::BelowOtherCommission, self.record.commission.as_ref());
+        let members = own.map_or(&[][..], |own| &own.members);
+        if members.len() != published.members {
+            return Err(self.differs(code, "commission.members", published.members, members.len()));
+        }
+        let keys: BTreeSet<&str> = members.iter().filter_map(|member| member.key.as_deref()).collect();
+        let known: BTreeSet<&str> = published.keys.iter().map(String::as_str).collect();
+        if keys != known {
+            let [lacking, strange] =
+                [known.difference(&keys).next(), keys.difference(&known).next()].map(|key| *key.unwrap_or(&"–"));
+            return Err(self.differs(code, "commission.members.key", lacking, strange));
+        }
+        let digest = own.and_then(|own| commission_sha256(own).ok()).unwrap_or_default();
+        Below::of_record(&self.files.given(&digest), &self.record)
+    }
+
+    pub(super) fn differs(
+        &self,
+        code: Code,
+        at: &str,
+        expected: impl ToMessage,
+        found: impl ToMessage,
+    ) -> Box<Finding> {
+        differs(code, &self.files.path, &difference("record.json", at, expected, found))
+    }
+}

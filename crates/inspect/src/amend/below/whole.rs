@@ -1,0 +1,316 @@
+//! Puts the contests and ballot papers of the parts together. What is matched here is written into each `[[below]]`,
+//! and the count checks it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::civil::Date;
+use saylau_ingest::below::{Received, is_same_vote, is_unnamed};
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Party, Region, Role, Round};
+use saylau_tally::finding::Code;
+use saylau_tally::message::{Message, say};
+use saylau_tally::text::{Id, Language, Text};
+
+use crate::amend::candidates::name;
+use crate::amend::is_second;
+use crate::amend::runoff::numbered;
+use crate::amend::terms::TERM;
+use crate::ask::error::DraftError;
+use crate::ask::{Answer, Argument};
+use crate::request::hints::Hints;
+use crate::words::choices::can_be_id;
+use crate::words::match_key;
+
+/// The election that the results so far are parts of.
+pub(super) struct Whole<'r> {
+    pub election: Election,
+    /// The day of each runoff.
+    pub days: BTreeMap<Id, Date>,
+    /// The contests of which a part assumes that it has all its stations.
+    pub assume_stations: BTreeSet<Id>,
+    /// The contests of which a part assumes that no ballots were invalid.
+    pub assume_no_invalid: BTreeSet<Id>,
+    pub warnings: Vec<Message>,
+    hints: &'r Hints,
+    is_stored: bool,
+}
+
+/// What a part calls otherwise than the whole does.
+#[derive(Default)]
+pub(super) struct Renamed {
+    pub contests: BTreeMap<String, String>,
+    pub names: BTreeMap<String, String>,
+}
+
+/// A name after `--same`.
+pub(super) fn respelt<'n>(name: &'n str, same: &'n [(String, String)]) -> &'n str {
+    same.iter().find(|(written, _)| is_alike(written, name)).map_or(name, |(_, meant)| meant)
+}
+
+pub(super) fn is_alike(one: &str, other: &str) -> bool {
+    one == other || (match_key(one) == match_key(other) && !match_key(one).is_empty())
+}
+
+fn free_id<'i>(wanted: &Id, taken: &(impl Iterator<Item = &'i Id> + Clone)) -> Id {
+    Id::new(numbered(wanted.as_str(), |id| taken.clone().all(|other| other.as_str() != id)))
+        .unwrap_or_else(|_| wanted.clone())
+}
+
+impl<'r> Whole<'r> {
+    pub(super) fn new(election: Election, days: BTreeMap<Id, Date>, hints: &'r Hints) -> Self {
+        let (assume_stations, assume_no_invalid, warnings) = Default::default();
+        Self {
+            is_stored: !election.contests.is_empty(),
+            election,
+            days,
+            assume_stations,
+            assume_no_invalid,
+            warnings,
+            hints,
+        }
+    }
+
+    /// Adds what a result has. A contest of another day is left out, for the count to refuse.
+    pub(super) fn add(
+        &mut self,
+        received: &Received,
+        is_runoff: bool,
+        renamed: &mut Renamed,
+    ) -> Result<(), DraftError> {
+        let part = &received.record.election;
+        for region in &part.regions {
+            let id = self.place(
+                &region.id,
+                self.election.regions.iter().map(|one| &one.id),
+                part.regions.iter().map(|one| &one.id),
+            );
+            renamed.names.insert(region.id.to_string(), id.to_string());
+            if self.election.regions.iter().all(|known| known.id != id) {
+                self.election.regions.push(Region { id, ..region.clone() });
+            }
+        }
+        let is_runoff = is_runoff && !part.contests.iter().any(is_second);
+        let (seconds, firsts): (Vec<_>, Vec<_>) = part.contests.iter().partition(|one| is_runoff || is_second(one));
+        for (theirs, is_runoff) in
+            firsts.into_iter().map(|one| (one, false)).chain(seconds.into_iter().map(|one| (one, true)))
+        {
+            let Some(at) = self.contest(received, theirs, is_runoff, renamed) else { continue };
+            let ours = &mut self.election.contests[at];
+            // Where the parts disagree, the commission above is asked.
+            if let ContestKind::Referendum { amends_constitution: theirs @ Some(_), .. } = theirs.kind
+                && let ContestKind::Referendum { amends_constitution: own, .. } = &mut ours.kind
+            {
+                *own = own.filter(|_| *own == theirs);
+            }
+            renamed.contests.insert(theirs.id.to_string(), ours.id.to_string());
+            self.assume_stations
+                .extend(received.record.listed(Code::StationsNotStated.name()).map(|_| ours.id.clone()));
+            self.assume_no_invalid.extend(received.assumes_no_invalid(theirs).then(|| ours.id.clone()));
+            for paper in &theirs.constituencies {
+                self.add_paper(at, received, (theirs, paper), renamed)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The identifier of a place among those `known`. Two that a part tells apart stay apart.
+    fn place<'i>(
+        &self,
+        id: &Id,
+        mut known: impl Iterator<Item = &'i Id>,
+        siblings: impl Iterator<Item = &'i Id>,
+    ) -> Id {
+        let name = respelt(id.as_str(), &self.hints.same);
+        let is_clear = siblings.filter(|other| is_alike(other.as_str(), id.as_str())).count() == 1;
+        let found = known.find(|known| is_clear && is_alike(known.as_str(), name));
+        found.cloned().or_else(|| Id::new(name).ok()).unwrap_or_else(|| id.clone())
+    }
+
+    /// The index of a part's contest, which is added if it is new.
+    fn contest(&mut self, received: &Received, theirs: &Contest, is_runoff: bool, renamed: &Renamed) -> Option<usize> {
+        let day = received.day(theirs);
+        let known = match theirs.first_round() {
+            Some(first) => {
+                let first = renamed.contests.get(first.as_str())?;
+                self.election.contests.iter().position(|own| own.id.as_str() == first)
+            }
+            None => self.counterpart(received, theirs),
+        };
+        let contests = &mut self.election.contests;
+        let mut new = Contest { constituencies: Vec::new(), ..theirs.clone() };
+        if let Some(first) = known.map(|at| &contests[at]).filter(|first| is_runoff && !is_second(first)) {
+            let day = self.hints.second_date.unwrap_or(day).max(self.election.date);
+            let is_it = |own: &Contest| own.first_round() == Some(&first.id) && self.days.get(&own.id) == Some(&day);
+            if let Some(at) = contests.iter().position(is_it) {
+                return Some(at);
+            }
+            new.id = free_id(&first.id, &contests.iter().map(|own| &own.id));
+            (new.kind, new.round) =
+                (first.kind.clone(), Round::Second { follows: first.id.clone(), dropped_out: Vec::new() });
+            self.days.insert(new.id.clone(), day);
+        } else if day != self.election.date {
+            return None;
+        } else if known.is_some() {
+            return known;
+        } else {
+            new.id = free_id(&theirs.id, &contests.iter().map(|own| &own.id));
+            if let Round::Second { follows, .. } = &mut new.round {
+                *follows = new.id.clone();
+            }
+        }
+        if theirs.title == Text::same(theirs.id.as_str()) && is_runoff {
+            new.title = Text::same(new.id.as_str());
+        }
+        contests.push(new);
+        Some(contests.len() - 1)
+    }
+
+    /// Finds a contest that follows no other: by its title, or as the only one of its kind on both sides.
+    fn counterpart(&mut self, received: &Received, theirs: &Contest) -> Option<usize> {
+        let title = |one: &Contest| one.title.get(Language::English).to_owned();
+        let is_like = |one: &Contest| {
+            let is_term =
+                [one, theirs].iter().any(|one| one.kind == ContestKind::Senate && one.id.as_str().starts_with(TERM));
+            one.first_round().is_none() && is_same_vote(one, theirs) && (!is_term || one.id == theirs.id)
+        };
+        let has_title = |one: &Contest| is_alike(&title(one), &title(theirs));
+        let is_twin = |one: &Contest| has_title(one) && one.id == theirs.id;
+        // A runoff gives the first round another title.
+        let has_id = |one: &Contest| one.id == theirs.id && matches!(one.kind, ContestKind::Custom(_));
+        let ways: [&dyn Fn(&Contest) -> bool; 4] = [&is_twin, &has_title, &has_id, &|_| true];
+        let (at, ours) = ways.into_iter().find_map(|fits| {
+            let is_alone =
+                received.record.election.contests.iter().filter(|one| is_like(one) && fits(one)).count() == 1;
+            let mut found = self.election.contests.iter().enumerate().filter(|(_, one)| is_like(one) && fits(one));
+            found.next().filter(|_| is_alone && found.next().is_none())
+        })?;
+        // Candidates show whether two contests are one. Yes and no do not.
+        if !has_title(ours) && theirs.constituencies.iter().flat_map(|paper| &paper.options).all(is_unnamed) {
+            self.warnings.push(say!(
+                "“{}” and “{}” are added up as one question; check that they are",
+                title(ours),
+                title(theirs)
+            ));
+        }
+        Some(at)
+    }
+
+    fn add_paper(
+        &mut self,
+        at: usize,
+        received: &Received,
+        (contest, theirs): (&Contest, &Constituency),
+        renamed: &mut Renamed,
+    ) -> Result<(), DraftError> {
+        let ours = &self.election.contests[at];
+        let first = ours.first_round().and_then(|first| self.election.contest(first));
+        let known = first.unwrap_or(ours).constituencies.iter().map(|one| &one.id);
+        let id = self.place(&theirs.id, known, contest.constituencies.iter().map(|one| &one.id));
+        renamed.names.insert(theirs.id.to_string(), id.to_string());
+        let region =
+            theirs.region.as_ref().and_then(|region| Id::new(renamed.names.get(region.as_str())?.as_str()).ok());
+        let earlier = first.and_then(|first| first.constituency(&id)).map(|paper| paper.options.clone());
+        let mut paper = ours.constituency(&id).cloned().unwrap_or_else(|| {
+            let name = if id == theirs.id { theirs.name.clone() } else { Text::same(id.as_str()) };
+            Constituency { id, name, region: region.clone(), seats: theirs.seats, entitled: None, options: Vec::new() }
+        });
+        paper.region.take_if(|own| region.as_ref() != Some(own));
+        let votes = received.record.count_of(&contest.id, &theirs.id).map_or(&[][..], |count| &count.votes);
+        // A table may keep a column of zeros for whoever did not reach the runoff.
+        let has_idle = earlier.is_some() && theirs.options.iter().filter(|one| !is_unnamed(one)).count() > 2;
+        let earlier = earlier.unwrap_or_default();
+        for (_, option) in theirs
+            .options
+            .iter()
+            .enumerate()
+            .filter(|(at, one)| !has_idle || is_unnamed(one) || votes.get(*at) > Some(&0))
+        {
+            let has_namesake =
+                theirs.options.iter().any(|other| other.id != option.id && is_alike(name(other), name(option)));
+            let mut new = self.option(option, &received.record.election);
+            let is_it = |own: &BallotOption| match (is_unnamed(&new), has_namesake) {
+                (true, _) => own.role == new.role,
+                (false, true) => own.id == new.id && own.name == new.name,
+                (false, false) => Language::ALL.iter().any(|language| is_alike(own.name.get(*language), name(&new))),
+            };
+            let own = if let Some(own) = paper.options.iter().position(is_it) {
+                self.agree(&mut paper.options[own], &new, received)?;
+                own
+            } else {
+                match earlier.iter().find(|own| is_it(own)) {
+                    Some(known) => new = known.clone(),
+                    None => new.id = free_id(&new.id, &paper.options.iter().chain(&earlier).map(|own| &own.id)),
+                }
+                paper.options.push(new);
+                paper.options.len() - 1
+            };
+            renamed.names.insert(name(option).to_owned(), name(&paper.options[own]).to_owned());
+        }
+        let papers = &mut self.election.contests[at].constituencies;
+        if let Some(known) = papers.iter_mut().find(|known| known.id == paper.id) {
+            *known = paper;
+        } else {
+            self.warnings.extend(papers.iter().find_map(|known| twin_warning(known, &paper, contest)));
+            papers.push(paper);
+        }
+        Ok(())
+    }
+
+    /// A part's option with its name and its party as the whole has them.
+    fn option(&mut self, theirs: &BallotOption, part: &Election) -> BallotOption {
+        let (mut option, meant) = (theirs.clone(), respelt(name(theirs), &self.hints.same));
+        if meant != name(theirs) {
+            option.name = Text::same(meant);
+            option.id = Id::new(meant).ok().filter(|_| can_be_id(meant)).unwrap_or(option.id);
+        }
+        option.party = part.party_of(theirs).map(|party| {
+            let (written, parties) = (party.name.get(Language::English), &mut self.election.parties);
+            let meant = respelt(written, &self.hints.same);
+            if let Some(known) = parties.iter().find(|known| is_alike(known.name.get(Language::English), meant)) {
+                return known.id.clone();
+            }
+            let id = free_id(&party.id, &parties.iter().map(|known| &known.id));
+            let name = if meant == written { party.name.clone() } else { Text::same(meant) };
+            parties.push(Party { id: id.clone(), name, color: party.color.clone() });
+            id
+        });
+        option
+    }
+
+    /// Takes over what a part knows of an option. Where parts contradict each other, `--candidates` decides.
+    fn agree(&self, own: &mut BallotOption, theirs: &BallotOption, received: &Received) -> Result<(), DraftError> {
+        let differ = |one: Option<u64>, other: Option<u64>| one.zip(other).is_some_and(|(one, other)| one != other);
+        let is_settled = self.is_stored && own.role == Role::Withdrawn;
+        own.party = own.party.take().or_else(|| theirs.party.clone());
+        if (own.role == theirs.role || is_settled)
+            && !differ(own.registered, theirs.registered)
+            && !differ(own.candidates, theirs.candidates)
+        {
+            (own.registered, own.candidates) =
+                (own.registered.or(theirs.registered), own.candidates.or(theirs.candidates));
+        } else if self.hints.candidates.is_some() {
+            (own.role, own.registered, own.candidates) = (Role::Contender, None, None);
+        } else {
+            let question = say!(
+                "The parts disagree on the withdrawal, the registration or the list of “{}”. What holds?",
+                name(own)
+            );
+            let answer = Answer::new([Argument::new("candidates", "FILE")], say!("what this table says"));
+            return Err(DraftError::ask(received.part().unwrap_or_default().to_owned(), question, [answer]));
+        }
+        Ok(())
+    }
+}
+
+/// One constituency under two names would elect twice.
+fn twin_warning(known: &Constituency, new: &Constituency, of_part: &Contest) -> Option<Message> {
+    let is_known =
+        |one: &&BallotOption| !is_unnamed(one) && known.options.iter().any(|other| is_alike(name(one), name(other)));
+    (of_part.constituency(&known.id).is_none() && new.options.iter().filter(is_known).count() > 1).then(|| {
+        let same = Argument::same(new.id.as_str(), known.id.as_str());
+        say!(
+            "the same names stand in “{}” and “{}”, which are decided apart; if they are one constituency, add {same}",
+            known.id,
+            new.id
+        )
+    })
+}

@@ -1,0 +1,38 @@
+//! Who takes the seats of each party list.
+
+use saylau_record::deputies;
+use saylau_record::record::Record;
+use saylau_tally::text::visible;
+use saylau_words::Words;
+
+use crate::findings_csv;
+use crate::view::titles;
+
+/// A list with seats.
+pub(crate) struct ListDeputies {
+    /// The list, its seats, and what decides who takes them.
+    pub(crate) said: String,
+    /// The position and the name of each deputy.
+    pub(crate) named: Vec<[String; 2]>,
+}
+
+impl ListDeputies {
+    pub(crate) fn all(record: &Record, words: &Words) -> Vec<Self> {
+        let (election, mut all) = (&record.election, Vec::new());
+        let are_several = titles::papers(election).filter(|(contest, _)| contest.may_have_lists()).count() > 1;
+        for (contest, paper) in titles::papers(election).filter(|(contest, _)| contest.may_have_lists()) {
+            for note in
+                paper.options.iter().filter_map(|list| deputies::of_list(record, (&contest.id, &paper.id, &list.id)))
+            {
+                let place = are_several.then(|| titles::place(election, contest, &paper.id, words) + ". ");
+                let named = deputies::named(note)
+                    .map(|(position, name)| [position, name].map(|text| visible(text).into_owned()));
+                all.push(Self {
+                    said: place.unwrap_or_default() + &findings_csv::message(note, Some(election), words),
+                    named: named.collect(),
+                });
+            }
+        }
+        all
+    }
+}

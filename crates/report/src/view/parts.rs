@@ -1,0 +1,57 @@
+//! The summary table: a row for each lower commission, and the total.
+
+use saylau_record::parts::PartRow;
+use saylau_record::record::Record;
+use saylau_tally::count::{Account, Count};
+use saylau_tally::election::{Constituency, Contest};
+use saylau_tally::text::visible;
+use saylau_words::{Words, numbers};
+
+use crate::view::{accounts, assumed, titles};
+
+/// The summary table of one ballot paper.
+pub(crate) struct PartsTable {
+    /// The contest and the constituency, where the election has several.
+    pub(crate) place: Option<String>,
+    pub(crate) head: Vec<String>,
+    /// Each begins with a name and ends with the votes. The total comes last.
+    pub(crate) rows: Vec<Vec<String>>,
+}
+
+impl PartsTable {
+    pub(crate) fn all(record: &Record, words: &Words) -> Vec<Self> {
+        let parts: Vec<PartRow> = PartRow::all(record).collect();
+        titles::papers(&record.election)
+            .filter_map(|(contest, paper)| Self::of(record, contest, paper, &parts, words))
+            .collect()
+    }
+
+    fn of(record: &Record, contest: &Contest, paper: &Constituency, parts: &[PartRow], words: &Words) -> Option<Self> {
+        let own = parts.iter().filter(|row| *row.contest == contest.id && row.constituency == paper.id.as_str());
+        let mut counts: Vec<(String, &Count)> = own.map(|row| (visible(row.part).into_owned(), &row.count)).collect();
+        if counts.is_empty() {
+            return None;
+        }
+        let total = record.count_of(&contest.id, &paper.id)?;
+        counts.push((words.plain("parts-total"), total));
+        // A commission signs nothing that was only assumed.
+        let is_assumed =
+            |account| matches!(account, Account::Invalid | Account::InBoxes) && assumed::lacks_invalid(record, contest);
+        let mut lines = accounts::rows(contest, total, words);
+        lines.retain(|line| !is_assumed(line.account));
+        let row = |(name, count): (String, &Count)| {
+            let accounts = lines.iter().map(|line| count.account(line.account));
+            let figures =
+                [Some(count.stations)].into_iter().chain(accounts).chain(count.votes.iter().copied().map(Some));
+            let cells =
+                figures.map(|figure| figure.map_or("–".to_owned(), |sum| numbers::whole(sum, words.language())));
+            [name].into_iter().chain(cells).collect()
+        };
+        let mut head = vec![words.plain("parts-commission"), words.plain("column-stations")];
+        head.extend(lines.iter().map(|line| line.name.clone()));
+        head.extend(paper.options.iter().map(|option| option.name.get(words.language()).to_owned()));
+        let election = &record.election;
+        let place = titles::papers(election).nth(1).map(|_| titles::place(election, contest, &paper.id, words));
+        Some(Self { place, head, rows: counts.into_iter().map(row).collect() })
+    }
+}

@@ -1,0 +1,355 @@
+//! From the stations of the districts to the result of the nation, with no `election.toml` written by hand.
+
+use std::fs;
+
+use saylau::{Election, Files, Input, Language};
+use saylau_record::private_key::PrivateKey;
+use saylau_record::record::{Record, record_at};
+use serde_json::Value;
+
+use super::{Desk, numbered, outcome};
+use crate::program::fixtures;
+
+const PRESIDENT: &str = "--kind president --date 2005-12-04";
+const HEADER: &str = "station,on_list,invalid,Ash,Elm,Fir\n";
+const BOTH: &str = "A B --lower-commissions lower";
+const KEYS: [&str; 4] = ["aigul", "bolat", "daniyar", "zhanar"];
+
+impl Desk {
+    /// Publishes the commission of a part in a folder. Returns the options with which it signs.
+    fn commission(&self, folder: &str, part: &str) -> String {
+        let [chair, secretary] = [0, 1].map(|next| KEYS[(usize::from(part.as_bytes()[0]) + next) % KEYS.len()]);
+        let public = |name: &str| {
+            let key = fs::read(fixtures().join("oddities/a-commission-of-seven/keys").join(name)).unwrap();
+            self.save(name, &key);
+            PrivateKey::read(&key).ok().unwrap().public().line()
+        };
+        let table = format!("name,role,key\nOne,chair,{}\nTwo,secretary,{}\n", public(chair), public(secretary));
+        self.save(&format!("{folder}/{part}.csv"), table);
+        format!("--commission {folder}/{part}.csv --key {chair} --key {secretary}")
+    }
+
+    /// Has the commission of a part sign a table. The result is called like the part, or like it and a number.
+    fn sign_part(&self, out: &str, table: &str, options: &str) -> &Self {
+        let part = out.trim_end_matches(char::is_numeric);
+        let signing = self.save(&format!("{out}.csv"), table).commission("lower", part);
+        let said = self.said(&format!("certify {out}.csv {options} --part {part} {signing} --out {out}"));
+        assert!(said.starts_with("These figures cover only a part") && !said.contains("elected"), "{said}");
+        self
+    }
+
+    fn record(&self, result: &str) -> Record {
+        record_at(&self.path().join(result)).unwrap()
+    }
+
+    #[track_caller]
+    fn stops(&self, line: &str, code: i32, words: &str) {
+        let said = self.refused(line, code);
+        assert!(said.contains(words), "{said}");
+    }
+
+    fn recount(&self, station: u64, figure: &str, old: u64, new: u64) {
+        self.save(
+            "recount.csv",
+            format!(
+                "date,author,reason,station,figure,old,new\n2005-12-06,Chair,Recount,{station},{figure},{old},{new}\n"
+            ),
+        );
+    }
+}
+
+fn two_districts() -> Desk {
+    let desk = Desk::new();
+    desk.sign_part("A", &format!("{HEADER}1,900,5,400,200,50\n2,800,3,300,250,20\n"), PRESIDENT);
+    desk.sign_part("B", "station,on_list,invalid,Fir,ELM,Ash\n3,900,4,40,600,50\n4,700,6,30,250,20\n", PRESIDENT);
+    desk
+}
+
+#[test]
+fn a_recount_in_one_of_six_districts_is_carried_up_to_the_nation() {
+    let desk = Desk::new();
+    // Ash has exactly half of all votes, so one more vote decides.
+    let row = |n: u64| format!("{n},{},{},{},{},{}\n", 900 + n, n % 7, 300 + 3 * n, 237 - n, 100 + 2 * n);
+    let mut stations = 1..=36;
+    for (region, districts) in [("North", ["A", "B", "C"]), ("South", ["D", "E", "F"])] {
+        for part in districts {
+            for n in stations.by_ref().take(6) {
+                desk.save(&format!("stations/{part}/{n}.csv"), HEADER.to_owned() + &row(n));
+            }
+            let signing = desk.commission(&format!("of-{region}"), part);
+            desk.said(&format!("certify stations/{part} {PRESIDENT} --part {part} {signing} --out {part}"));
+        }
+        let (results, signing) = (districts.join(" "), desk.commission("regions", region));
+        desk.said(&format!(
+            "certify {results} --lower-commissions of-{region} --part {region} {signing} --out {region}"
+        ));
+    }
+    let central = desk.commission(".", "Central");
+    desk.said(&format!("certify South North --lower-commissions regions {central} --out nation"));
+    let all = HEADER.to_owned() + &(1..=36).map(row).collect::<String>();
+    let is_as_all_at_once = |result: &str, table: &str, ash, kind, named| {
+        let expected = outcome(&[("Ash", ash), ("Elm", 7866), ("Fir", 4932)], kind, named);
+        assert_eq!(desk.save("all.csv", table).certify(&format!("all.csv {PRESIDENT}"), &[]), [expected].into());
+        let (chain, once) = (desk.record(result), desk.record("out"));
+        assert_eq!((chain.sums, chain.results), (once.sums, once.results));
+    };
+    is_as_all_at_once("nation", &all, 12_798, "runoff", &["Ash", "Elm"][..]);
+
+    desk.recount(8, "Ash", 324, 325);
+    desk.said(&format!("certify B-election --corrections recount.csv {} --out B2", desk.commission("of-North", "B")));
+    desk.said(&format!("certify North-election B2 {} --out North2", desk.commission("regions", "North")));
+    desk.said(&format!("certify nation-election North2 {central} --out nation2"));
+    is_as_all_at_once("nation2", &all.replace(",324,", ",325,"), 12_799, "elected", &["Ash"]);
+    for level in ["B", "North", "nation"] {
+        assert_eq!(desk.record(&format!("{level}2")).replaces, desk.record(level).sha256().ok(), "{level}");
+    }
+    for result in "A B B2 C D E F North North2 South nation nation2".split(' ') {
+        desk.said(&format!("verify {result} --inputs {}-election", result.trim_end_matches('2')));
+    }
+    desk.said("verify nation2 --require-signatures --commission Central.csv");
+
+    // An observer's copies of 30 protocols are from before the recount.
+    desk.save("seen.csv", HEADER.to_owned() + &(1..=30).map(row).collect::<String>());
+    let found: Value =
+        serde_json::from_str(&desk.run("diff nation2 seen.csv --column option=4-6 --json", &[]).stdout).unwrap();
+    assert_eq!([&found["stations_compared"], &found["stations_agreeing"]], [30, 29]);
+    assert_eq!(found["differences"].as_array().unwrap().len(), 1);
+    assert!(found["differences"][0]["station"] == "8" && found["changes_outcome"] == true, "{found}");
+}
+
+#[test]
+fn the_summary_table_is_in_every_document_and_must_add_up() {
+    let desk = two_districts();
+    let rows = "A 2 1,700 8 700 450 70\nB 2 1,600 10 70 850 70\nTotal 4 3,300 18 770 1,300 140";
+    assert!(desk.run(&format!("certify {BOTH} --steps"), &[]).said().contains(rows));
+    desk.said("certify B A --lower-commissions lower --out turned");
+    assert_eq!(desk.record("turned"), desk.record("total-result"));
+    desk.said("protocol total-result --lang en --out protocol.html");
+    for page in ["protocol.html", "total-result/report.html"].map(|name| desk.read(name)) {
+        assert!(page.contains("Summary table") && page.contains(">850<") && page.contains(">Total<"));
+    }
+    desk.said("export total-result --out tables");
+    assert!(desk.read("tables/parts.csv").contains(",nation,B,Elm,850\n"));
+    desk.save("turned/record.json", desk.read("turned/record.json").replace("70 850 70", "71 850 70"));
+    assert!(record_at(&desk.path().join("turned")).unwrap_err().to_string().contains("add up to the totals"));
+}
+
+#[test]
+fn a_missing_part_elects_nobody_until_it_comes_or_the_commission_does_without() {
+    let desk = two_districts();
+    desk.stops("A --lower-commissions lower", 3, "No result of B is counted");
+    assert!(
+        desk.said("certify A --lower-commissions lower --provisional -q --out early").contains("Nobody is elected yet")
+    );
+    let said = desk.said("certify A --lower-commissions lower --accept part-missing --reason Flood -q --out without");
+    assert!(said.starts_with("Ash is elected President.\nNo result of B is counted."), "{said}");
+    assert!(desk.said("certify without-election A B --out all").contains("Elm is elected President."));
+    assert_eq!(desk.record("all").replaces, desk.record("without").sha256().ok());
+}
+
+#[test]
+fn a_result_that_is_not_the_one_signed_by_the_published_commission_stops() {
+    let desk = two_districts();
+    desk.stops("A B", 2, "--lower-commissions FILE");
+    desk.stops(&format!("B {BOTH}"), 3, "below/B/2-B is the same as below/B/B");
+    desk.stops(&format!("{BOTH} --kind senate"), 2, "no result is of this election");
+    desk.stops(&format!("{BOTH} --skip station=1"), 2, "leave the option out");
+    desk.stops(&format!("B.csv {BOTH}"), 2, "B.csv: this is no result");
+    let signed_by_a = format!("--part B {}", desk.commission("lower", "A"));
+    for (out, options, code, words) in [
+        ("whole", "", 2, "--part NAME"),
+        ("third", "--part C", 2, "Which lower commission is “C”?"),
+        (
+            "unsigned",
+            "--part B --commission lower/B.csv",
+            3,
+            "Nobody of the commission signed the result below/B/unsigned",
+        ),
+        ("others", &signed_by_a, 3, "below/B/others names another commission"),
+    ] {
+        desk.said(&format!("certify B.csv {PRESIDENT} {options} --out {out}"));
+        desk.stops(&format!("A {out} --lower-commissions lower"), code, words);
+    }
+    for (file, from, to) in [
+        ("B/results.csv", "600,50", "50,600"),
+        ("B/record.json", "[70,850,70]", "[70,70,850]"),
+        ("B/record.json", "{", ""),
+    ] {
+        let signed = desk.read(file);
+        desk.save(file, signed.replace(from, to)).stops(BOTH, 3, "/B is not what its commission signed");
+        desk.save(file, signed);
+    }
+    desk.sign_part("B1", &desk.read("B.csv"), "--kind president --date 2011-04-03");
+    desk.stops("A B1 --lower-commissions lower", 3, "below/B/B1 was made by another definition");
+}
+
+#[test]
+fn a_replaced_result_stops_and_so_do_two_of_which_neither_replaces_the_other() {
+    let desk = two_districts();
+    desk.sign_part("B1", &desk.read("B.csv").replace("600", "601"), PRESIDENT);
+    desk.stops(&format!("B1 {BOTH}"), 3, "B has two results, below/B/B and below/B/B1");
+    desk.recount(1, "Ash", 400, 401);
+    desk.said(&format!("certify A-election --corrections recount.csv {} --out A2", desk.commission("lower", "A")));
+    desk.stops(&format!("A2 {BOTH}"), 3, "below/A/A is replaced by below/A/A2");
+    desk.stops(BOTH, 2, "the commission of A has replaced this result; name A2 instead");
+}
+
+#[test]
+fn a_station_in_two_parts_stops_unless_each_numbers_its_own() {
+    let desk = two_districts();
+    desk.sign_part("C", &format!("{HEADER}002,900,5,100,200,50\n5,800,3,130,250,20\n"), PRESIDENT);
+    desk.stops(&format!("C {BOTH}"), 3, "Station 002 is in the results of both A and C");
+    let found = desk.certify(&format!("C {BOTH} --column station=part,station"), &[]);
+    assert_eq!(found, [outcome(&[("Ash", 1000), ("Elm", 1750), ("Fir", 210)], "elected", &["Elm"])].into());
+}
+
+#[test]
+fn another_spelling_never_splits_the_votes_of_a_candidate() {
+    let desk = two_districts();
+    desk.sign_part("C", &numbered("ballot,choice", &[("Ash", 30), ("Elmova", 50)]), PRESIDENT);
+    desk.stops(&format!("C {BOTH}"), 3, "The result of A has no line for Elmova");
+    desk.stops(&format!("C {BOTH} --candidates Ash,Elm,Fir"), 2, "Who is “Elmova”?");
+    desk.stops(&format!("C {BOTH} --same Elmova=Elm"), 3, "The result of C has no line for Fir");
+    let found = desk.certify(&format!("C {BOTH} --same Elmova=Elm --accept part-lacks-option --reason None"), &[]);
+    assert_eq!(found, [outcome(&[("Ash", 800), ("Elm", 1350), ("Fir", 140)], "elected", &["Elm"])].into());
+}
+
+#[test]
+fn a_runoff_comes_up_with_its_first_round_or_alone() {
+    let desk = Desk::new();
+    // By itself, A would elect Fir.
+    desk.sign_part("A", &format!("{HEADER}1,900,5,50,40,110\n2,800,3,30,20,90\n"), PRESIDENT);
+    desk.sign_part("B", &format!("{HEADER}3,900,5,300,280,10\n4,800,3,200,190,20\n"), PRESIDENT);
+    desk.said(&format!("certify {BOTH} --out first"));
+    desk.save("second.csv", "station,on_list,invalid,Ash,Elm\n1,900,2,60,140\n2,800,1,40,100\n");
+    desk.said(&format!(
+        "certify A-election --second-round second.csv --second-date 2005-12-18 {} --out A2",
+        desk.commission("lower", "A")
+    ));
+    let second = "station,on_list,invalid,Elm,Ash\n3,900,2,290,310\n4,800,1,200,210\n";
+    desk.sign_part("B2", second, "--kind president --date 2005-12-18 --round 2");
+    desk.sign_part("B3", second, "--kind president --date 2005-12-18");
+    desk.stops("first-election A2", 3, "No result of B is counted for");
+    for line in [
+        "A2 B B2 --lower-commissions lower",
+        "A2 B --second-round B3 --lower-commissions lower",
+        "first-election --second-round A2 --second-round B2",
+    ] {
+        assert!(
+            desk.certify(line, &[]).contains(&outcome(&[("Ash", 620), ("Elm", 730)], "elected", &["Elm"])),
+            "{line}"
+        );
+    }
+    desk.said("verify out --inputs first-election");
+}
+
+#[test]
+fn a_constituency_may_lie_in_two_parts() {
+    let (desk, options) = (Desk::new(), "--kind majilis --date 2023-03-19");
+    let a = [
+        ("1,1,Ash,Unity", 30),
+        ("1,1,Elm,Labour", 20),
+        ("1,1,Elm,Unity", 6),
+        ("1,1,Ash,Labour", 9),
+        ("2,2,Oak,Labour", 25),
+        ("2,2,Yew,Unity", 15),
+    ];
+    let b = [
+        ("2,3,Oak,Unity", 10),
+        ("2,3,Yew,Labour", 41),
+        ("3,4,Fir,Unity", 35),
+        ("3,4,Ash,Labour", 5),
+        ("3,4,Fir,Labour", 12),
+        ("3,4,Ash,Unity", 7),
+    ];
+    let table = |rows| numbered("ballot,constituency,station,candidate,party list", rows);
+    desk.sign_part("A", &table(&a), options).sign_part("B", &table(&b), options);
+    assert!(desk.run("certify A-election --out again", &[]).said().contains("Constituency 2 40 0 Oak 25, Yew 15"));
+    let found = desk.certify(BOTH, &[]);
+    assert_eq!(found.len(), 4);
+    assert!(found.contains(&outcome(&[("Oak", 35), ("Yew", 56)], "elected", &["Yew"])));
+    desk.said("verify out --inputs out-election");
+    assert_eq!(found, desk.certify(&format!("A.csv B.csv {options} --column none=ballot"), &[]));
+}
+
+#[test]
+fn a_quorum_is_of_the_voters_of_all_parts() {
+    for (options, voters, kind) in [
+        ("--kind referendum --date 2024-10-06", 99, "adopted"),
+        ("--kind referendum --date 2024-10-06", 100, "not-valid"),
+        ("--rule question --quorum >50 --date 2024-10-06", 100, "not-valid"),
+    ] {
+        let desk = Desk::new();
+        desk.sign_part(
+            "A",
+            &numbered("ballot,region,answer", &[("Abai,yes", 50), ("Abai,no", 20)]),
+            &format!("{options} --voters 100"),
+        );
+        desk.sign_part(
+            "B",
+            &numbered("ballot,region,answer", &[("Ulytau,да", 10), ("Ulytau,нет", 20)]),
+            &format!("{options} --voters {voters}"),
+        );
+        let more = if options.contains("--kind") { "--amends-constitution no" } else { "" };
+        let (votes, found, _) = desk.certify(&format!("{BOTH} {more}"), &[]).pop_first().unwrap();
+        assert_eq!((votes.into_values().collect::<Vec<_>>(), found.as_str()), (vec![40, 60], kind));
+    }
+}
+
+#[test]
+fn the_whole_warns_where_its_outcome_rests_on_what_a_part_assumed() {
+    let (desk, options) = (Desk::new(), "--kind president --date 1999-01-10");
+    desk.sign_part("A", "station,on_list,Ash,Elm,Fir\n1,900,302,190,110\n2,800,200,120,80\n", options);
+    desk.sign_part("B", &format!("{HEADER}3,900,5,305,280,20\n4,800,3,213,190,20\n"), options);
+    let said = desk.said(&format!("certify {BOTH}"));
+    assert!(said.contains("This outcome holds if no invalid ballots were left out; 2 would change it."), "{said}");
+}
+
+#[test]
+fn the_library_adds_up_results_in_memory() {
+    let desk = two_districts();
+    let (mut election, mut table) = (Election::default().part("North"), "part,name,role,key".to_owned());
+    for part in ["A", "B"] {
+        let names = ["record.json", "results.csv", "signatures/member-1.sig", "signatures/member-2.sig"];
+        let files: Files = names.into_iter().map(|name| (name, desk.read(&format!("{part}/{name}")))).collect();
+        election = election.ballots(Input::folder(part, files));
+        table.extend(desk.read(&format!("lower/{part}.csv")).lines().skip(1).map(|row| format!("\n{part},{row}")));
+    }
+    let election = election.lower_commissions(Input::bytes("lower.csv", table));
+    assert_eq!(
+        election.read().unwrap().ballot_papers()[0].votes(Language::English),
+        [("Ash", 770), ("Elm", 1300), ("Fir", 140)]
+    );
+    let result = election.certify().unwrap();
+    assert_eq!(result.outcome()[0].kind(), "figures");
+    desk.said(&format!("certify {BOTH} --part North"));
+    assert_eq!(result.files().get("record.json"), Some(desk.read("North-result/record.json").as_bytes()));
+    let folder = Input::folder("election", result.election_files().unwrap());
+    assert!(saylau::verify_with_inputs(&result.files(), &folder).unwrap().passed());
+}
+
+#[test]
+fn the_seats_of_the_senate_stay_apart_on_their_way_up() {
+    let (desk, options) = (Desk::new(), "--kind senate --date 2022-08-24");
+    desk.sign_part(
+        "A",
+        "region,term,electors,present,Ash,Elm,Fir\nAbai,6,150,140,100,25,10\nAbai,3,150,140,10,105,20\n",
+        options,
+    );
+    desk.sign_part("B", "region,electors,present,Oak,Yew,Pine\nAktobe,150,140,100,25,10\n", options);
+    let said = desk.said(&format!("certify {BOTH}"));
+    assert!(
+        said.contains("term: Ash is elected. Three-year term: Elm is elected. Election of the Senate: Oak is"),
+        "{said}"
+    );
+}
+
+#[test]
+fn one_constituency_under_two_names_is_warned_of() {
+    let (desk, options) = (Desk::new(), "--kind majilis-constituency --date 2004-09-19");
+    desk.sign_part("A", "constituency,station,invalid,Ash,Elm\n7,1,2,40,70\n7,2,1,14,7\n", options);
+    desk.sign_part("B", "station,invalid,Ash,Elm\n3,3,110,25\n4,4,170,140\n", options);
+    assert!(desk.run(&format!("certify {BOTH} -q"), &[]).stderr.contains("add --same 1=7"));
+    let found = desk.certify(&format!("{BOTH} --same 1=7"), &[]);
+    assert_eq!(found, [outcome(&[("Ash", 334), ("Elm", 242)], "elected", &["Ash"])].into());
+}
