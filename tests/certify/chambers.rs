@@ -33,6 +33,8 @@ fn each_term_elects_its_own_senator() {
     let ballots = [("Abai,6,Ash", 100), ("Abai,6,Elm", 35), ("Abai,3,Ash", 30), ("Abai,3,Elm", 105)];
     for (table, more) in [
         (sitting("seat", "6 years", "3 years"), ""),
+        (sitting("term", "6", "3"), " --column contest=term"),
+        (sitting("term", "6", "3"), " --column contest=region,term"),
         (sitting("срок полномочий", "6", "3"), ""),
         (sitting("мандат", "алты жыл", "үш жыл"), ""),
         (numbered("ballot,region,term,choice", &ballots), " --voters 150 --present 140"),
@@ -62,4 +64,25 @@ fn two_counts_by_the_same_electors_are_added_up_only_on_request() {
     assert!(run.code == Some(2) && run.stderr.contains("never added up"), "{}{}", run.stdout, run.stderr);
     assert!(run.stderr.contains("--column station=hall"), "{}", run.stderr);
     assert!(desk.said(&format!("{SENATE} --column station=hall")).contains("280 of 300"));
+}
+
+#[test]
+fn a_column_of_votes_for_each_term_is_never_added_up() {
+    let desk = Desk::new();
+    desk.save(
+        "a.csv",
+        "region,candidate,six-year term,three-year term\nAbai,Ash,100,10\nAbai,Elm,25,105\nAbai,Fir,10,20\n",
+    );
+    let line = format!("{SENATE} --voters 150 --present 140");
+    for more in ["", "--reading 1", "--column votes=3,4"] {
+        let run = desk.run(&format!("{line} {more}"), &[]);
+        assert!(run.code == Some(2) && run.stderr.contains("never added up"), "{}", run.said());
+    }
+    assert!(
+        desk.run(&line, &[]).said().contains(
+            "--column votes=3 --column none=4 Six-year term\n--column votes=4 --column none=3 Three-year term"
+        )
+    );
+    assert!(desk.said(&format!("{line} --column votes=3 --column none=4")).contains("Ash is elected"));
+    assert!(desk.said(&format!("{line} --column votes=4 --column none=3")).contains("Elm is elected"));
 }
