@@ -353,3 +353,14 @@ fn one_constituency_under_two_names_is_warned_of() {
     let found = desk.certify(&format!("{BOTH} --same 1=7"), &[]);
     assert_eq!(found, [outcome(&[("Ash", 334), ("Elm", 242)], "elected", &["Ash"])].into());
 }
+
+#[test]
+fn a_late_part_ends_a_lot_and_brings_no_new_name_unseen() {
+    let (desk, options) = (Desk::new(), "--rule plurality --seats 1 --date 2024-06-09");
+    desk.sign_part("A", "candidate,votes\nAsh,30\nElm,20\nFir,4\n", options);
+    desk.sign_part("B", "candidate,votes\nAsh,15\nElm,25\n", options);
+    desk.sign_part("C", "candidate,votes\nAshe,9\nElm,7\nFir,1\n", options);
+    desk.said(&format!("certify {BOTH} --accept part-missing --accept part-lacks-option --reason Late --lot Ash"));
+    let said = desk.said("certify total-election C --out all");
+    assert!(said.contains("no longer holds") && said.contains("“Ashe” is in none of the earlier results"), "{said}");
+}

@@ -334,7 +334,8 @@ fn a_district_that_names_its_part_elects_no_president() {
     let review = desk.browser(&desk.code).post("/begin", &form).body;
     assert!(review.contains("Only the part “Burabay” is counted."), "{review}");
     let [mut chair, mut secretary] = begun(&desk, &form);
-    receives(&mut secretary, "001");
+    let page = secretary.get("/receive?station=001");
+    assert_eq!(secretary.send(&page, "/receive", &[("contest", "president")]).status, 303);
     for reader in [&mut chair, &mut secretary] {
         reads(reader, "001", &SOUND);
     }

@@ -1,6 +1,9 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{}” is in none of the earlier results; check that it is not another spelling"
+        "“{}” бұрынғы нәтижелердің ешқайсысында жоқ; басқа есімнің өзгеше жазылуы емес екенін тексеріңіз"
+        "“{}” нет ни в одном из прежних результатов; проверьте, не другое ли это написание"
     "“{}” and “{}” are the votes for two seats. These are never added up. Which is counted?"
         "“{}” және “{}” – екі мандатқа берілген дауыстар. Олар ешқашан қосылмайды. Қайсысы саналсын?"
         "“{}” и “{}” – голоса по двум мандатам. Их никогда не складывают. Какой считать?"

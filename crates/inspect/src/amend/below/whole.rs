@@ -209,6 +209,7 @@ impl<'r> Whole<'r> {
         let region =
             theirs.region.as_ref().and_then(|region| Id::new(renamed.names.get(region.as_str())?.as_str()).ok());
         let earlier = first.and_then(|first| first.constituency(&id)).map(|paper| paper.options.clone());
+        let is_settled = self.is_stored && ours.constituency(&id).is_some();
         let mut paper = ours.constituency(&id).cloned().unwrap_or_else(|| {
             let name = if id == theirs.id { theirs.name.clone() } else { Text::same(id.as_str()) };
             Constituency { id, name, region: region.clone(), seats: theirs.seats, entitled: None, options: Vec::new() }
@@ -239,6 +240,13 @@ impl<'r> Whole<'r> {
                 match earlier.iter().find(|own| is_it(own)) {
                     Some(known) => new = known.clone(),
                     None => new.id = free_id(&new.id, &paper.options.iter().chain(&earlier).map(|own| &own.id)),
+                }
+                // An earlier acceptance of ballot papers that differ would cover this name unseen.
+                if is_settled {
+                    self.warnings.push(say!(
+                        "“{}” is in none of the earlier results; check that it is not another spelling",
+                        name(&new)
+                    ));
                 }
                 paper.options.push(new);
                 paper.options.len() - 1
