@@ -36,13 +36,12 @@ mod words;
 pub use self::amend::lapsed::lapse_warning;
 #[doc(hidden)]
 pub use self::amend::plan::Plan;
-pub use self::ask::assumed::Assumed;
 pub use self::ask::error::DraftError;
 pub use self::ask::error::TallyError;
+pub use self::compile::Draft;
 pub use self::compile::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 #[doc(hidden)]
 pub use self::compile::members::Members;
-pub use self::compile::{Draft, Open};
 #[doc(hidden)]
 pub use self::explain::{Shown, ShownColumn};
 pub use self::open::export::FileRead;
@@ -62,7 +61,7 @@ pub use self::released::inspect::{View, view};
 pub use self::released::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
 pub use self::released::sheets_with_votes;
 pub use self::released::{Proven, Settled, Tally, draft, settled, tally};
-pub use self::request::choices::{DraftChoices, DraftKind, DraftRule};
+pub use self::request::choices::{DraftChoices, DraftKind};
 #[doc(hidden)]
 pub use self::request::controls::Controls;
 #[doc(hidden)]
@@ -71,8 +70,6 @@ pub use self::request::decisions::Decisions;
 pub use self::request::filters::RowFilter;
 #[doc(hidden)]
 pub use self::request::hints::{Hints, Voters};
-#[doc(hidden)]
-pub use self::request::law::law_toml;
 #[doc(hidden)]
 pub use self::request::levels::Levels;
 pub use self::request::opening::{BYTES, InspectOptions};
@@ -84,6 +81,8 @@ pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};
 pub use saylau_cvr::System;
 pub use saylau_cvr::describe::FileContest;
-pub use saylau_statement::Role;
+#[doc(hidden)]
+pub use saylau_statement::compile::law_toml;
 #[doc(hidden)]
 pub use saylau_statement::role_names;
+pub use saylau_statement::{Assumed, DraftRule, Open, Role};

@@ -1,6 +1,6 @@
 //! States how a source of votes is read. A [`Statement`] is made from the headers, the user's options and the ballot
 //! paper. It sees no figure, so no figure can change it; a guesser may only fill what it leaves open. The module
-//! `compile` writes the source that results as keys of `election.toml`.
+//! `compile` writes the completed statement of an election as its `election.toml`.
 //!
 //! This crate serves `saylau_inspect`, and may change in any release.
 //!
@@ -22,6 +22,7 @@ mod role;
 mod statement;
 mod texts;
 
+pub use self::compile::{Assumed, DraftRule, Open};
 #[doc(hidden)]
 pub use self::documented::{Meaning, documented, says_total};
 pub use self::role::Role;

@@ -1,6 +1,7 @@
 //! Merges two separately drafted elections into one: the list and constituency votes for a Majilis, or two rounds.
 
 use saylau_ingest::Loaded;
+use saylau_statement::Open;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
@@ -10,7 +11,6 @@ use super::plan::Plan;
 use super::text::{ElectionText, inner, name, number, tables};
 use super::{Election, is_same_file};
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::compile::Open;
 use crate::propose::ballots::contests::one_vote;
 use crate::request::choices::DraftKind;
 

@@ -27,6 +27,8 @@ use jiff::civil::date;
 use saylau_ingest::Loaded;
 use saylau_sheets::error::Error;
 use saylau_sheets::input::InputPath;
+use saylau_statement::compile::Caveats;
+use saylau_statement::{Assumed, Open};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind, Round};
 use saylau_tally::finding::{Code, Severity};
@@ -36,10 +38,9 @@ use toml_edit::value;
 
 use self::plan::Plan;
 use self::text::ElectionText;
-use crate::ask::assumed::Assumed;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::ledger::Ledger;
-use crate::compile::Open;
+use crate::count::count_by;
 use crate::open::folder;
 use crate::request::Request;
 use crate::request::decisions::Decisions;
@@ -108,8 +109,9 @@ impl<'r> Election<'r> {
     pub(crate) fn finished(mut self) -> Result<Plan, TallyError> {
         let ledger = std::mem::take(&mut self.ledger);
         ledger.ensure_settled(&self.request.paths[0].display().to_string(), self.request.is_strict)?;
-        if !ledger.toml().is_empty() {
-            self.text_mut()?.append(&ledger.toml())?;
+        let warnings = Caveats { has_guessed_roles: None, ..ledger.caveats(None) }.toml();
+        if !warnings.is_empty() {
+            self.text_mut()?.append(&warnings)?;
         }
         self.plan.reading.add_loose_ends(&ledger);
         self.loaded()?;
@@ -241,11 +243,7 @@ impl<'r> Election<'r> {
 impl Plan {
     /// Counts its files by the text of an `election.toml`.
     fn count_by(&self, toml: &str, request: &Request) -> Result<Loaded, Error> {
-        let (files, options) = (self.inputs(&request.store), &request.options);
-        match &self.groups {
-            Some(groups) => groups.load(toml, &files, options),
-            None => request.digests.load(toml, &files, options),
-        }
+        count_by(toml, &self.inputs(&request.store), self.groups.as_ref(), request)
     }
 
     /// Names the result that this one replaces by the digest of its `record`, and counts again.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use saylau_sheets::nearest::nearest;
+use saylau_statement::DraftRule;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::message::{Message, say};
 use saylau_tally::rules::Rule;
@@ -18,7 +19,7 @@ use super::{Election, has_gaps, is_second};
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::{Answer, Argument};
 use crate::open::files;
-use crate::request::choices::{DraftChoices, DraftKind, DraftRule};
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::match_key;
 use crate::words::near::may_be_same_name;
 use crate::words::wording::quoted_names;

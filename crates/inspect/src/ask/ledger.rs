@@ -4,11 +4,10 @@
 //! *warning* is shown with the outcome, which depends on it. Anything else is a *note*, a line in the description of
 //! the reading. Under `--strict` all three stop the command, and so does a role that was only guessed.
 
-use saylau_statement::compile::visible;
+use saylau_statement::compile::{Caveats, visible};
 use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
-use super::assumed::Assumed;
 use super::error::DraftError;
 use super::{Answer, Argument, Question};
 use crate::Role;
@@ -106,24 +105,10 @@ impl Ledger {
         Ok(())
     }
 
-    /// The table `[[reading]]`: whether a role was guessed, and whether the ballot paper `is_given`, unless the contests
-    /// say so.
-    pub(crate) fn reading_toml(&self, is_given: Option<bool>) -> String {
-        let columns = if self.has_guessed_roles { "guessed" } else { "stated" };
-        let paper = is_given.map(|is| format!("ballot_paper = \"{}\"\n", if is { "given" } else { "as-found" }));
-        format!(
-            "\n[[reading]]  # what the result says that it rests on\ncolumns = \"{columns}\"\n{}",
-            paper.unwrap_or_default()
-        )
-    }
-
-    /// The warnings as `[[warning]]` tables, to append to `election.toml`.
-    pub(crate) fn toml(&self) -> String {
-        let entry = |warning: &Message| {
-            let text = Assumed::from(warning.clone()).text();
-            format!("\n[[warning]]  # The result repeats it. Take it out once you have checked it.\ntext = {text}\n")
-        };
-        self.warnings.iter().chain(&self.remarks).map(entry).collect()
+    /// What the result says of the reading, with the warnings so far.
+    pub(crate) fn caveats(&self, is_paper_given: Option<bool>) -> Caveats {
+        let warnings = [&self.warnings[..], &self.remarks].concat();
+        Caveats { has_guessed_roles: Some(self.has_guessed_roles), is_paper_given, warnings, assumed: Vec::new() }
     }
 
     /// The notes to show with the reading. Warnings are not included: they appear among the count's findings.

@@ -1,6 +1,5 @@
 //! Questions about files and their answers. They are values, and become text only when they are shown.
 
-pub(crate) mod assumed;
 pub(crate) mod error;
 pub(crate) mod ledger;
 

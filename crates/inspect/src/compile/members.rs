@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use saylau_sheets::error::{Error, Spot};
 use saylau_sheets::input::InputPath;
-use saylau_statement::compile::{text, visible};
+use saylau_statement::compile::{in_three_languages, text, visible};
 use saylau_tally::commission::{Commission, Role};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::public_key::PublicKey;
@@ -13,7 +13,6 @@ use saylau_tally::public_key::PublicKey;
 use crate::open::lists::List;
 use crate::request::opening::InspectOptions;
 use crate::words;
-use crate::words::wording::in_three_languages;
 
 /// The members of a commission.
 pub struct Members {

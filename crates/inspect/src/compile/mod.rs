@@ -1,27 +1,30 @@
-//! Drafts an `election.toml` for files that have been read.
+//! Completes the statement of an election from the reading of its files, and has it compiled.
 //!
 //! What the files say is written out. What they cannot say, such as the day of voting, is left open in a commented line
 //! and listed, so that nobody gets a result from a made-up value. What was only guessed has a comment that says so.
 
 pub(crate) mod ballots;
 pub(crate) mod beginning;
-mod contests;
+
+pub(crate) mod contest;
+pub(crate) mod copy;
 pub(crate) mod figures;
 pub(crate) mod members;
 mod options;
 pub(crate) mod originals;
-mod seats;
+pub(crate) mod profile;
 pub(crate) mod source;
 pub(crate) mod totals;
-pub(crate) mod write;
 
 use std::path::PathBuf;
 
-use jiff::civil::Date;
 use saylau_sheets::input::{InputPath, Store};
+use saylau_statement::compile::{Election, Toml};
+use saylau_statement::{Assumed, Open};
+use saylau_tally::message::Message;
 
-use crate::ask::assumed::Assumed;
-use crate::request::choices::{DraftChoices, DraftKind};
+use crate::propose::totals::remarks::Remarks;
+use crate::request::choices::DraftChoices;
 
 /// A drafted `election.toml`, and the names that its input files get in the election folder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,30 +42,6 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// The files that a count needs, each with its name in the election's folder.
-    pub(crate) fn inputs(&self, store: &Store) -> Vec<(InputPath, String)> {
-        store.named(&self.files).into_iter().chain(self.copy.iter().map(|copy| in_memory_input(store, copy))).collect()
-    }
-}
-
-/// Wraps a named text as an in-memory input file, and returns it with its name.
-pub(crate) fn in_memory_input(store: &Store, (name, text): &(String, String)) -> (InputPath, String) {
-    (store.with(name.as_ref(), text.clone().into_bytes()).at(name), name.clone())
-}
-
-impl Draft {
-    /// Appends the assumptions to the draft's text, so that the result repeats them.
-    fn stating_assumptions(mut self) -> Self {
-        for (at, assumed) in self.assumed.iter().enumerate() {
-            if at == 0 {
-                self.toml
-                    .push_str("\n# The result repeats these assumptions. Take out each one that you have checked.\n");
-            }
-            self.toml.push_str(&assumed.toml());
-        }
-        self
-    }
-
     /// Renames a file of the election folder from `name` to `to`, in both the text and the list of files.
     pub fn rename(&mut self, name: &str, to: &str) {
         let quoted = |text: &str| toml::Value::String(text.to_owned()).to_string();
@@ -75,67 +54,53 @@ impl Draft {
             to.clone_into(file);
         }
     }
-}
 
-/// A setting that the files cannot supply, and that the draft leaves for the user.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Open {
-    /// The day of voting.
-    Date,
-    /// The options on the ballot paper.
-    Options,
-    /// The column that names the polling station.
-    Station,
-    /// Whether all stations are of one constituency. No draft leaves this open: it assumes one.
-    Constituency,
-    /// The rule of a contest that no law known here decides.
-    Rule,
-    /// How many seats the rule fills.
-    Seats,
-    /// Which of the options are the answers yes and no.
-    Answers,
-    /// How many stations there are, where a file says only what share of them is counted.
-    Stations,
-}
-
-impl Open {
-    /// The setting's name in files and messages.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Date => "date",
-            Self::Options => "options",
-            Self::Station => "station",
-            Self::Constituency => "constituency",
-            Self::Rule => "rule",
-            Self::Seats => "seats",
-            Self::Answers => "answers",
-            Self::Stations => "stations",
-        }
+    /// The files that a count needs, each with its name in the election's folder.
+    pub(crate) fn inputs(&self, store: &Store) -> Vec<(InputPath, String)> {
+        store.named(&self.files).into_iter().chain(self.copy.iter().map(|copy| in_memory_input(store, copy))).collect()
     }
 }
 
-/// An option of the ballot paper.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct BallotOption {
-    pub id: String,
-    pub name: String,
-    pub role: Option<&'static str>,
+/// Wraps a named text as an in-memory input file, and returns it with its name.
+pub(crate) fn in_memory_input(store: &Store, (name, text): &(String, String)) -> (InputPath, String) {
+    (store.with(name.as_ref(), text.clone().into_bytes()).at(name), name.clone())
 }
 
-impl BallotOption {
-    /// Whether the option is "against all" or the write-in line, rather than a candidate.
-    fn is_nobody(&self) -> bool {
-        matches!(self.role, Some("against-all" | "write-in"))
-    }
+/// The statement of an election, with the files of its folder.
+pub(crate) struct Stated {
+    pub election: Election,
+    /// The path of each input file, and its name in the folder.
+    pub files: Vec<(PathBuf, String)>,
+    /// The name and text of a copy of the figures.
+    pub copy: Option<(String, String)>,
+}
 
-    /// Whether the option is allowed on the ballot paper. Only custom elections of candidates allow write-ins.
-    fn may_stand(&self, choices: &DraftChoices) -> bool {
-        self.role != Some("write-in") || (choices.kind == DraftKind::Custom && !choices.answers())
+impl Stated {
+    pub(crate) fn compile(self) -> Draft {
+        let Toml { text, assumed, open } = self.election.compile();
+        Draft { toml: text, files: self.files, copy: self.copy, open, assumed }
     }
 }
 
-/// Formats a date for `election.toml`.
-pub(super) fn day(date: Date) -> String {
-    date.to_string()
+/// An election without contests and sources yet. `file` gives its id and `remarks` its title, unless the user does.
+pub(crate) fn election(file: &str, remarks: &[Remarks], choices: &DraftChoices) -> Election {
+    let above = remarks.iter().find_map(|remarks| remarks.title.as_ref());
+    let counts = || remarks.iter().filter_map(|remarks| remarks.stations.as_ref());
+    Election {
+        id: choices.id.clone().unwrap_or_else(|| stem(file)),
+        date: choices.date.map(|date| date.to_string()),
+        title: choices.title.as_ref().or(above).map_or_else(|| choices.called(), Message::same),
+        is_title_proposed: choices.title.is_none() && above.is_some(),
+        // Several tables each have their own stations, so use a count only if it is the only one or is incomplete.
+        stations: counts().find(|count| count.in_part || counts().nth(1).is_none()).cloned(),
+        in_part: remarks.iter().find_map(|remarks| remarks.in_part.clone()),
+        ..Election::default()
+    }
+}
+
+/// A file's name without its folder and extensions.
+fn stem(path: &str) -> String {
+    let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
+    let stem = name.split('.').find(|part| !part.is_empty()).unwrap_or("election");
+    stem.to_owned()
 }

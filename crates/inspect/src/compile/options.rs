@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::headers::{self};
-use saylau_statement::compile::visible;
+use saylau_statement::compile::{BallotOption, visible};
 
-use super::BallotOption;
 use crate::words::choices::{can_be_id, role};
 
 /// Builds an option for each column header. If all headers start with distinct ballot positions, those become the ids.
@@ -28,6 +27,7 @@ pub(super) fn from_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<Ballot
     let option = |(at, choice): (usize, &str)| BallotOption {
         id: free_id(&mut taken, choice, at + 1),
         name: visible(choice),
+        party: None,
         role: role(choice).filter(|role| roles.insert(*role)),
     };
     names.enumerate().map(option).collect()

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use saylau_sheets::input::InputPath;
-use saylau_statement::compile::{BallotSource, CsvDialect, TableFormat};
+use saylau_statement::compile::{self, BallotSource, CsvDialect, Layout, Opening, TableFormat, TotalsSource};
 
 use super::totals::numbers::number_format;
 use super::totals::{TotalsLayout, headers};
@@ -13,6 +13,7 @@ use crate::open::folder::{LISTED, free, own_folder};
 use crate::open::register::Register;
 use crate::propose::sample::FileSet;
 use crate::propose::totals::remarks::Remarks;
+use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 
 /// A group of files with the same columns, and what they contain.
@@ -28,14 +29,6 @@ pub(crate) struct Source {
 pub(crate) struct SourceFile {
     pub path: InputPath,
     pub opening: Opening,
-}
-
-/// The encoding, delimiter and sheet of a file. Files that agree in these can share one `[[source]]`.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Opening {
-    pub encoding: Option<String>,
-    pub delimiter: u8,
-    pub sheet: Option<String>,
 }
 
 /// What the files of a source contain: results, ballots or a register.
@@ -124,4 +117,61 @@ pub(crate) fn taken(sources: &[Source]) -> BTreeSet<String> {
         .into_iter()
         .map(|(_, name)| name.split('/').next().unwrap_or_default().to_lowercase());
     names.chain(["election.toml".to_owned()]).collect()
+}
+
+/// A source whose files are opened as they were when they were read, or as the user says.
+pub(super) fn opened_as(
+    files: Vec<String>,
+    opening: Opening,
+    layout: Layout,
+    choices: &DraftChoices,
+) -> compile::Source {
+    compile::Source {
+        opening: Opening { encoding: choices.encoding.clone().or(opening.encoding), ..opening },
+        is_encoding_stated: choices.encoding.is_some(),
+        member: choices.member.clone(),
+        ..compile::Source::new(files, layout)
+    }
+}
+
+/// States the sources, split by how their files are opened, and names those files. Totals only check the count if
+/// the election `has_ballots`.
+pub(super) fn state_sources(
+    sources: &[Source],
+    choices: &DraftChoices,
+    has_ballots: bool,
+    lacks_an_answer: bool,
+) -> (Vec<compile::Source>, Vec<(PathBuf, String)>) {
+    let FolderNames { named, files } = name_sources(sources);
+    let state = |source: &Source, (opening, names)| {
+        let layout = match &source.holds {
+            Contents::Results(totals) => Layout::Totals(
+                TotalsSource { is_check: has_ballots, ..totals.source_for(choices, lacks_an_answer) }.into(),
+            ),
+            Contents::Ballots(ballots) => Layout::Survey(ballots.clone()),
+            Contents::Register(register, format) => {
+                let constituency = register.constituency.filter(|_| choices.splits());
+                let columns = [
+                    ("station", &register.station[..]),
+                    ("region", register.region.as_slice()),
+                    ("constituency", constituency.as_slice()),
+                    ("on_list", register.on_list.as_slice()),
+                ];
+                let columns = columns.map(|(key, all)| (key, all.iter().map(|at| at + 1).collect()));
+                Layout::Register { columns, totals: register.totals.clone(), format: format.clone() }
+            }
+        };
+        compile::Source {
+            assumed: source.described().map(|totals| totals.says.clone()).unwrap_or_default(),
+            ..opened_as(names, opening, layout, choices)
+        }
+    };
+    (
+        sources
+            .iter()
+            .zip(named)
+            .flat_map(|(source, named)| named.into_iter().map(move |alike| state(source, alike)))
+            .collect(),
+        files,
+    )
 }

@@ -1,11 +1,84 @@
 //! Has the engine count by a draft. Its objection to a cell or a row is final.
 
-pub(crate) mod ballots;
 pub(crate) mod totals;
 
-use crate::compile::{Draft, Open};
+use saylau_ingest::Loaded;
+use saylau_ingest::grouped::Grouped;
+use saylau_sheets::error::Error;
+use saylau_sheets::input::InputPath;
+use saylau_statement::Open;
+use saylau_statement::compile::Caveats;
+use saylau_tally::finding::Code;
+
+use crate::ask::error::DraftError;
+use crate::compile::originals::Originals;
+use crate::compile::{Draft, Stated};
+use crate::request::Request;
+use crate::request::choices::DraftChoices;
 
 /// Whether a draft can be counted as it is. It may lack the rule: then the votes are only added up.
 pub(crate) fn is_countable(draft: &Draft) -> bool {
     draft.open.iter().all(|open| *open == Open::Rule)
+}
+
+/// A draft together with the engine's count of it.
+pub(crate) struct Attempt {
+    pub draft: Draft,
+    /// The count. Placeholders fill in whatever the draft leaves open.
+    pub count: Result<Loaded, Error>,
+
+    /// What was read from the original files, if a copy of their figures is counted.
+    pub originals: Option<Originals>,
+}
+
+impl Attempt {
+    /// Compiles the election that `state` gives for the user's options, and counts it. If it leaves too much open, the
+    /// votes are added up under the options `for_sums`. Ballots that are `grouped` already are not read again.
+    pub(crate) fn run(
+        state: &dyn Fn(&DraftChoices) -> Result<Stated, DraftError>,
+        for_sums: &DraftChoices,
+        caveats: &Caveats,
+        grouped: Option<&Grouped>,
+        request: &Request,
+    ) -> Result<Self, DraftError> {
+        let compile = |choices, is_sum: bool| {
+            state(choices).map(|mut stated| {
+                stated.election.caveats =
+                    Caveats { has_guessed_roles: caveats.has_guessed_roles.filter(|_| !is_sum), ..caveats.clone() };
+                stated.election.is_sum = is_sum;
+                stated.compile()
+            })
+        };
+        let mut draft = compile(&request.choices, false)?;
+        draft.toml.push_str(request.commission);
+        let stand_in = (!is_countable(&draft)).then(|| compile(for_sums, true)).transpose()?;
+        let counted = stand_in.as_ref().unwrap_or(&draft);
+        let count = count_by(&counted.toml, &counted.inputs(&request.store), grouped, request);
+        Ok(Self { draft, count, originals: None })
+    }
+
+    /// Whether the engine has set a row aside or found a total that does not add up.
+    pub(crate) fn has_objection(&self) -> bool {
+        self.count.as_ref().is_ok_and(|loaded| {
+            !loaded.set_aside.is_empty() || loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows)
+        })
+    }
+
+    /// Whether the count found a ballot number twice.
+    pub(crate) fn has_repeats(&self) -> bool {
+        self.count.iter().flat_map(|loaded| &loaded.findings).any(|finding| finding.code == Code::BallotRepeated)
+    }
+}
+
+/// Counts files by the text of an `election.toml`.
+pub(crate) fn count_by(
+    toml: &str,
+    files: &[(InputPath, String)],
+    grouped: Option<&Grouped>,
+    request: &Request,
+) -> Result<Loaded, Error> {
+    match grouped {
+        Some(grouped) => grouped.load(toml, files, &request.options),
+        None => request.digests.load(toml, files, &request.options),
+    }
 }

@@ -5,59 +5,21 @@ use std::collections::BTreeMap;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_reading::words;
-use saylau_sheets::error::Error;
-use saylau_tally::finding::Code;
+use saylau_statement::compile::Caveats;
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
 
-use super::is_countable;
-use crate::ask::assumed::Assumed;
 use crate::ask::error::{DraftError, TallyError};
-use crate::compile::Draft;
+use crate::compile::copy::from_copy;
 use crate::compile::figures::Figures;
-use crate::compile::originals::Originals;
 use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
-use crate::compile::write::copy::from_copy;
-use crate::compile::write::{Use, from_sources};
+use crate::compile::totals::contests::from_sources;
+use crate::count::Attempt;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::sheets::are_places;
 use crate::request::Request;
-
-/// A draft together with the engine's count of it.
-pub(crate) struct Attempt {
-    pub draft: Draft,
-    /// The count. Placeholders fill in whatever the draft leaves open.
-    pub count: Result<Loaded, Error>,
-
-    /// What was read from the original files, if a copy of their figures is counted.
-    pub originals: Option<Originals>,
-}
-
-impl Attempt {
-    pub(crate) fn run(sources: &[Source], assumed: &[Assumed], request: &Request) -> Result<Self, DraftError> {
-        let mut draft = from_sources(sources, assumed, &request.choices, Use::Kept)?;
-        draft.toml.push_str(request.commission);
-        let count = if is_countable(&draft) {
-            request.digests.load(&draft.toml, &draft.inputs(&request.store), &request.options)
-        } else {
-            request.digests.load(
-                &from_sources(sources, assumed, &request.choices.only_counting(), Use::Counted)?.toml,
-                &draft.inputs(&request.store),
-                &request.options,
-            )
-        };
-        Ok(Self { draft, count, originals: None })
-    }
-
-    /// Whether the engine has set a row aside or found a total that does not add up.
-    pub(crate) fn has_objection(&self) -> bool {
-        self.count.as_ref().is_ok_and(|loaded| {
-            !loaded.set_aside.is_empty() || loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows)
-        })
-    }
-}
 
 /// Drafts and counts an election that reads the tables in place; `None` if `election.toml` cannot describe them.
 /// Unless `together`, each table has its own contests. `beside` holds further sources, such as a register.
@@ -65,7 +27,7 @@ pub(crate) fn count_in_place(
     results: &[TableReading],
     together: bool,
     beside: &[Source],
-    assumed: &[Assumed],
+    caveats: &Caveats,
     request: &Request,
 ) -> Option<Attempt> {
     let choices = &request.choices;
@@ -80,7 +42,10 @@ pub(crate) fn count_in_place(
         Some(Source::of_table(taken.open, Remarks::from_table(taken), Contents::Results(described.into())))
     };
     let sources: Vec<Source> = results.iter().map(source).collect::<Option<_>>()?;
-    let attempt = Attempt::run(&[beside, &sources].concat(), assumed, request).ok()?;
+    let run = |sources: &[Source], request: &Request| {
+        Attempt::run(&|choices| from_sources(sources, choices), &choices.only_counting(), caveats, None, request)
+    };
+    let attempt = run(&[beside, &sources].concat(), request).ok()?;
     let votes = expected_votes(results, together);
     let stands = |attempt: &Attempt| {
         attempt.has_objection()
@@ -91,7 +56,7 @@ pub(crate) fn count_in_place(
     };
     // A law or a register may refuse rightly described tables, or divide their rows otherwise.
     let plain = Request { choices: choices.only_counting(), commission: "", ..request.clone() };
-    let is_described = || stands(&attempt) || Attempt::run(&sources, assumed, &plain).is_ok_and(|plain| stands(&plain));
+    let is_described = || stands(&attempt) || run(&sources, &plain).is_ok_and(|plain| stands(&plain));
     // A table too long for memory has no sums to compare with.
     (results.iter().any(|taken| !taken.open.is_whole()) || is_described()).then_some(attempt)
 }
@@ -145,7 +110,7 @@ fn sorted(contests: impl Iterator<Item = Vec<u64>>) -> Vec<Vec<u64>> {
 /// Copies the figures of the tables into a plain table, drafts an election for it, and counts that.
 pub(crate) fn count_copy(
     results: &[TableReading],
-    assumed: &[Assumed],
+    caveats: &Caveats,
     request: &Request,
 ) -> Result<Attempt, TallyError> {
     if let Some(long) = results.iter().find(|taken| !taken.open.is_whole()) {
@@ -159,11 +124,13 @@ pub(crate) fn count_copy(
         let labels: Vec<String> = results.iter().map(label).collect();
         figures.merge_sheets(&labels, request.choices.answers() && !words::Word::Poll.begins(&labels[0]));
     }
-    let mut draft = from_copy(&figures, assumed, &request.choices, Use::Kept);
-    draft.toml.push_str(request.commission);
-    let stand_in =
-        (!is_countable(&draft)).then(|| from_copy(&figures, assumed, &request.choices.only_counting(), Use::Counted));
-    let counted = stand_in.as_ref().unwrap_or(&draft);
-    let count = Digests::Wanted.load(&counted.toml, &counted.inputs(&request.store), &request.options);
-    Ok(Attempt { draft, count, originals: Some(figures.originals) })
+    let request = &Request { digests: Digests::Wanted, ..request.clone() };
+    let attempt = Attempt::run(
+        &|choices| Ok(from_copy(&figures, choices)),
+        &request.choices.only_counting(),
+        caveats,
+        None,
+        request,
+    )?;
+    Ok(Attempt { originals: Some(figures.originals), ..attempt })
 }

@@ -14,8 +14,8 @@ use saylau_tally::message::{Message, say};
 
 use self::evidence::{describe_evidence, describe_grouping};
 use self::summary::ColumnSummary;
-use crate::ask::Argument;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
 use crate::open::export::{Export, Members};
 use crate::open::first_rows::PREVIEW_ROWS;
 use crate::open::register::Register;
@@ -39,6 +39,8 @@ pub struct Shown {
     pub columns: Vec<ShownColumn>,
     /// Notes on input that the election does not use, other than questions and warnings.
     pub loose_ends: Vec<Message>,
+    /// What `--strict` does not allow, each with the options that state it.
+    pub(crate) unsettled: Vec<Answer>,
     /// The file names and summary of each table that has a short form, keyed by the index of its first line.
     pub(crate) tables: BTreeMap<usize, (String, ColumnSummary)>,
     /// The indices of the lines that the short form omits.

@@ -1,21 +1,21 @@
 //! Takes ballots through the stages.
 
 use saylau_ingest::grouped::Grouped;
-use saylau_statement::compile::BallotSource;
+use saylau_statement::Assumed;
+use saylau_statement::compile::{BallotSource, Caveats};
 use saylau_tally::message::say;
 
 use super::files::{self, DescribedFiles};
 use crate::Role;
 use crate::amend::plan::Plan;
-use crate::ask::assumed::Assumed;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::{self, LooseEnds, counted, roll};
 use crate::check::totals::refuse_unusable;
-use crate::compile::ballots::{SourceSettings, from_groups, from_surveys};
+use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
+use crate::compile::ballots::{Ballots, from_ballots};
 use crate::compile::source::{self, Source};
-use crate::compile::write::ballots::Ballots;
-use crate::count::ballots::{draft_and_count, has_repeats};
+use crate::count::Attempt;
 use crate::open::export::Export;
 use crate::open::lists::List;
 use crate::propose::ballots::roles::Roles;
@@ -187,7 +187,10 @@ fn plan_grouped(
     files.dedup();
     let names_voters =
         all.iter().any(|read| read.files.hints.iter().chain(&read.files.told).any(|role| *role == Some(Role::Voter)));
-    let attempt = |scans_voters: bool| {
+    let is_closed = election.contests.iter().all(|contest| contest.is_closed);
+    let caveats =
+        Caveats { assumed, ..ledger.caveats(is_closed.then_some(hints.candidates.is_some() || choices.answers())) };
+    let run = |scans_voters: bool| {
         let shared = SourceSettings { within: &within, places: &places, scans_voters };
         let found = Ballots {
             contests: &election.contests,
@@ -198,19 +201,28 @@ fn plan_grouped(
             files: &files.iter().map(|(path, name)| (path.to_path_buf(), name.clone())).collect::<Vec<_>>(),
             others: [others.clone(), from_surveys(&election, &all, &shared)].concat(),
             titles: if all[0].survey.is_none() { &all[0].files.titles } else { &[] },
-            assumed: &assumed,
+
             names_voters,
         };
-        draft_and_count(&found, &ledger, grouped.as_ref(), request)
+        Attempt::run(
+            &|choices| from_ballots(&found, choices, hints),
+            &choices.without_rule(),
+            &caveats,
+            grouped.as_ref(),
+            request,
+        )
     };
-    let (mut draft, mut count) = attempt(true)?;
-    if all.iter().any(BallotSet::numbers_voters) && has_repeats(&count) {
-        (draft, count) = attempt(false)?;
+    let mut attempt = run(true)?;
+    if all.iter().any(BallotSet::numbers_voters) && attempt.has_repeats() {
+        attempt = run(false)?;
     }
+    let has_repeats = attempt.has_repeats();
+    let Attempt { draft, count, .. } = attempt;
+    let count = if grouped.is_some() { Ok(count?) } else { count };
     if let Ok(loaded) = &count {
         counted::check_count(loaded, &draft, &all, &asking)?;
     }
-    if has_repeats(&count) && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export()) {
+    if has_repeats && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export()) {
         ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
         all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.note(say!("{option}")));
     }
@@ -219,7 +231,7 @@ fn plan_grouped(
     reading.add_loose_ends(&ledger);
     Ok(Plan {
         reading,
-        is_closed: Some(election.contests.iter().all(|contest| contest.is_closed)),
+        is_closed: Some(is_closed),
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),
         names_voters,

@@ -6,12 +6,12 @@ use rayon::prelude::*;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Wanted, is_workbook};
+use saylau_statement::Assumed;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::tables::{self, OtherFiles, voting_sheets};
 use crate::Role;
-use crate::ask::assumed::Assumed;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::compile::source::Source;

@@ -19,6 +19,7 @@ use saylau_ingest::grouped::Digests;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::{Entry, InputPath};
 use saylau_sheets::opening::explain;
+use saylau_statement::compile::law_toml;
 use saylau_tally::message::say;
 use tempfile::TempDir;
 
@@ -30,7 +31,6 @@ use crate::compile::Draft;
 use crate::count::is_countable;
 use crate::request::choices::DraftKind;
 use crate::request::columns::ColumnOption;
-use crate::request::law::law_toml;
 use crate::request::profiles::Profile;
 use crate::request::{ByProfile, Purpose, Request};
 
@@ -99,19 +99,25 @@ fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
         },
         _ => return Ok(None),
     };
-    let mut draft =
-        match profile.draft(&paths.iter().map(|path| path.to_path_buf()).collect::<Vec<_>>(), &loaded, choices) {
-            _ if *purpose == Purpose::Sums => Draft::default(),
-            Some(draft) => draft,
-            None if is_named => {
-                return Err(DraftError::File(say!(
-                    "no profile says which answer of a question means yes; leave out --profile"
-                ))
-                .into());
-            }
-            None => return Ok(None),
-        };
-    draft.toml.extend([&Ledger::default().reading_toml(Some(false)), request.commission]);
+    let mut draft = match profile.state(
+        &paths.iter().map(|path| path.to_path_buf()).collect::<Vec<_>>(),
+        &loaded.election.contests,
+        choices,
+    ) {
+        _ if *purpose == Purpose::Sums => Draft::default(),
+        Some(mut stated) => {
+            stated.election.caveats = Ledger::default().caveats(Some(false));
+            stated.compile()
+        }
+        None if is_named => {
+            return Err(DraftError::File(say!(
+                "no profile says which answer of a question means yes; leave out --profile"
+            ))
+            .into());
+        }
+        None => return Ok(None),
+    };
+    draft.toml.push_str(request.commission);
     let reading = crate::explain::by_profile(profile.name(), &loaded);
     let decides = matches!(purpose, Purpose::Outcome | Purpose::Result) && is_countable(&draft);
     let count =

@@ -11,24 +11,24 @@ use saylau_reading::verdict::Checked;
 use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
+use saylau_statement::compile::Caveats;
+use saylau_statement::{Assumed, Open};
 use saylau_tally::message::{Message, say};
 
 use super::ballots;
 use super::reading::{self, choose_reading};
 use crate::amend::plan::Plan;
 use crate::ask::Answer;
-use crate::ask::assumed::Assumed;
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::ledger::Ledger;
 use crate::check::totals::TotalsCheck;
 use crate::check::totals::places::without_vote;
 use crate::check::totals::rows::{formulas_question, lost_cells, weights_question};
-use crate::compile::Open;
 use crate::compile::figures::has_abstentions;
 use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
-use crate::compile::write::from_blank_form;
-use crate::count::totals::{Attempt, count_copy, count_in_place, expected_votes};
+use crate::compile::totals::contests::from_blank_form;
+use crate::count::Attempt;
+use crate::count::totals::{count_copy, count_in_place, expected_votes};
 use crate::explain::evidence::assumed_contests;
 use crate::explain::{self, Shown, explain_table};
 use crate::open::export::Export;
@@ -160,7 +160,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
         && choices.columns.is_empty()
     {
         crate::check::totals::refuse_unusable(request.hints)?;
-        return Ok(Plan::new(from_blank_form(open, choices), Err(no_votes_yet(open))));
+        return Ok(Plan::new(from_blank_form(open, choices).compile(), Err(no_votes_yet(open))));
     }
     let left_out = opened.markup.iter().map(|file| not_counted(file, &say!("it is no table")));
     let sorted = ClassifiedTables {
@@ -319,7 +319,7 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     tell_stations_apart(&mut sorted.results);
     let summary = sheets::remove_summary(&mut sorted.results, &request.choices)?;
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
-        return count_classified(sorted, exports, request);
+        return count_classified(sorted, exports, &Caveats::default(), request);
     };
     let registers = sorted.registers.iter().map(|(open, _)| *open);
     let opened: Vec<&OpenTable> = sorted.results.iter().map(|taken| taken.open).chain(registers).collect();
@@ -355,15 +355,19 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let is_given = listed.is_some() || request.choices.answers();
-    let commission = ledger.reading_toml(Some(is_given)) + &ledger.toml() + request.commission;
-    let mut plan = count_classified(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
+    let mut plan = count_classified(sorted, exports, &ledger.caveats(Some(is_given)), request)?;
     plan.reading.lines.extend(skipped);
     plan.reading.add_loose_ends(&ledger);
     Ok(Plan { listed, ..plan })
 }
 
 /// Counts the result tables or, if there are `exports`, counts those and uses the tables to check them.
-fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+fn count_classified(
+    sorted: ClassifiedTables,
+    exports: &[Export],
+    caveats: &Caveats,
+    request: &Request,
+) -> Result<Plan, TallyError> {
     let ClassifiedTables { results, registers, left_out, .. } = sorted;
     let choices = &request.choices;
     let mut beside: Vec<Source> =
@@ -393,7 +397,9 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
         plan.tables = results.iter().map(TableReading::table_roles).collect();
         return Ok(plan.with_registers(&registers));
     }
-    let attempted = |request: &Request| {
+    let attempted = |caveats: &Caveats| {
+        let assumed =
+            |left_out: &[Message], together| Caveats { assumed: assumed(left_out, together), ..caveats.clone() };
         let described = |together| count_in_place(&results, together, &beside, &assumed(&left_out, together), request);
         let direct = together.then(|| described(true)).flatten();
         let are_several = results.len() > 1 && !are_places;
@@ -423,22 +429,19 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
             }
         }
     };
-    let (mut attempt, is_apart) = attempted(request)?;
+    let (mut attempt, is_apart) = attempted(caveats)?;
     // The header may mean something else, or the votes of a candidate may be missing from every row.
     let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
     let is_torn = is_apart && may_be_parts(&results);
     let warnings: Vec<Message> = unchecked.chain(is_torn.then(counted_apart)).collect();
+    let mut reading = Shown::default();
     if !warnings.is_empty() && choices.decides() {
-        let mut ledger = Ledger::default();
-        for warning in warnings {
-            ledger.warn(warning);
-        }
-        ledger.ensure_settled(&results[0].open.called(), request.is_strict)?;
-        (attempt, _) = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
+        reading.unsettled.extend(warnings.iter().cloned().map(Answer::advice));
+        (attempt, _) =
+            attempted(&Caveats { warnings: [warnings, caveats.warnings.clone()].concat(), ..caveats.clone() })?;
     }
 
     let counted = attempt.count.as_ref().ok();
-    let mut reading = Shown::default();
     for taken in &results {
         reading.append(explain_table(taken, counted.filter(|_| together), choices));
     }

@@ -7,13 +7,13 @@ pub(crate) mod typed_lists;
 
 use std::collections::BTreeSet;
 
-use saylau_statement::Paper;
+use saylau_statement::{DraftRule, Paper};
 use saylau_tally::law::Edition;
 use saylau_tally::message::Message;
 
 use crate::ask::Answer;
 use crate::ask::error::{DraftError, TallyError};
-use crate::request::choices::{DraftChoices, DraftKind, DraftRule};
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 
 /// Why planning a ballot count stopped.

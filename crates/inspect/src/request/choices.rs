@@ -1,7 +1,7 @@
 //! The options with which the user supplies what the files do not say.
 
 use jiff::civil::{Date, date};
-use saylau_statement::Vote;
+use saylau_statement::{DraftRule, Vote};
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
@@ -81,47 +81,6 @@ impl DraftKind {
     /// Whether this kind of election is decided separately in each constituency.
     pub(crate) fn in_constituencies(self) -> bool {
         matches!(self, Self::MajilisConstituency | Self::Senate | Self::Maslikhat)
-    }
-}
-
-/// The rule of a custom contest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum DraftRule {
-    /// Seats distributed among lists.
-    PartyList,
-    /// A candidate needs more than a threshold share of the votes.
-    Majority,
-    /// Those with the most votes are elected.
-    Plurality,
-    /// A question with yes and no.
-    Question,
-    /// Ranked ballots fill one seat.
-    InstantRunoff,
-    /// Ranked ballots fill seats by the single transferable vote.
-    Stv,
-}
-
-impl DraftRule {
-    /// Every rule.
-    pub const ALL: &[Self] =
-        &[Self::PartyList, Self::Majority, Self::Plurality, Self::Question, Self::InstantRunoff, Self::Stv];
-
-    /// The name in `election.toml`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::PartyList => "party-list",
-            Self::Majority => "majority",
-            Self::Plurality => "plurality",
-            Self::Question => "question",
-            Self::InstantRunoff => "instant-runoff",
-            Self::Stv => "stv",
-        }
-    }
-
-    /// Whether the rule counts ranked ballots in rounds.
-    pub fn is_ranked(self) -> bool {
-        matches!(self, Self::InstantRunoff | Self::Stv)
     }
 }
 
@@ -212,9 +171,20 @@ impl DraftChoices {
         Self { date: Some(date(2000, 1, 1)), kind: DraftKind::Custom, rule: None, ..self.clone() }
     }
 
+    /// A copy that adds up the votes in the contests of this kind of election, on a placeholder day if none is given.
+    pub(crate) fn without_rule(&self) -> Self {
+        let stand_in = if self.kind == DraftKind::KurultaiList { date(2026, 7, 1) } else { date(2000, 1, 1) };
+        Self { date: self.date.or(Some(stand_in)), rule: None, ..self.clone() }
+    }
+
     /// The votes per voter that the user gave, with "any number" resolved to the number of `candidates`.
     pub(crate) fn votes_among(&self, candidates: u64) -> Option<u64> {
         self.votes_each.map(|votes| if votes == Self::ANY_NUMBER && candidates > 0 { candidates } else { votes })
+    }
+
+    /// Whether the rule lets a voter mark several candidates.
+    pub(crate) fn may_have_several_votes(&self) -> bool {
+        self.kind == DraftKind::Custom && !self.answers() && !self.counts_rounds()
     }
 
     /// Whether nothing suggests that a voter has several votes.

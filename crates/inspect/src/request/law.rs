@@ -1,29 +1,11 @@
 //! The law that a request names or its day selects.
 
-use saylau_statement::compile::text;
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
 use super::choices::DraftKind;
 use super::{Purpose, Request};
 use crate::ask::error::DraftError;
-
-/// The table `[law]` of `election.toml`; empty if neither an edition nor a quorum is named.
-pub fn law_toml(edition: Option<&Edition>, quorum: Option<&str>) -> String {
-    let edition = edition.map(|edition| format!("edition = {}\n", text(edition.name())));
-    let quorum = quorum.map(|quorum| format!("quorum = {}\n", threshold_toml(quorum)));
-    let keys: String = edition.into_iter().chain(quorum).collect();
-    if keys.is_empty() { keys } else { format!("\n[law]\n{keys}") }
-}
-
-/// Formats a share as TOML: `more_than` if it starts with `>`, else `not_less_than`.
-pub(crate) fn threshold_toml(share: &str) -> String {
-    let share = share.trim().trim_start_matches(">=").trim_end_matches('%');
-    match share.strip_prefix('>') {
-        Some(share) => format!("{{ more_than = {} }}", text(share.trim())),
-        None => format!("{{ not_less_than = {} }}", text(share.trim())),
-    }
-}
 
 /// The error for a day that cannot be placed before or after the vote.
 pub(crate) fn lacks_day() -> DraftError {

@@ -1,10 +1,11 @@
 //! Approximates who wins, closely enough to tell whether a loose end could change the outcome. The real outcome is
 //! determined later, by the law.
 
+use saylau_statement::DraftRule;
 use saylau_tally::law::Edition;
 use saylau_tally::rules::party_list::{against_bar, largest_remainders};
 
-use super::choices::{DraftChoices, DraftKind, DraftRule};
+use super::choices::{DraftChoices, DraftKind};
 
 /// A fingerprint of the outcome for the `votes` of one contest with `ballots` cast. Two counts with equal fingerprints
 /// have the same outcome, as far as votes decide it.

@@ -1,9 +1,9 @@
 //! Puts names, cells and columns into messages.
 
-use saylau_statement::compile::{text, visible};
+use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
-use saylau_tally::text::{Language, is_control};
+use saylau_tally::text::is_control;
 
 /// Formats the first few names in quotes, with an ellipsis if there are more.
 pub(crate) fn quoted_names<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
@@ -29,16 +29,6 @@ pub(crate) fn column_names<'h>(columns: impl Iterator<Item = (usize, &'h str)>) 
         header => Message::same(format!("“{header}”")),
     });
     names.reduce(|before, name| say!("{before}, {name}")).unwrap_or_default()
-}
-
-/// Formats a name as a TOML table with Kazakh, Russian and English, or as one string if all three are equal.
-pub(crate) fn in_three_languages(name: impl Fn(Language) -> String) -> String {
-    let [kazakh, russian, english] = Language::ALL.map(|language| text(&name(language)));
-    if kazakh == english && russian == english {
-        english
-    } else {
-        format!("{{ kk = {kazakh}, ru = {russian}, en = {english} }}")
-    }
 }
 
 /// Formats the most frequent values with their row counts, such as `“a” (12), empty (3)`.

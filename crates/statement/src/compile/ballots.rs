@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_sheets::form::{Form, Keep};
 use saylau_tally::message::say;
 
-use super::{Toml, list, text, visible};
+use super::{Opening, Toml, list, text, visible};
 
 /// A column whose header is longer than this is referred to by its position.
 const LONGEST_NAME: usize = 40;
@@ -79,6 +79,10 @@ pub struct CsvDialect {
 }
 
 impl CsvDialect {
+    pub fn opening(&self) -> Opening {
+        Opening { encoding: self.encoding.clone(), delimiter: self.delimiter, sheet: self.sheet.clone() }
+    }
+
     /// Whether the text is UTF-8 or UTF-16, which are recognised without a guess.
     pub fn is_unicode(&self) -> bool {
         self.encoding.as_ref().is_none_or(|name| name.starts_with("utf-"))
@@ -119,7 +123,7 @@ impl BallotSource {
 
 impl Toml {
     /// Writes all keys of a ballot source except its files and how to open them.
-    pub fn ballots(&mut self, source: &BallotSource) {
+    pub(super) fn ballots(&mut self, source: &BallotSource) {
         let form = source.reader.as_ref().and_then(|reader| reader.form.as_ref());
         let is_numbered = source.columns.iter().any(|(key, _)| *key == "ballot");
         self.key("kind", &text("ballots"));

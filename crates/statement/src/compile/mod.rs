@@ -1,14 +1,27 @@
-//! Writes sources as the keys of `election.toml`.
+//! Turns the statement of an [`Election`] into its `election.toml`. No other code can write a draft.
 
 mod ballots;
+mod caveats;
+mod contest;
+mod election;
 mod form;
+mod profile;
+mod rule;
+mod source;
 mod totals;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::{Message, say};
+use saylau_tally::text::Language;
 
 pub use self::ballots::{BallotSource, ColumnSource, CsvDialect, Reader};
+pub use self::caveats::{Assumed, Caveats};
+pub use self::contest::{BallotOption, Constituencies, Constituency, Contest, VotesEach};
+pub use self::election::{Election, Open, StationCount};
+pub use self::profile::with_files;
+pub use self::rule::{DraftRule, Rule, law_toml};
+pub use self::source::{COPIED_TOTAL, Layout, Opening, Source};
 pub use self::totals::{EmptyVotes, TableFormat, TotalsSource};
 
 /// Cell values by 1-based column position. A row matches if it has any of them.
@@ -23,33 +36,42 @@ pub struct NumberFormat {
     pub formula_text: bool,
 }
 
-/// The text of an `election.toml` in the making.
+/// The text of an `election.toml`.
 #[derive(Default)]
 pub struct Toml {
     pub text: String,
-    /// What the text assumes, each with the cells that it is about.
-    pub assumed: Vec<(Message, String)>,
+    pub assumed: Vec<Assumed>,
+    /// The settings that the user must fill in.
+    pub open: Vec<Open>,
 }
 
 impl Toml {
-    pub fn line(&mut self, line: &str) {
+    fn line(&mut self, line: &str) {
         self.text.extend([line, "\n"]);
     }
 
-    pub fn key(&mut self, key: &str, value: &str) {
+    fn key(&mut self, key: &str, value: &str) {
         self.line(&format!("{key} = {value}"));
     }
 
+    /// Writes `line`, and records `what` as a setting that the user must fill in.
+    fn open(&mut self, what: Open, line: &str) {
+        if !self.open.contains(&what) {
+            self.open.push(what);
+        }
+        self.line(line);
+    }
+
     /// Writes `line`, which may be empty, with a `# CHECK` comment, and records `why` as an assumption.
-    pub fn check(&mut self, line: &str, why: Message) {
+    fn check(&mut self, line: &str, why: Message) {
         self.check_about(line, why, String::new());
     }
 
     /// Writes `line` with a `# CHECK` comment, and records `why` as an assumption `about` certain cells.
-    pub fn check_about(&mut self, line: &str, why: Message, about: String) {
+    fn check_about(&mut self, line: &str, why: Message, about: String) {
         let between = if line.is_empty() { "" } else { "  " };
         self.line(&format!("{line}{between}# CHECK: {why}"));
-        let assumed = (why, about);
+        let assumed = Assumed { why, about };
         if !self.assumed.contains(&assumed) {
             self.assumed.push(assumed);
         }
@@ -57,7 +79,7 @@ impl Toml {
 
     /// Writes `key` with one column or a list of columns, or nothing if `names` is empty.
     #[expect(clippy::needless_pass_by_value, reason = "every caller makes the list for this alone")]
-    pub fn columns(&mut self, key: &str, names: Vec<String>) {
+    fn columns(&mut self, key: &str, names: Vec<String>) {
         match &names[..] {
             [] => {}
             [only] => self.key(key, only),
@@ -66,7 +88,7 @@ impl Toml {
     }
 
     /// Writes a `skip` list for the rows with these `cells`, if there are any. `name` formats a column.
-    pub fn skip(&mut self, cells: &RowMarkers, name: &dyn Fn(usize) -> String) {
+    fn skip(&mut self, cells: &RowMarkers, name: &dyn Fn(usize) -> String) {
         if cells.is_empty() {
             return;
         }
@@ -76,7 +98,7 @@ impl Toml {
     }
 
     /// Writes the entries of a `skip` list for the rows with these `cells`.
-    pub(crate) fn skip_rules(&mut self, cells: &RowMarkers, name: &dyn Fn(usize) -> String) {
+    fn skip_rules(&mut self, cells: &RowMarkers, name: &dyn Fn(usize) -> String) {
         for (column, cells) in cells {
             let column = name(*column);
             if cells.contains("") {
@@ -92,14 +114,14 @@ impl Toml {
     }
 
     /// Writes `line` with a `# CHECK` comment saying that the rows with these `cells` are not counted.
-    pub(crate) fn check_skipped(&mut self, line: &str, cells: &RowMarkers) {
+    fn check_skipped(&mut self, line: &str, cells: &RowMarkers) {
         let cells: Vec<String> =
             cells.values().flatten().filter(|cell| !cell.is_empty()).map(|cell| text(cell)).collect();
         self.check_about(line, say!("not counted, as they are totals, notes or headers"), cells.join(", "));
     }
 
     /// Writes how numbers are written, unless they are plain digits.
-    pub fn numbers(&mut self, NumberFormat { thousands, decimal, formula_text }: NumberFormat) {
+    fn numbers(&mut self, NumberFormat { thousands, decimal, formula_text }: NumberFormat) {
         let marks = [("thousands", thousands), ("decimal", decimal)];
         let marks =
             marks.iter().filter_map(|(key, mark)| Some(format!("{key} = {}", text(&mark.as_ref()?.to_string()))));
@@ -128,7 +150,7 @@ pub fn text(text: &str) -> String {
 }
 
 /// Formats `texts` as a TOML array of strings.
-pub fn list<'t>(texts: impl IntoIterator<Item = &'t String>) -> String {
+fn list<'t>(texts: impl IntoIterator<Item = &'t String>) -> String {
     format!("[{}]", texts.into_iter().map(|one| text(one)).collect::<Vec<_>>().join(", "))
 }
 
@@ -140,4 +162,14 @@ pub fn visible(text: &str) -> String {
     let one_line = saylau_sheets::sheet::one_line(text);
     let seen = one_line.chars().filter(|c| !unseen(*c)).map(|c| if steers(c) { '\u{fffd}' } else { c });
     seen.collect::<String>().trim().to_owned()
+}
+
+/// Formats a name as a TOML table with Kazakh, Russian and English, or as one string if all three are equal.
+pub fn in_three_languages(name: impl Fn(Language) -> String) -> String {
+    let [kazakh, russian, english] = Language::ALL.map(|language| text(&name(language)));
+    if kazakh == english && russian == english {
+        english
+    } else {
+        format!("{{ kk = {kazakh}, ru = {russian}, en = {english} }}")
+    }
 }

@@ -88,7 +88,7 @@ impl EmptyVotes {
 
 impl Toml {
     /// Writes all keys of a totals source except its files and how to open them.
-    pub fn totals(&mut self, source: &TotalsSource) {
+    pub(super) fn totals(&mut self, source: &TotalsSource) {
         self.line("revision = 2");
         if source.is_check {
             self.line("use = \"check\"  # the ballots are counted");

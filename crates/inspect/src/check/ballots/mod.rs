@@ -10,17 +10,17 @@ mod total_rows;
 
 use saylau_columns::words::norm;
 use saylau_statement::compile::visible;
+use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::assumed::Assumed;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
-use crate::request::choices::{DraftKind, DraftRule};
+use crate::request::choices::DraftKind;
 use crate::words::wording::{shell_word, value_counts};
 use crate::words::{has, is_second};
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_reading::words;
+use saylau_statement::DraftRule;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::law::Edition;
@@ -11,7 +12,7 @@ use saylau_tally::law::Edition;
 use crate::propose::totals::accounts;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind, DraftRule};
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::standing::outcome_fingerprint;
 
 /// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.

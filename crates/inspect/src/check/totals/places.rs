@@ -8,6 +8,7 @@ use saylau_columns::numbering::Numbering;
 use saylau_reading::grid::Class;
 use saylau_reading::words;
 use saylau_sheets::alike::fold;
+use saylau_statement::DraftRule;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
@@ -19,7 +20,7 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::accounts::row_sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::request::choices::{DraftKind, DraftRule};
+use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
 use crate::words::has;

@@ -1,5 +1,6 @@
 //! Translates the reading of a table of totals into a `[[source]]` of `election.toml` that needs no `layout`.
 
+pub(crate) mod contests;
 pub(crate) mod numbers;
 mod quirks;
 mod rows;
@@ -8,18 +9,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 use saylau_columns::cell::is_spreadsheet_error;
+use saylau_reading::facts::NAMELESS;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
-use saylau_statement::compile::{EmptyVotes, TableFormat, TotalsSource, visible};
+use saylau_statement::compile::{BallotOption, EmptyVotes, TableFormat, TotalsSource, visible};
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
+use self::contests::Contest;
 use self::numbers::number_format;
 use self::rows::totals;
-use super::BallotOption;
-use super::contests::{CONTEST, Contest};
+use super::contest::{CONTEST, may_stand};
 use super::options::{from_headers, from_names};
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::choices::{DraftChoices, DraftKind};
@@ -264,6 +266,32 @@ impl TotalsLayout {
         self.source.constituency.or(self.district.filter(|_| choices.kind.in_constituencies()))
     }
 
+    /// The source, completed with what the kind of election says.
+    pub(super) fn source_for(&self, choices: &DraftChoices, lacks_an_answer: bool) -> TotalsSource {
+        let only = self.contests.first().filter(|_| self.source.contest.is_empty());
+        let mut source = TotalsSource {
+            only_contest: only.map(|contest| contest.id.clone()),
+            has_listed_options: self.listed,
+            constituency: self.constituency_column(choices),
+            empty_votes: match (self.empty_is_zero, self.blank) {
+                (true, _) if choices.kind == DraftKind::Custom => EmptyVotes::Zero,
+                (is_zero, 0) if is_zero || lacks_an_answer => EmptyVotes::WithoutRow,
+                // An official protocol should have every figure.
+                (true, blank) => EmptyVotes::Offered(blank),
+                (false, _) => EmptyVotes::Missing,
+            },
+            ..self.source.clone()
+        };
+        let all = self.contests.iter().flat_map(|contest| &contest.options);
+        for barred in all.filter(|one| !choices.answers() && !may_stand(one, choices)) {
+            source.options.retain(|(id, _)| *id != barred.id);
+        }
+        if let Some(account) = source.account_cells.remove(NAMELESS) {
+            source.account_cells.insert(String::new(), account);
+        }
+        source
+    }
+
     /// Makes the draft list the options explicitly, and clears the remarks.
     pub(crate) fn listed(self) -> Self {
         Self { listed: true, says: Vec::new(), ..self }
@@ -324,7 +352,7 @@ fn contests(table: &Table, reading: &Reading, ids: &BTreeMap<String, String>, al
         });
         let name = &reading.facts.choices[fact.choice as usize].text;
         let id = ids.get(name).cloned().unwrap_or_else(|| joined(&roles.choices, fact.row as usize, "/"));
-        found[at].options.push(BallotOption { id, name: visible(name), role: role(name) });
+        found[at].options.push(BallotOption { id, name: visible(name), role: role(name), party: None });
         // Regions may each hold a contest of one name.
         found[at].apart |= number != fact.contest;
     }

@@ -6,6 +6,7 @@ use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Header, is_constituency};
 use saylau_reading::{Contest, Verdict, read};
 use saylau_sheets::input::InputPath;
+use saylau_statement::DraftRule;
 use saylau_tally::law::Edition;
 use saylau_tally::message::say;
 
@@ -17,7 +18,7 @@ use crate::open::heads::Head;
 use crate::open::register::Register;
 use crate::open::{self, files};
 use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind, DraftRule};
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::RowFilter;
 use crate::request::opening::InspectOptions;
 use crate::state::{self, OpenTable, rows};

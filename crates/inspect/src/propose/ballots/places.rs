@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
+use saylau_statement::Assumed;
 use saylau_statement::compile::{ColumnSource, visible};
 use saylau_tally::message::say;
 
 use super::BallotSet;
 use super::roles::Roles;
 use crate::Role;
-use crate::ask::assumed::Assumed;
 use crate::open::lists::List;
 use crate::propose::{BallotContext, Stop};
 use crate::words::match_key;

@@ -3,7 +3,7 @@
 use saylau_columns::words::Word;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
-use saylau_statement::compile::visible;
+use saylau_statement::compile::{StationCount, visible};
 
 use super::reading::TableReading;
 
@@ -19,19 +19,6 @@ pub(crate) struct Remarks {
     pub stations: Option<StationCount>,
     /// A note that gives a share of stations counted below 100%, such as `75% of precincts reporting`.
     pub in_part: Option<String>,
-}
-
-/// The number of polling stations, in total and reported, as a file states it.
-#[derive(Clone)]
-pub(crate) struct StationCount {
-    /// The total number of stations.
-    pub stations: u64,
-    /// The number of stations included in the figures, if the rows do not show it.
-    pub reported: Option<u64>,
-    /// Whether some stations have not reported.
-    pub in_part: bool,
-    /// The file's own wording.
-    pub said: String,
 }
 
 impl Remarks {

@@ -54,7 +54,7 @@ pub struct View {
 }
 
 /// Inspects files, folders and standard input (`-`), grouping files with the same columns. Each column gets the role
-/// that [`tally`](fn@crate::tally) uses, or that of the likeliest reading if `tally` would ask a question.
+/// that [`tally`](super::tally) uses, or that of the likeliest reading if `tally` would ask a question.
 pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspected>, Error> {
     let engine = Options { max_bytes: options.max_bytes, ..Options::default() };
     view(&Request::new(&Store::default().all(paths), options, &DraftChoices::default(), &engine))

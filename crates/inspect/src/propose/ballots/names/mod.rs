@@ -10,12 +10,12 @@ use saylau_columns::words::key;
 use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::natural::natural;
-use saylau_statement::compile::{ColumnSource, visible};
+use saylau_statement::Assumed;
+use saylau_statement::compile::{BallotOption, ColumnSource, visible};
 use saylau_tally::message::{Message, say};
 
 use super::BallotSet;
 use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
-use crate::ask::assumed::Assumed;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::open::lists::Candidate;
@@ -41,16 +41,7 @@ const VARIANT_RARITY: u64 = 20;
 /// The ballot paper of a constituency.
 pub(crate) struct Paper {
     pub constituency: String,
-    pub options: Vec<PaperOption>,
-}
-
-/// An option on a ballot paper: a candidate, a party list or an answer.
-#[derive(Clone)]
-pub(crate) struct PaperOption {
-    pub id: String,
-    pub name: String,
-    pub role: Option<&'static str>,
-    pub party: Option<String>,
+    pub options: Vec<BallotOption>,
 }
 
 /// What a value in the column of choices means.
@@ -216,7 +207,7 @@ fn allowed_candidates(
 ) -> Option<Vec<Candidate>> {
     if let Some(first) = known.first {
         let of_paper = |paper: &Paper| {
-            let of = |one: &PaperOption| Candidate {
+            let of = |one: &BallotOption| Candidate {
                 name: one.name.clone(),
                 code: known
                     .listed
@@ -635,7 +626,7 @@ impl NameResolver<'_> {
                 );
                 return Err(self.asking.unclear(why, []));
             }
-            let standing = |name: &str| PaperOption {
+            let standing = |name: &str| BallotOption {
                 id: ids.id_for(name),
                 name: name.to_owned(),
                 role: self.role(name),
@@ -650,7 +641,7 @@ impl NameResolver<'_> {
         Ok(papers)
     }
 
-    /// Sorts `names` into the order they have in the file, and adds a missing Yes or No to a question.
+    /// Sorts `names` into the order they have in the file. A question has its answers even if all ballots are spoilt.
     fn sort_options(&self, names: &mut Vec<&str>, is_listed: bool) {
         let part = &self.contest.parts[0];
         let choice = &self.all[part.table].table.columns[part.choice];
@@ -662,11 +653,8 @@ impl NameResolver<'_> {
             let is_no = |name: &str| self.asking.choices.answers() && words::answer(name) == Some(false);
             names.sort_by_key(|name| (is_no(name), places.get(*name).copied().unwrap_or(usize::MAX)));
         }
-        let is_russian = names.iter().any(|name| !name.is_ascii());
-        for (answer, words) in [(true, ["Yes", "Да"]), (false, ["No", "Нет"])] {
-            if self.asking.choices.answers() && names.iter().all(|name| words::answer(name) != Some(answer)) {
-                names.push(words[usize::from(is_russian)]);
-            }
+        if names.is_empty() && self.asking.choices.answers() {
+            names.push("Yes");
         }
     }
 

@@ -7,7 +7,7 @@ use saylau_ingest::grouped::Grouped;
 use saylau_sheets::form::{Form, Holds, Keep, Marker, Position, Question};
 use saylau_statement::compile::{BallotSource, ColumnSource, CsvDialect, Reader};
 
-use super::source::Source;
+use crate::compile::source::Source;
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election, Part};
