@@ -372,7 +372,7 @@ fn strict_takes_documented_headers_and_a_given_ballot_paper_and_nothing_else() {
     let paper = ("c.csv", "name\nAsh\nBeech\n");
     let clean = ballots("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);
     let given = Given::new(&[("b.csv", &clean), paper]);
-    given.asks(&["b.csv --strict", PRESIDENT], &["--candidates FILE"]);
+    given.asks(&["b.csv --strict", PRESIDENT], &["--candidates", "Ash,Beech"]);
     given.ends(0, &["b.csv --strict --candidates c.csv", PRESIDENT], &["Ash is elected"]);
     let given = Given::new(&[
         ("b.csv", &ballots("booth,choice,scanner", &[(4, "1,Ash,S1"), (3, "2,Beech,S1"), (1, "1,Ash,S2")])),

@@ -53,6 +53,7 @@ mod verify;
 mod vote;
 
 use std::ffi::OsString;
+use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -109,6 +110,11 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Err(failure) if exit::is_broken_pipe(&failure) => Exit::Done.into(),
         Err(failure) => {
             say_failure(&failure, language, format);
+            if let Some(next) = advice::answer(failure.questions(), &advice::typed(typed))
+                .filter(|_| format == MessageFormat::Text && !failure.is_undecided())
+            {
+                let _ = writeln!(std::io::stderr(), "{}", next.get(language));
+            }
             Exit::of(&failure).into()
         }
     }

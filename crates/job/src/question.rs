@@ -59,7 +59,14 @@ impl Question {
             options: answer.arguments.iter().map(|one| (one.name.to_owned(), one.value.clone())).collect(),
             meaning: answer.meaning.clone(),
         };
-        error.questions().iter().map(|one| asked(one.headline(), one.answers().map(answer).collect())).collect()
+        error
+            .questions()
+            .iter()
+            .map(|one| Self {
+                advice: one.whole_answer(),
+                ..asked(one.headline(), one.answers().map(answer).collect())
+            })
+            .collect()
     }
 }
 

@@ -61,7 +61,8 @@ impl Paper {
         Self(Arc::new(names.into_iter().map(fold).filter(|name| !name.is_empty()).collect()))
     }
 
-    fn has(&self, name: &str) -> bool {
+    /// Whether a name or a code is on it.
+    pub fn has(&self, name: &str) -> bool {
         !self.0.is_empty() && !name.contains('%') && self.0.contains(&fold(name))
     }
 }

@@ -86,7 +86,7 @@ impl Election<'_> {
     ) {
         let is_only =
             contests == 1 && contest.constituencies.len() == 1 && listed.iter().all(|one| one.constituency.is_none());
-        let own: Vec<&Candidate> = listed.iter().filter(|one| is_only || stands_in(one, paper)).collect();
+        let own: Vec<&Candidate> = listed.iter().filter(|one| is_only || one.stands_in(paper.id.as_str())).collect();
         // A runoff that is counted alone may come with the first round's candidates table.
         for one in
             own.iter().filter(|one| one.facts.withdrawal.is_none() && (!self.request.hints.is_runoff || own.len() == 2))
@@ -109,11 +109,11 @@ impl Election<'_> {
     }
 
     fn enter_facts(&mut self, paper: &mut Constituency, listed: &[Candidate]) -> Result<(), TallyError> {
-        let place = paper.clone();
+        // Namesakes may stand in two constituencies; the later entry wins.
+        let own: Vec<&Candidate> = listed.iter().filter(|one| one.stands_in(paper.id.as_str())).collect();
+        let by_name = Candidate::by_name(listed.iter().chain(own));
         for option in &mut paper.options {
-            // Namesakes may stand in two constituencies.
-            let named = listed.iter().filter(|one| match_key(&one.name) == match_key(name(option)));
-            let Some(one) = named.max_by_key(|one| stands_in(one, &place)) else { continue };
+            let Some(one) = by_name(name(option)) else { continue };
             let Facts { withdrawal, registered, length, .. } = one.facts;
             if withdrawal == Some(Withdrawal::BeforeTheVote) {
                 option.role = Role::Withdrawn;
@@ -144,8 +144,4 @@ impl Election<'_> {
 
 pub(super) fn name(option: &BallotOption) -> &str {
     option.name.get(Language::English)
-}
-
-fn stands_in(one: &Candidate, paper: &Constituency) -> bool {
-    one.constituency.as_deref().map(match_key) == Some(match_key(paper.id.as_str()))
 }

@@ -7,7 +7,7 @@ use saylau_ingest::Loaded;
 use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, Count};
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::mapping::Meaning;
+use saylau_tally::mapping::{Layout, Meaning};
 use saylau_tally::message::{Message, say};
 
 use super::Election;
@@ -16,7 +16,6 @@ use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::request::Purpose;
-use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::words::suggested_role;
 use crate::words::wording::{joined, quoted_names};
@@ -27,7 +26,7 @@ const MAX_NAMED: usize = 5;
 impl Election<'_> {
     pub(super) fn check_impossible_counts(&mut self) -> Result<(), TallyError> {
         // An election from a folder has been checked already, or is as its commission wants it.
-        if self.request.choices.kind == DraftKind::Custom {
+        if !self.request.choices.decides() {
             return Ok(());
         }
         let (file, purpose) = (self.request.paths[0].display().to_string(), self.request.purpose);
@@ -35,9 +34,7 @@ impl Election<'_> {
         let loaded = self.loaded()?;
         for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
             check_single_region(loaded, contest, count, &file, &mut ledger);
-            if purpose == Purpose::Result {
-                check_stations_against_voters(contest, count, &file, &mut ledger);
-            }
+            check_stations_against_voters(loaded, contest, count, (&file, purpose), &mut ledger);
         }
         self.ledger = ledger;
         Ok(())
@@ -53,26 +50,52 @@ pub(super) fn ballots_cast(count: &Count, contest: &Contest) -> u64 {
 
 /// The question about places with more ballots than voters. Each entry is (name, ballots, voters).
 pub(super) fn excess_ballots_question(places: &[(&str, u64, u64)]) -> Message {
+    say!("More people have voted than may vote. Which figure is wrong? {places}", places = excesses(places))
+}
+
+fn excesses(places: &[(&str, u64, u64)]) -> Message {
     let named = places.iter().take(MAX_NAMED).map(|(place, ballots, voters)| {
         say!("{} has {} {1|ballot|ballots} and {} {2|voter|voters}", format!("“{}”", visible(place)), *ballots, *voters)
     });
-    let places =
-        joined(named.chain((places.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", places.len())))), "; ");
-    say!("More people have voted than may vote. Which figure is wrong? {places}")
+    joined(named.chain((places.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", places.len())))), "; ")
 }
 
-/// Asks about stations with more ballots than registered voters. That cannot be: even a voter who registers on polling
-/// day is added to the station's list first.
-fn check_stations_against_voters(contest: &Contest, count: &ContestCount, file: &str, ledger: &mut Ledger) {
+/// Reports stations with more ballots than voters. Under the law that cannot be certified: even a voter who registers
+/// on polling day is added to the list first.
+fn check_stations_against_voters(
+    loaded: &Loaded,
+    contest: &Contest,
+    count: &ContestCount,
+    (file, purpose): (&str, Purpose),
+    ledger: &mut Ledger,
+) {
     let figures = count.stations.iter().filter_map(|station| {
         Some((station.station.as_str(), ballots_cast(&station.count, contest), station.count.account(Account::OnList)?))
     });
     let above: Vec<_> = figures.filter(|(_, ballots, voters)| (1..*ballots).contains(voters)).collect();
-    if !above.is_empty() {
+    // The engine itself reports a stated number of ballots that is too large.
+    let is_unreported = || loaded.mappings.iter().all(|mapping| !mapping.accounts.contains_key(&Account::InBoxes));
+    if above.is_empty() {
+        return;
+    }
+    if purpose == Purpose::Result && !matches!(contest.kind, ContestKind::Custom(_)) {
         let accepted = Answer::advice(say!(
             "If the commission lets the figures stand, use `saylau init` in the place of `saylau certify`, and certify the folder that it writes."
         ));
-        ledger.ask(file, excess_ballots_question(&above), [Answer::advice(say!("Correct the file.")), accepted]);
+        let of_votes = loaded.mappings.iter().filter(|mapping| mapping.layout != Layout::Register);
+        let column = of_votes
+            .filter_map(|mapping| mapping.accounts.get(&Account::OnList)?.first())
+            .find_map(|column| column.header.clone().or(column.position.map(|at| at.to_string())));
+        let unused = column.map(|column| {
+            Answer::new([Argument::column("none", column)], say!("the column does not count those who may vote"))
+        });
+        ledger.ask(
+            file,
+            excess_ballots_question(&above),
+            [Answer::advice(say!("Correct the file.")), accepted].into_iter().chain(unused),
+        );
+    } else if is_unreported() {
+        ledger.warn(say!("there are more ballots than voters on the list: {places}", places = excesses(&above)));
     }
 }
 

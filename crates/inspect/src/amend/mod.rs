@@ -108,7 +108,7 @@ impl<'r> Election<'r> {
     /// Ends the amending and returns the plan with the edited text and its count. Fails if a question is open.
     pub(crate) fn finished(mut self) -> Result<Plan, TallyError> {
         let ledger = std::mem::take(&mut self.ledger);
-        ledger.ensure_settled(&self.request.paths[0].display().to_string(), self.request.is_strict)?;
+        ledger.ensure_settled()?;
         let warnings = Caveats { has_guessed_roles: None, ..ledger.caveats(None) }.toml();
         if !warnings.is_empty() {
             self.text_mut()?.append(&warnings)?;

@@ -1,6 +1,5 @@
 //! A drafted election with its count, as the amendments change it.
 
-use std::io::Read;
 use std::path::PathBuf;
 
 use saylau_ingest::Loaded;

@@ -24,9 +24,11 @@ pub(crate) struct Ledger {
     unlisted: Vec<(String, Question)>,
     has_guessed_roles: bool,
     warnings: Vec<Message>,
-    remarks: Vec<Message>,
+
     lines: Vec<Message>,
-    /// The guesses, which only `--strict` rejects, each with the option that settles it.
+    /// The headers of the unused columns that have a line of their own.
+    pub noted_columns: Vec<String>,
+    /// The guesses, warnings and notes, which only `--strict` rejects, each with the option that settles it.
     guesses: Vec<Answer>,
 }
 
@@ -49,6 +51,10 @@ impl Ledger {
         }
     }
 
+    pub(crate) fn has_unknown_names(&self) -> bool {
+        !self.unlisted.is_empty()
+    }
+
     /// Fails if a name is not on the ballot paper.
     pub(crate) fn ensure_all_listed(&self) -> Result<(), DraftError> {
         all_at_once(self.unlisted.iter().map(|(_, question)| question))
@@ -56,16 +62,32 @@ impl Ledger {
 
     /// Records a warning. It appears in the result, so it must not name a voter or a local folder.
     pub(crate) fn warn(&mut self, warning: Message) {
-        self.warnings.extend(Some(warning).filter(|warning| !self.warnings.contains(warning)));
+        self.guess(Answer::advice(warning.clone()));
+        self.remark(warning);
     }
 
     /// Records a warning about a coincidence in what is stated. It is no loose end, so `--strict` lets it pass.
     pub(crate) fn remark(&mut self, remark: Message) {
-        self.remarks.extend(Some(remark).filter(|remark| !self.remarks.contains(remark)));
+        self.warnings.extend(Some(remark).filter(|remark| !self.warnings.contains(remark)));
     }
 
     /// Records a note, which is shown with the reading.
     pub(crate) fn note(&mut self, line: Message) {
+        self.guess(Answer::advice(line.clone()));
+        self.tell(line);
+    }
+
+    /// Records that a column is not used, with its `values` if they are few. `option` says that it does not matter.
+    pub(crate) fn unused(&mut self, header: &str, option: Argument, values: Option<&Message>) {
+        if let Some(values) = values {
+            self.tell(say!("“{header}” is not used ({}); it has {values}.", option));
+            self.noted_columns.push(header.to_owned());
+        }
+        self.guess(Answer::new([option], say!("“{header}” is not used")));
+    }
+
+    /// Records a line of the reading that is no loose end.
+    pub(crate) fn tell(&mut self, line: Message) {
         self.lines.extend(Some(line).filter(|line| !self.lines.contains(line)));
     }
 
@@ -87,27 +109,19 @@ impl Ledger {
         }
     }
 
-    /// Fails with the first few questions, if any. If `is_strict`, also fails on any guess, warning or note, naming
-    /// `file`.
-    pub(crate) fn ensure_settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
-        let open =
-            || self.guesses.iter().cloned().chain(self.warnings.iter().chain(&self.lines).cloned().map(Answer::advice));
-        all_at_once(
-            self.unlisted.iter().map(|(_, question)| question).chain(self.questions.iter().take(MAX_QUESTIONS)),
-        )?;
-        if is_strict && open().next().is_some() {
-            return Err(DraftError::ask(
-                file.to_owned(),
-                say!("--strict allows no guess and no loose end. Settle each of these:"),
-                open(),
-            ));
-        }
-        Ok(())
+    /// Fails with the first few questions, if any.
+    pub(crate) fn ensure_settled(&self) -> Result<(), DraftError> {
+        all_at_once(self.unlisted.iter().map(|(_, question)| question).chain(self.questions.iter().take(MAX_QUESTIONS)))
+    }
+
+    /// All that `--strict` does not allow, each with the options that state it, if there are any.
+    pub(crate) fn unsettled(&self) -> &[Answer] {
+        &self.guesses
     }
 
     /// What the result says of the reading, with the warnings so far.
     pub(crate) fn caveats(&self, is_paper_given: Option<bool>) -> Caveats {
-        let warnings = [&self.warnings[..], &self.remarks].concat();
+        let warnings = self.warnings.clone();
         Caveats { has_guessed_roles: Some(self.has_guessed_roles), is_paper_given, warnings, assumed: Vec::new() }
     }
 

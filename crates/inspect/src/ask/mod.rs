@@ -1,5 +1,6 @@
 //! Questions about files and their answers. They are values, and become text only when they are shown.
 
+pub(crate) mod common;
 pub(crate) mod error;
 pub(crate) mod ledger;
 
@@ -90,15 +91,26 @@ pub struct Question {
     answers: Vec<Answer>,
     /// The lines below the answers, such as the columns of the file.
     details: Vec<Message>,
+    /// All answers in one, where each settles only a part.
+    whole: Option<Answer>,
 }
 
 impl Question {
     pub(crate) fn new(about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
-        Self { about, text, answers: answers.into_iter().collect(), details: Vec::new() }
+        Self { about, text, answers: answers.into_iter().collect(), details: Vec::new(), whole: None }
     }
 
     pub(crate) fn with_details(self, details: Vec<Message>) -> Self {
         Self { details, ..self }
+    }
+
+    pub(crate) fn settled_by(self, whole: Option<Answer>) -> Self {
+        Self { whole, ..self }
+    }
+
+    /// The answer that settles all of its parts at once, and its options as they are typed.
+    pub fn whole_answer(&self) -> Option<(Message, String)> {
+        self.whole.as_ref().map(|whole| (whole.meaning.clone(), Argument::typed(&whole.arguments)))
     }
 
     /// What it is about, and what it asks.
@@ -108,7 +120,11 @@ impl Question {
 
     /// The answers that options give.
     pub fn answers(&self) -> impl Iterator<Item = &Answer> {
-        self.answers.iter().filter(|answer| !answer.arguments.is_empty())
+        self.whole
+            .iter()
+            .filter(|_| self.answers.len() > 1)
+            .chain(&self.answers)
+            .filter(|answer| !answer.arguments.is_empty())
     }
 }
 

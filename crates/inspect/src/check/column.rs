@@ -106,11 +106,12 @@ impl Ledger {
                 "all rows are counted, whatever “{header}” says: {values}. Without those of “{}” the outcome is another; {skip} leaves them out, and {none} says that the column does not matter",
                 visible(value)
             ));
-        } else if column.values.is_empty() || column.values.len() > MAX_CATEGORIES {
-            // No note is needed: the reading already lists it among the columns.
-            self.guess(Answer::advice(say!("“{header}” is not used ({}).", column.option())));
         } else {
-            self.note(say!("“{header}” is not used ({}); it has {values}.", column.option()));
+            self.unused(
+                &header,
+                column.option(),
+                (1..=MAX_CATEGORIES).contains(&column.values.len()).then_some(&values),
+            );
         }
     }
 

@@ -2,4 +2,6 @@
 
 pub(crate) mod ballots;
 mod column;
+pub(crate) mod law;
+pub(crate) mod names;
 pub(crate) mod totals;

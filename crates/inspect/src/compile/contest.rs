@@ -3,12 +3,10 @@
 use std::collections::BTreeSet;
 
 use saylau_statement::compile::{BallotOption, Contest, Rule, visible};
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
-use crate::request::choices::DraftChoices;
-use crate::request::choices::DraftKind;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::answer;
 
 /// The id of a contest that is the only one.

@@ -41,6 +41,8 @@ pub struct Shown {
     pub loose_ends: Vec<Message>,
     /// What `--strict` does not allow, each with the options that state it.
     pub(crate) unsettled: Vec<Answer>,
+    /// The headers of the unused columns that have a line of their own.
+    noted_columns: Vec<String>,
     /// The file names and summary of each table that has a short form, keyed by the index of its first line.
     pub(crate) tables: BTreeMap<usize, (String, ColumnSummary)>,
     /// The indices of the lines that the short form omits.
@@ -59,11 +61,15 @@ impl Shown {
         self.lines.extend(other.lines);
         self.columns.extend(other.columns);
         self.loose_ends.extend(other.loose_ends);
+        self.unsettled.extend(other.unsettled);
+        self.noted_columns.extend(other.noted_columns);
     }
 
     pub(crate) fn add_loose_ends(&mut self, ledger: &Ledger) {
         self.lines.extend(ledger.lines());
         self.loose_ends.extend(ledger.lines());
+        self.unsettled.extend_from_slice(ledger.unsettled());
+        self.noted_columns.extend_from_slice(&ledger.noted_columns);
     }
 }
 

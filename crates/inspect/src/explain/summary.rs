@@ -15,7 +15,7 @@ const MAX_NAMED_COLUMNS: usize = 6;
 pub(crate) struct ColumnSummary {
     votes: Vec<Message>,
     others: Vec<Message>,
-    unused: Vec<Message>,
+    unused: Vec<String>,
 }
 
 impl ColumnSummary {
@@ -32,7 +32,7 @@ impl ColumnSummary {
             }
             let quoted = say!("“{}”", truncated(header));
             match &roles[..] {
-                [] => uses.unused.push(quoted),
+                [] => uses.unused.push(truncated(header)),
                 [(role, _)] if holds_votes(*role) => uses.votes.push(quoted),
                 // A documented header needs no label: it is the name of the role.
                 [(role, _)] if *role != Role::Voter && header.eq_ignore_ascii_case(role.option()) => {
@@ -44,10 +44,10 @@ impl ColumnSummary {
         ((1..=MAX_NAMED_COLUMNS).contains(&uses.votes.len()) && uses.unused.len() <= MAX_NAMED_COLUMNS).then_some(uses)
     }
 
-    /// The summary sentences for `files`. Omits an unused column that one of the `loose_ends` already starts with.
-    fn lines(&self, files: &[Message], loose_ends: &[Message]) -> Vec<Message> {
-        let is_told = |name: &Message| loose_ends.iter().any(|line| line.to_string().starts_with(&name.to_string()));
-        let unused: Vec<Message> = self.unused.iter().filter(|name| !is_told(name)).cloned().collect();
+    /// The summary sentences for `files`. Omits the unused columns that are `noted` already.
+    fn lines(&self, files: &[Message], noted: &[String]) -> Vec<Message> {
+        let unused: Vec<Message> =
+            self.unused.iter().filter(|header| !noted.contains(header)).map(|header| say!("“{}”", header)).collect();
         let others = (!self.others.is_empty()).then(|| say!("Also used: {}.", joined(self.others.clone(), ", ")));
         let (names, count) = (join_with_and(&unused), unused.len());
         let unused = (count > 0).then(|| say!("{names} {count|is|are} not used."));
@@ -84,7 +84,7 @@ impl Shown {
         let mut said = Vec::new();
         let mut alike: Option<(Vec<Message>, &ColumnSummary)> = None;
         let ended = |alike: Option<(Vec<Message>, &ColumnSummary)>| {
-            alike.map(|(files, uses)| uses.lines(&files, &self.loose_ends)).unwrap_or_default()
+            alike.map(|(files, uses)| uses.lines(&files, &self.noted_columns)).unwrap_or_default()
         };
         for (at, line) in self.lines.iter().enumerate() {
             match (self.tables.get(&at), &mut alike) {

@@ -10,7 +10,8 @@ use crate::Role;
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::check::ballots::{self, LooseEnds, counted, roll};
+use crate::check::ballots::names::ContestBallots;
+use crate::check::ballots::{self, LooseEnds, constituencies, counted, roll};
 use crate::check::totals::refuse_unusable;
 use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
 use crate::compile::ballots::{Ballots, from_ballots};
@@ -165,9 +166,13 @@ fn plan_grouped(
     counted::align_weights(&mut all, &asking)?;
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
     let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
-    let election = contests::find(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking);
+    let mut election = contests::find(&all, candidates.as_ref(), &mut ledger, &asking)?;
+    for contest in &election.contests {
+        ContestBallots { contest, all: &all, grouped: grouped.as_ref(), asking: &asking }
+            .check_names(request, &mut ledger)?;
+    }
     ledger.ensure_all_listed()?;
-    let mut election = election?;
+    constituencies::check(&election, &all, &asking)?;
     if let Some(list) = &voters {
         roll::check_voters(list, &all, look, &mut ledger)?;
     }
@@ -176,7 +181,7 @@ fn plan_grouped(
     }
     let within = numbering::restart_columns(&all, &election, grouped.as_ref());
     LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
-    ledger.ensure_settled(&asking.file, request.is_strict)?;
+    ledger.ensure_settled()?;
     assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
     assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
     let mut files: Vec<_> = grouped
@@ -223,8 +228,8 @@ fn plan_grouped(
         counted::check_count(loaded, &draft, &all, &asking)?;
     }
     if has_repeats && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export()) {
-        ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
-        all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.note(say!("{option}")));
+        ledger.tell(say!("If a number that stands twice is one ballot, --keep first counts it once."));
+        all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.tell(say!("{option}")));
     }
     let is_form = |read: &&BallotSet| read.files.form.is_some();
     let mut reading = crate::explain::ballots::reading(&election, &all, &within);

@@ -8,6 +8,7 @@ mod ballots;
 mod files;
 mod parts;
 mod reading;
+mod spellings;
 mod strict;
 pub(crate) mod tables;
 
@@ -49,15 +50,22 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
         .iter()
         .map(|path| rereadable(path, &mut piped))
         .collect::<Result<Vec<_>, _>>()?;
+    let request = &Request { paths: &paths, ..request.clone() };
+    let mut plan = planned(request)?;
+    if request.is_strict {
+        strict::check(&plan, request)?;
+    }
+    plan.piped = piped;
+    Ok(plan)
+}
+
+/// Plans files that can be read more than once.
+fn planned(request: &Request) -> Result<Plan, TallyError> {
     let commission = &(law_toml(request.edition, request.quorum) + request.commission);
-    let mut fitted = Request { paths: &paths, commission, ..request.clone() };
+    let mut fitted = Request { commission, ..request.clone() };
     fitted.fit_to_law()?;
     let mut plan = parts::plan_request(&fitted)?;
     plan.reading.lines.extend(fitted.other_law_note());
-    if request.is_strict {
-        plan.check_strict(request)?;
-    }
-    plan.piped = piped;
     Ok(plan)
 }
 

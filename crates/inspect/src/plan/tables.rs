@@ -12,16 +12,19 @@ use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_statement::compile::Caveats;
-use saylau_statement::{Assumed, Open};
+use saylau_statement::{Assumed, Open, Vote};
 use saylau_tally::message::{Message, say};
 
-use super::ballots;
 use super::reading::{self, choose_reading};
+use super::{ballots, spellings};
 use crate::amend::plan::Plan;
 use crate::ask::Answer;
 use crate::ask::error::{DraftError, TallyError};
-use crate::check::totals::TotalsCheck;
+use crate::ask::ledger::Ledger;
+use crate::check;
+use crate::check::law::Law;
 use crate::check::totals::places::without_vote;
+use crate::check::totals::refuse_unusable;
 use crate::check::totals::rows::{formulas_question, lost_cells, weights_question};
 use crate::compile::figures::has_abstentions;
 use crate::compile::source::{Contents, Source};
@@ -42,7 +45,7 @@ use crate::propose::typed_lists;
 use crate::request::choices::DraftChoices;
 use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
-use crate::state::rows::RowOptions;
+use crate::state::rows::{RowOptions, with_spellings};
 use crate::state::{self, OpenFiles, OpenTable, open_with_options};
 use crate::words::wording::sanitized;
 
@@ -159,7 +162,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
         && is_blank_form(open)
         && choices.columns.is_empty()
     {
-        crate::check::totals::refuse_unusable(request.hints)?;
+        refuse_unusable(request.hints)?;
         return Ok(Plan::new(from_blank_form(open, choices).compile(), Err(no_votes_yet(open))));
     }
     let left_out = opened.markup.iter().map(|file| not_counted(file, &say!("it is no table")));
@@ -325,9 +328,13 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     let opened: Vec<&OpenTable> = sorted.results.iter().map(|taken| taken.open).chain(registers).collect();
     RowOptions::from_request(request).ensure_matched(&opened)?;
     let together = sorted.results.len() == 1 || belong_together(&sorted.results, &request.choices);
-    let TotalsCheck { again, mut ledger, listed } =
-        crate::check::totals::check(&sorted.results, together, &sorted.unread, request)?;
-    if let Some((hints, lines)) = again {
+    refuse_unusable(request.hints)?;
+    let (law, mut ledger) = (Law::new(request, request.choices.vote() == Vote::Lists, false), Ledger::default());
+    let papers = check::totals::papers(&sorted.results, together, &law);
+    let (spellings, listed) = spellings::propose(&papers, request, &mut ledger)?;
+    if !spellings.is_empty() {
+        let hints = with_spellings(request.hints, &spellings);
+        let lines = spellings.iter().map(|(written, name)| sanitized(&say!("“{written}” is counted as “{name}”.")));
         match plan(&Request { hints: &hints, ..request.clone() }) {
             Ok(mut plan) => {
                 plan.reading.lines.extend(lines);
@@ -339,19 +346,20 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
             Err(error) => return Err(error),
         }
     }
+    check::totals::check(&sorted.results, &papers, together, &sorted.unread, request, &mut ledger);
     if let Some(warning) = other_sheets_warning(first.open, request) {
         ledger.warn(warning);
     }
     for left_out in &sorted.left_out {
         ledger.guess(Answer::advice(left_out.clone()));
     }
-    ledger.ensure_settled(&first.open.called(), request.is_strict)?;
+    ledger.ensure_settled()?;
     sorted
         .results
         .iter()
         .filter(|_| request.purpose == Purpose::Result)
         .filter_map(without_vote)
-        .for_each(|note| ledger.note(note));
+        .for_each(|note| ledger.tell(note));
     let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let is_given = listed.is_some() || request.choices.answers();

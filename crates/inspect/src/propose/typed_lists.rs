@@ -11,10 +11,9 @@ use saylau_reading::{Reading, Table, Verdict};
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::Code;
-use saylau_tally::message::say;
 
+use crate::ask::common::how_many_votes;
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
 use crate::request::choices::DraftChoices;
 
 /// Unnumbered rows of marks are ballots only if fewer than one in this many has several marks.
@@ -201,19 +200,6 @@ pub(crate) fn votes_each_question(file: &str, loaded: &Loaded, choices: &DraftCh
     };
     let contests = loaded.election.contests.iter().zip(&loaded.counts);
     let (several, all, most) = contests.filter(|(contest, _)| is_assumed(contest)).find_map(too_many)?;
-    let most = choices.likely_votes(most);
-    Some(DraftError::ask(
-        file.to_owned(),
-        say!(
-            "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?"
-        ),
-        [
-            Answer::new(
-                [Argument::new("votes-each", most)],
-                say!("every mark counts; give a smaller number if there is a limit"),
-            ),
-            Answer::new([Argument::new("votes-each", "1")], say!("these ballots are invalid")),
-            Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
-        ],
-    ))
+    let (question, ways) = how_many_votes(several, all, choices.likely_votes(most));
+    Some(DraftError::ask(file.to_owned(), question, ways))
 }

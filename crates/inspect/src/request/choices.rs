@@ -6,8 +6,6 @@ use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
 use crate::Role;
-use crate::ask::Answer;
-use crate::words::answer;
 
 /// The kind of election, which selects the law that decides it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -219,16 +217,6 @@ impl DraftChoices {
     pub(crate) fn answers(&self) -> bool {
         self.kind == DraftKind::Referendum || self.rule == Some(DraftRule::Question)
     }
-}
-
-/// The advice beside a question about votes against, if the rule would elect somebody in spite of them.
-pub(crate) fn veto_advice(name: &str, choices: &DraftChoices) -> Option<Answer> {
-    let advice = || {
-        Answer::advice(say!(
-            "Under --rule plurality, votes against all stop nobody. If they should, use --rule majority."
-        ))
-    };
-    (choices.rule == Some(DraftRule::Plurality) && answer(name) == Some(false)).then(advice)
 }
 
 /// Whether the election is by law a single nationwide contest.

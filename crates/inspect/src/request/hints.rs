@@ -1,6 +1,7 @@
 //! The facts of an election that its files of votes lack.
 
 use jiff::civil::Date;
+use saylau_columns::words::key;
 use saylau_sheets::form::Keep;
 use saylau_sheets::input::InputPath;
 
@@ -52,6 +53,11 @@ impl Voters {
 impl Hints {
     pub(crate) fn table_of_voters(&self) -> Option<&InputPath> {
         if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
+    }
+
+    /// Whether `--same` says what a name means.
+    pub(crate) fn explains(&self, name: &str) -> bool {
+        self.same.iter().any(|(written, _)| key(written) == key(name))
     }
 
     /// The paths of the table of candidates and the table of voters, where given.

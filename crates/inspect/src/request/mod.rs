@@ -10,9 +10,6 @@ pub(crate) mod law;
 pub(crate) mod levels;
 pub(crate) mod opening;
 pub(crate) mod profiles;
-pub(crate) mod standing;
-
-use std::io::Read;
 
 use jiff::civil::Date;
 use saylau_ingest::Options;

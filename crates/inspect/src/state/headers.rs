@@ -216,3 +216,11 @@ fn may_have_lost_name(table: &Table, names: &Column) -> bool {
     let contest = contests.of[row] as usize;
     in_place[places.of[row] as usize] < in_contest[contest] || (!has_others[contest] && contests.count() > 1)
 }
+
+/// The column of candidates that has one name throughout, and that name.
+pub(crate) fn sole_candidate(table: &Table) -> Option<(usize, String)> {
+    let names_people = |column: &&Column| column.header == Some(Header::Choice) || has(&column.name, "candidates");
+    let column =
+        table.columns.iter().filter(names_people).find(|column| column.distinct == 1 && column.kind == Kind::Text)?;
+    Some((column.at, (0..table.rows()).map(|row| column.name_of(row)).find(|name| !name.is_empty())?.to_owned()))
+}

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
-use saylau_reading::column::Groups;
+use saylau_reading::column::{Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table, grid};
 use saylau_sheets::error::Error;
@@ -287,16 +287,27 @@ fn build_tables(
     let finished = |(at, table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let mut applied = RowOptionEffects::default();
-        let table = said.filtered(table, &mut applied);
+        let mut table = said.filtered(table, &mut applied);
         let mut given = if at == first && is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
+        said.for_and_against(&mut table, &mut given, choices);
         let statement = state(&table, &given, said.paper, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));
         let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
-        let documented = statement.iter().flat_map(|statement| statement::hints(statement, &table)).collect();
+        let open = statement
+            .iter()
+            .filter(|statement| statement.choice().is_empty())
+            .flat_map(Statement::open)
+            .map(|at| &table.columns[at]);
+        let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
+        let spoilt = open
+            .filter(|column| column.kind == Kind::Figure && column.account.is_none() && no_votes.contains(&column.name))
+            .map(|column| (column.at, Is::Account(words::Account::Invalid)));
+        let documented =
+            statement.iter().flat_map(|statement| statement::hints(statement, &table)).chain(spoilt).collect();
         let mut table = apply_roles(table, &given, documented, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         // A column that its role empties, such as one of remarks, keeps its header.
@@ -306,7 +317,7 @@ fn build_tables(
         let statement = statement.filter(|_| !is_rearranged);
         let is_rearranged =
             is_rearranged || statement.as_ref().is_some_and(|statement| name_lines_of_lists(statement, &mut table));
-        said.rename(&mut table, &mut applied);
+        said.rename(&mut table, choices, &mut applied);
         blank_ballots(&mut table, choices);
         join_contests(&mut table);
         let apart = spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header, key};
-use saylau_statement::Paper;
 use saylau_statement::compile::RowMarkers;
+use saylau_statement::{DraftRule, Paper};
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
@@ -16,9 +16,12 @@ use crate::Role;
 use crate::ask::Argument;
 use crate::ask::error::{DraftError, refused};
 use crate::request::Request;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, leaves_out};
 use crate::request::hints::Hints;
-use crate::words::choices::counts_invalid;
+use crate::state::headers::sole_candidate;
+use crate::words::answer;
+use crate::words::choices::{AGAINST_ALL, counts_invalid, is_no_vote};
 use crate::words::wording::{sanitized, value_counts};
 
 /// The most line numbers listed for the rows that a filter leaves out.
@@ -48,6 +51,10 @@ pub(crate) struct RowOptionEffects {
 }
 
 impl RowOptionEffects {
+    pub(crate) fn has_met(&self, option: &Argument) -> bool {
+        self.met.contains(option)
+    }
+
     /// Whether `--same X=X` says that a place stands for itself.
     pub(crate) fn confirms(&self, label: &str) -> bool {
         !self.met.is_empty() && self.met.contains(&Argument::same(label, label))
@@ -128,7 +135,7 @@ impl<'s> RowOptions<'s> {
     }
 
     /// Applies `--same` and `--invalid` to the cells and headers of a table.
-    pub(crate) fn rename(self, table: &mut Table, applied: &mut RowOptionEffects) {
+    pub(crate) fn rename(self, table: &mut Table, choices: &DraftChoices, applied: &mut RowOptionEffects) {
         // A target name also maps to itself, unless another `--same` renames it.
         let names = self.same.iter().map(|(_, name)| (key(name), name));
         let meant: BTreeMap<String, &String> =
@@ -152,7 +159,63 @@ impl<'s> RowOptions<'s> {
             }
             if chooses || (has_names && !invalid.is_empty()) {
                 let is_line = |text: &str| chooses && words::account(text).is_none() && counts_invalid(text);
-                column.spoil(|text| is_line(text) || (!invalid.is_empty() && invalid.contains(&key(text))));
+                let no_votes = self.no_votes(
+                    column
+                        .texts
+                        .iter()
+                        .map(AsRef::as_ref)
+                        .filter(|_| chooses && (column.header == Some(Header::Choice) || !has_people)),
+                    choices,
+                );
+                column.spoil(|text| {
+                    is_line(text) || no_votes.contains(text) || (!invalid.is_empty() && invalid.contains(&key(text)))
+                });
+            }
+        }
+    }
+
+    /// Those of `names` that stand for ballots without a vote, as they do on ballots. Beside a yes they are an answer.
+    pub(crate) fn no_votes<'n>(
+        self,
+        mut names: impl Iterator<Item = &'n str> + Clone,
+        choices: &DraftChoices,
+    ) -> BTreeSet<String> {
+        let is_stated = |name: &str| {
+            self.paper.is_some_and(|paper| paper.has(name))
+                || self.same.iter().any(|(written, _)| key(written) == key(name))
+        };
+        let found: BTreeSet<String> = names
+            .clone()
+            .filter(|name| choices.decides() && !choices.answers() && is_no_vote(name) && !is_stated(name))
+            .map(str::to_owned)
+            .collect();
+        if found.is_empty() || names.any(|name| answer(name) == Some(true)) { BTreeSet::new() } else { found }
+    }
+
+    /// Where a table has the votes for and against one candidate in two columns, heads these with that name and
+    /// "against all". Counting only the first would elect whoever stands alone.
+    pub(crate) fn for_and_against(self, table: &mut Table, given: &mut Vec<AssignedRole>, choices: &DraftChoices) {
+        let headed = |is_yes| {
+            table
+                .columns
+                .iter()
+                .filter(|column| column.kind == Kind::Figure && answer(&column.name) == Some(is_yes))
+                .map(|column| column.at)
+                .collect::<Vec<_>>()
+        };
+        let elects =
+            (choices.kind != DraftKind::Custom && !choices.answers()) || choices.rule == Some(DraftRule::Majority);
+        if elects
+            && self.same.is_empty()
+            && !choices.describe_votes()
+            && choices.reading.is_none()
+            && let Some((at, name)) = sole_candidate(table)
+            && let (&[yes], &[no]) = (&headed(true)[..], &headed(false)[..])
+        {
+            given.extend([AssignedRole::new(Role::Option, vec![yes, no]), AssignedRole::new(Role::Beside, vec![at])]);
+            for (at, name) in [(yes, name), (no, AGAINST_ALL.to_owned())] {
+                table.notes.push(say!("“{written}” is counted as “{name}”.", written = table.columns[at].name));
+                table.columns[at].rename_header(name);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Fits a table to its statement before the guesser sees it.
 
 use saylau_reading::Table;
-use saylau_reading::column::{Column, Columns, Kind};
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::{Basis, Role, Shape, Statement, Vote};

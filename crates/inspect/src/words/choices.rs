@@ -2,12 +2,13 @@
 
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
+use saylau_cvr::words::is_abstention;
 use saylau_reading::words::{self, Word};
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
-use super::has;
+use super::{Spoilt, abbreviates, has};
 
 /// Whether the name of a choice means an abstention or a blank ballot.
 pub(crate) fn abstains(name: &str) -> bool {
@@ -73,4 +74,22 @@ pub(crate) fn is_mostly_known(heading: &str) -> bool {
     let said = heading.to_lowercase();
     let all: Vec<&str> = said.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty()).collect();
     2 * all.iter().filter(|word| is_known(word)).count() > all.len()
+}
+
+/// Whether a name seems to be an account of the protocol, or a subset of the votes such as "of which by post", rather
+/// than a candidate.
+pub(crate) fn is_account_name(name: &str) -> bool {
+    let counts = matches!(headers::read(name), Some(Says::Account(_) | Says::Part(_) | Says::Ballots | Says::Beside));
+    (counts && is_mostly_known(name) && !abstains(name) && !words::is_answer(name))
+        || (Word::Remark.begins(name) && has(name, "of-which"))
+        || counts_voting_method(&name.to_lowercase())
+        || abbreviates(name, "spoilt")
+}
+
+/// Whether a line of totals has a word that ballots have in place of a vote, and that no protocol has for more.
+pub(crate) fn is_no_vote(name: &str) -> bool {
+    !name.is_empty()
+        && words::account(name).is_none()
+        && (Spoilt::from_cell(name) == Some(Spoilt::Blank) || is_abstention(name))
+        && role(name).is_none()
 }

@@ -1,22 +1,24 @@
 //! Compares the spellings of names.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
+
+use crate::words::has_digit;
 
 /// The most pairs of neighbouring letters that two typos destroy.
 const MAX_LOST_PAIRS: u32 = 4;
 
 /// The pairs of neighbouring letters in a name, as sets of bits, and its digits.
-pub(crate) struct Sketch {
+struct Sketch {
     within_words: u128,
     all: u128,
     digits: String,
 }
 
 impl Sketch {
-    pub(crate) fn new(name: &str) -> Self {
+    fn new(name: &str) -> Self {
         let pairs = |text: &str| {
             let letters: Vec<u32> = fold(text).chars().map(u32::from).collect();
             letters.windows(2).fold(0, |set, pair| set | 1 << ((pair[0] * 37 + pair[1]) % 127))
@@ -27,7 +29,7 @@ impl Sketch {
 
     /// Whether one name may be a part of the other, in any order of words, or differ from it by two typos. Other
     /// numbers tell two names apart.
-    pub(crate) fn may_be(&self, other: &Self) -> bool {
+    fn may_be(&self, other: &Self) -> bool {
         let lost = |one: &Self, other: &Self| (one.within_words & !other.all).count_ones();
         lost(self, other).min(lost(other, self)) <= MAX_LOST_PAIRS
             && (self.digits.is_empty() || other.digits.is_empty() || self.digits == other.digits)
@@ -70,6 +72,46 @@ pub(crate) fn may_be_same_name(one: &str, other: &str) -> bool {
     let slips = (one.chars().count().min(other.chars().count()) / LETTERS_PER_TYPO).min(2);
     (shares && (begin(&only_mine, &only_theirs) || begin(&only_theirs, &only_mine)))
         || (slips > 0 && (one.starts_with(&other) || other.starts_with(&one) || distance(&one, &other) <= slips))
+}
+
+/// Whether two names differ by one edit, or by two neighbouring letters that changed places.
+pub(crate) fn is_one_slip(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|name| fold(name).chars().collect::<Vec<char>>());
+    let before = one.iter().zip(&other).take_while(|(own, theirs)| own == theirs).count();
+    let (one, other) = (&one[before..], &other[before..]);
+    let after = one.iter().rev().zip(other.iter().rev()).take_while(|(own, theirs)| own == theirs).count();
+    match (&one[..one.len() - after], &other[..other.len() - after]) {
+        ([_], [] | [_]) | ([], [_]) => true,
+        ([first, second], swapped) => swapped == [*second, *first],
+        _ => false,
+    }
+}
+
+/// Whether one name is the other with initials added.
+pub(crate) fn differ_by_initials(one: &str, other: &str) -> bool {
+    let (one, other) = (folded_words(one), folded_words(other));
+    one.len() != other.len()
+        && !one.is_disjoint(&other)
+        && one.symmetric_difference(&other).all(|word| word.chars().count() == 1 && !has_digit(word))
+}
+
+/// Whether `name` is `other` cut off in the middle of a word.
+pub(crate) fn is_cut(name: &str, other: &str) -> bool {
+    other.strip_prefix(name).is_some_and(|rest| rest.starts_with(char::is_alphabetic))
+}
+
+/// Splits `Name (text)` into the name and the text in brackets.
+pub(crate) fn in_brackets(name: &str) -> Option<(&str, &str)> {
+    name.strip_suffix(')')?.rsplit_once('(').map(|(bare, inside)| (bare.trim_end(), inside))
+}
+
+/// For each name, the others that may be spellings of it.
+pub(crate) fn near_names<'n>(names: impl Iterator<Item = &'n str>) -> BTreeMap<&'n str, Vec<&'n str>> {
+    let all: Vec<(&str, Sketch)> = names.map(|name| (name, Sketch::new(name))).collect();
+    let near = |(name, own): &(&'n str, Sketch)| {
+        (*name, all.iter().filter(|(other, its)| own.may_be(its) && other != name).map(|(other, _)| *other).collect())
+    };
+    all.iter().map(near).collect()
 }
 
 #[cfg(test)]

@@ -3,8 +3,7 @@
 use saylau_tally::message::Message;
 use saylau_tally::text::{Language, visible};
 
-use super::in_three_languages;
-use super::{Toml, text};
+use super::{Toml, in_three_languages, text};
 
 /// An assumption made while reading the files, which the user should check.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,6 @@
 //! A `[[contest]]` with its ballot papers.
 
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::{Open, Rule, Toml, in_three_languages, list, text};
 

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::{Assumed, Caveats, Contest, Source, Toml, in_three_languages, text, visible};
 

@@ -1,8 +1,7 @@
 //! The rule of a custom contest, and the law that is named.
 
 use saylau_tally::law::Edition;
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::{Open, Toml, text};
 

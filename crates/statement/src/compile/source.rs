@@ -1,7 +1,6 @@
 //! A `[[source]]` or the `[register]`: its files, how they are opened, and what they hold.
 
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::{BallotSource, Open, RowMarkers, TableFormat, Toml, TotalsSource, list, text};
 

@@ -14,11 +14,10 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::column::LooseColumn;
 use crate::propose::ballots::BallotSet;
-use crate::propose::ballots::contests::{Contest, Vote};
+use crate::propose::ballots::contests::Contest;
 use crate::propose::ballots::names::Meaning;
 use crate::propose::ballots::table::Column;
 use crate::propose::sample::grids::may_have_thousands_separator;
-use crate::request::standing::outcome_fingerprint;
 use crate::words::{self, Spoilt};
 
 /// A column with fewer distinct values than this cannot identify voters, so its values may be shown.
@@ -172,23 +171,13 @@ impl LooseEnds<'_> {
     /// Whether the outcome of any contest would change without the groups that are `left_out`.
     fn changes_outcome(&self, table: usize, left_out: &dyn Fn(usize) -> bool) -> bool {
         self.election.contests.iter().any(|contest| {
-            let are_lists = contest.vote == Vote::List || self.asking.elects_lists();
-            let stands = |votes: &BTreeMap<Option<&String>, [u64; 2]>, at: usize| {
-                let of_names: Vec<u64> =
-                    votes.iter().filter(|(name, _)| name.is_some()).map(|(_, votes)| votes[at]).collect();
-                outcome_fingerprint(
-                    &of_names,
-                    votes.values().fold(0, |sum, votes| sum.saturating_add(votes[at])),
-                    are_lists,
-                    self.asking.choices,
-                    self.asking.law,
-                )
-            };
-            let is_out = |own: usize, group: usize| own == table && left_out(group);
-            let papers = self.votes(contest, &is_out);
-            papers
-                .values()
-                .any(|votes| votes.values().any(|votes| votes[1] > 0) && stands(votes, 0) != stands(votes, 1))
+            let law = contest.law(self.request, self.asking);
+            self.votes(contest, &|own, group| own == table && left_out(group)).into_values().any(|mut votes| {
+                let invalid = votes.remove(&None).unwrap_or_default();
+                let names: Vec<&str> = votes.keys().flatten().map(|name| name.as_str()).collect();
+                let [all, kept] = [0, 1].map(|at| votes.values().map(|votes| votes[at]).collect::<Vec<_>>());
+                kept.iter().any(|votes| *votes > 0) && law.differs(&names, (&all, invalid[0]), (&kept, invalid[1]))
+            })
         })
     }
 

@@ -1,8 +1,10 @@
 //! Checks the loose ends of a ballot count: unused columns, possible copies of files, and options without effect.
 
 mod columns;
+pub(crate) mod constituencies;
 mod copies;
 pub(crate) mod counted;
+pub(crate) mod names;
 mod namesakes;
 pub(crate) mod roll;
 mod rows;
@@ -14,6 +16,7 @@ use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
+use crate::ask::common::is_the_runoff;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::propose::ballots::BallotSet;
@@ -136,13 +139,7 @@ impl LooseEnds<'_> {
             |at: &usize| names.values.len() == 2 && roles.is_runoff(table, table.file(), &[*at == 0, *at == 1]);
         let is_one = self.election.contests.len() == 1 && self.election.contests[0].papers.len() == 1;
         if let Some(name) = names.values.iter().find(|name| has_first && is_second(name)) {
-            let ways = [
-                Answer::new(
-                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
-                    say!("yes: name it here, and not among the other files"),
-                ),
-                Answer::advice(say!("If not, rename it.")),
-            ];
+            let ways = [is_the_runoff(), Answer::advice(say!("If not, rename it."))];
             ledger.ask(&files.display_name, say!("Is “{}” the second round?", visible(name)), ways);
         } else if let Some(at) = (0..2).filter(|_| is_one).find(has_two) {
             ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));

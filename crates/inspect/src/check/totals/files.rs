@@ -9,6 +9,7 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
+use crate::ask::common::is_the_runoff;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::open::File;
@@ -172,10 +173,7 @@ pub(super) fn check_for_runoff(paper: &Paper, choices: &DraftChoices, ledger: &m
             &path.display().to_string(),
             say!("It has only two of the candidates of the other file. Is it the second round?"),
             [
-                Answer::new(
-                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
-                    say!("yes: name it here, and not among the other files"),
-                ),
+                is_the_runoff(),
                 Answer::advice(say!("If not, give it a row for each candidate, with 0 for those without votes.")),
             ],
         );

@@ -3,9 +3,8 @@
 mod columns;
 mod files;
 pub(crate) mod joined;
-mod listed;
 mod names;
-mod papers;
+pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
 pub(crate) mod rows;
@@ -13,88 +12,69 @@ mod sums;
 
 use std::collections::BTreeSet;
 
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use self::papers::Paper;
-use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::error::{DraftError, refused};
 use crate::ask::ledger::Ledger;
-use crate::open::lists::Candidate;
+use crate::check::law::Law;
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, is_one_contest};
 use crate::request::hints::Hints;
 use crate::state::OpenTable;
-use crate::state::rows::with_spellings;
-use crate::words::wording::sanitized;
 
 /// The number of figures above which a plain sum skips the checks of each place.
 const MANY_FIGURES: usize = 100_000;
 
-/// The result of checking tables of totals for loose ends.
-pub(crate) struct TotalsCheck {
-    /// If some names must be merged: the hints with which to read the tables again, and the lines that report the
-    /// merges.
-    pub again: Option<(Hints, Vec<Message>)>,
-    /// The loose ends of the tables under their current reading.
-    pub ledger: Ledger,
-    /// The entries of the candidates table, if one was given.
-    pub listed: Option<Vec<Candidate>>,
+/// The ballot papers of the `results`. `together` says whether these are parts of the same contests.
+pub(crate) fn papers<'p>(results: &'p [TableReading], together: bool, law: &'p Law) -> Vec<Paper<'p>> {
+    let choices = &law.request.choices;
+    if is_plain_sum(results, law.request) {
+        return Vec::new();
+    }
+    Paper::all(results, together || sheets::are_places(results, choices) || is_one_contest(choices), law)
 }
 
-/// Checks the `results`, and the `unread` tables given with them, for loose ends. `together` says whether the results
-/// are parts of the same contests.
+/// Checks the `results` with their `papers`, and the `unread` tables given with them.
 pub(crate) fn check(
     results: &[TableReading],
+    papers: &[Paper],
     together: bool,
     unread: &[&OpenTable],
     request: &Request,
-) -> Result<TotalsCheck, TallyError> {
-    refuse_unusable(request.hints)?;
-    let are_places = sheets::are_places(results, &request.choices);
-    let papers = if is_plain_sum(results, request) {
-        Vec::new()
-    } else {
-        Paper::all(results, together || are_places || is_one_contest(&request.choices), request)
-    };
-    let mut ledger = Ledger::default();
-    let answers = names::for_and_against(&papers, request)?;
-    let (spellings, listed) = match &request.hints.candidates {
-        _ if !answers.is_empty() => (answers, None),
-        Some(path) => {
-            listed::spellings(path, &papers, request, &mut ledger).map(|(all, listed)| (all, Some(listed)))?
-        }
-        None => (names::spellings(&papers, request), None),
-    };
-    let lines = spellings.iter().map(|(written, name)| sanitized(&say!("“{written}” is counted as “{name}”.")));
-    let again = (!spellings.is_empty()).then(|| (with_spellings(request.hints, &spellings), lines.collect()));
-    files::check(results, unread, &mut ledger);
+    ledger: &mut Ledger,
+) {
+    files::check(results, unread, ledger);
     for taken in results {
-        columns::check(taken, &papers, request, &mut ledger);
+        if request.is_strict {
+            rows::record_guesses(taken, ledger);
+        }
+        columns::check(taken, papers, request, ledger);
         if request.choices.decides() && request.choices.has_one_vote() {
-            sums::check_totals(taken, &mut ledger);
+            sums::check_totals(taken, ledger);
             if let Some(warning) = percentages::missing_votes(taken) {
                 ledger.remark(warning);
             }
         }
         if request.choices.decides() {
-            sums::check_places(taken, &mut ledger);
-            sums::check_ways(taken, &mut ledger);
+            sums::check_places(taken, ledger);
+            sums::check_ways(taken, ledger);
         }
     }
-    sums::check_voters(&papers, request, &mut ledger);
-    names::check(&papers, request, &mut ledger);
-    if !are_places {
-        files::check_single_contest(results, together, &request.choices, &mut ledger);
+    sums::check_voters(papers, request, ledger);
+    names::check(papers, request, ledger);
+    if !sheets::are_places(results, &request.choices) {
+        files::check_single_contest(results, together, &request.choices, ledger);
     }
-    for paper in &papers {
-        places::check(paper, request, &mut ledger);
-        sums::check_candidates(paper, request, &mut ledger);
-        sums::check_column_numbers(paper, &mut ledger);
-        sums::check_blank(paper, &mut ledger);
-        files::check_for_runoff(paper, &request.choices, &mut ledger);
+    for paper in papers {
+        places::check(paper, request, ledger);
+        sums::check_candidates(paper, request, ledger);
+        sums::check_column_numbers(paper, ledger);
+        sums::check_blank(paper, ledger);
+        files::check_for_runoff(paper, &request.choices, ledger);
     }
-    Ok(TotalsCheck { again, ledger, listed })
 }
 
 /// Whether the slow checks of each place can be skipped: the tables are long, only sums are wanted, and no name is

@@ -4,29 +4,24 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_reading::words;
-use saylau_statement::DraftRule;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
-use saylau_tally::law::Edition;
 
+use crate::check::law::{Law, sum};
 use crate::propose::totals::accounts;
 use crate::propose::totals::reading::TableReading;
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::standing::outcome_fingerprint;
 
 /// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.
-pub(super) struct Paper<'p> {
+pub(crate) struct Paper<'p> {
     pub title: String,
     pub names: Vec<&'p str>,
     pub votes: Vec<u64>,
     pub places: Vec<PlaceResult<'p>>,
-    choices: &'p DraftChoices,
-    law: Option<&'static Edition>,
+    pub law: &'p Law<'p>,
 }
 
 /// The figures that one place reports for a ballot paper.
-pub(super) struct PlaceResult<'p> {
+pub(crate) struct PlaceResult<'p> {
     pub taken: &'p TableReading<'p>,
     /// The index of the place's first row.
     pub row: usize,
@@ -39,21 +34,17 @@ pub(super) struct PlaceResult<'p> {
 
 /// The votes of one name in one row. `name` is an index into the paper's names.
 #[derive(Clone, Copy)]
-pub(super) struct Figure {
+pub(crate) struct Figure {
     pub row: usize,
     pub name: usize,
     pub votes: u64,
 }
 
-pub(super) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
-    numbers.into_iter().fold(0, u64::saturating_add)
-}
-
 impl<'p> Paper<'p> {
     /// Collects the ballot papers of all tables. If the tables are counted `together`, contests with the same title are
     /// merged.
-    pub(super) fn all(results: &'p [TableReading<'p>], together: bool, request: &'p Request) -> Vec<Self> {
-        let (choices, law) = (&request.choices, request.law());
+    pub(super) fn all(results: &'p [TableReading<'p>], together: bool, law: &'p Law) -> Vec<Self> {
+        let choices = &law.request.choices;
         let mut all: Vec<Self> = Vec::new();
         let mut titled: BTreeMap<(usize, u32, String), usize> = BTreeMap::new();
         let mut by_name: FxHashMap<(usize, String), usize> = FxHashMap::default();
@@ -74,14 +65,7 @@ impl<'p> Paper<'p> {
                         let (table, contest) = if is_one { (0, 0) } else { (number, contest.number) };
                         *titled.entry((table, contest, words::key(&title))).or_insert_with(|| {
                             let title = title.trim().to_owned();
-                            all.push(Self {
-                                title,
-                                names: Vec::new(),
-                                votes: Vec::new(),
-                                places: Vec::new(),
-                                choices,
-                                law,
-                            });
+                            all.push(Self { title, names: Vec::new(), votes: Vec::new(), places: Vec::new(), law });
                             all.len() - 1
                         })
                     },
@@ -139,24 +123,17 @@ impl<'p> Paper<'p> {
         sum(self.places.iter().map(|place| place.invalid))
     }
 
-    /// The fingerprint of the outcome that these votes and invalid ballots would give.
-    pub(super) fn fingerprint(&self, votes: &[u64], invalid: u64) -> Vec<u64> {
-        let DraftChoices { kind, rule, .. } = self.choices;
-        let are_lists =
-            matches!(kind, DraftKind::MajilisList | DraftKind::KurultaiList) || *rule == Some(DraftRule::PartyList);
-        outcome_fingerprint(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices, self.law)
-    }
-
     /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only
     /// sums are wanted.
     pub(super) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
-        self.choices.decides() && self.fingerprint(votes, invalid) != self.fingerprint(&self.votes, self.invalid())
+        self.law.request.choices.decides()
+            && self.law.differs(&self.names, (votes, invalid), (&self.votes, self.invalid()))
     }
 
     /// Whether the outcome would change without the figures that `is_meant` selects. False if no votes would remain.
     pub(super) fn depends_on(&self, is_meant: impl Fn(&PlaceResult, &Figure) -> bool) -> bool {
         let (mut votes, mut invalid) = (vec![0_u64; self.votes.len()], 0_u64);
-        for place in self.places.iter().filter(|_| self.choices.decides()) {
+        for place in self.places.iter().filter(|_| self.law.request.choices.decides()) {
             let mut left = place.figures.iter().filter(|figure| !is_meant(place, figure)).peekable();
             invalid = invalid.saturating_add(if left.peek().is_some() { place.invalid } else { 0 });
             left.for_each(|figure| votes[figure.name] = votes[figure.name].saturating_add(figure.votes));

@@ -9,7 +9,7 @@ use saylau_reading::words::Account as Line;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use super::papers::sum;
+use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::words::wording::sanitized;
 

@@ -1,5 +1,4 @@
-//! Checks the places of one ballot paper for duplicate stations, a candidate's missing row, and more ballots than
-//! voters.
+//! Checks the places of one ballot paper for duplicate stations and a candidate's missing row.
 
 use std::collections::BTreeSet;
 
@@ -8,19 +7,17 @@ use saylau_columns::numbering::Numbering;
 use saylau_reading::grid::Class;
 use saylau_reading::words;
 use saylau_sheets::alike::fold;
-use saylau_statement::DraftRule;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use super::names::is_said;
-use super::papers::{Paper, PlaceResult, sum};
+use super::papers::{Paper, PlaceResult};
 use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::law::sum;
 use crate::propose::totals::accounts::row_sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
 use crate::words::has;
@@ -49,10 +46,8 @@ const FEW_PLACES: usize = 10;
 /// The most words in the name of a station or its commission, up to and with its number.
 const TITLE_WORDS: usize = 5;
 
-/// Checks the places of `paper` for more ballots than voters and, if an outcome is wanted, for duplicates and missing
-/// rows.
+/// Checks the places of `paper` for duplicates and missing rows.
 pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    check_against_voters(paper, request, ledger);
     // A plain sum takes the rows as they are, and the engine reports identical protocols itself.
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
         check_duplicates(paper, request, ledger);
@@ -82,47 +77,6 @@ fn has_ballots(place: &PlaceResult) -> bool {
             .take(1)
             .flat_map(|contest| &contest.accounts)
             .any(|(account, _)| is_sum(*account))
-}
-
-fn check_against_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let choices = &request.choices;
-    let has_seats = choices.kind == DraftKind::Senate || choices.rule == Some(DraftRule::Plurality);
-    let said = saylau_cvr::votes_in(&paper.title).or(choices.seats.filter(|_| has_seats));
-    let each = choices.votes_each.or(said).unwrap_or(1).max(1);
-    let cast = |place: &PlaceResult| place.votes().div_ceil(each).saturating_add(place.invalid);
-    let is_above = |place: &&PlaceResult| {
-        place.on_list.is_some_and(|voters| (1..cast(place)).contains(&voters))
-            && !place.taken.accounts.contains_key(&Account::InBoxes)
-    };
-    let above: Vec<&PlaceResult> = paper.places.iter().filter(is_above).collect();
-    let Some(first) = above.first().filter(|_| choices.decides()) else { return };
-    let named = above.iter().take(MAX_NAMED).map(|place| {
-        say!(
-            "{} has {} {1|ballot|ballots} and {} {2|voter|voters}",
-            place.called(),
-            cast(place),
-            place.on_list.unwrap_or(0)
-        )
-    });
-    let places =
-        joined(named.chain((above.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", above.len())))), "; ");
-    // Same-day registration can explain an excess at one station, but not in a whole constituency.
-    let voters: Option<Vec<u64>> = paper.places.iter().map(|place| place.on_list).collect();
-    if choices.kind != DraftKind::Custom
-        && voters.is_some_and(|voters| sum(voters) < sum(paper.places.iter().map(cast)))
-    {
-        let columns = first.taken.accounts.get(&Account::OnList).into_iter().flatten();
-        let unused = columns.map(|at| {
-            Answer::new(
-                [Argument::column("none", column_word(first.taken.open, *at))],
-                say!("the column does not count those who may vote"),
-            )
-        });
-        let question = say!("More people have voted than may vote. Which figure is wrong? {places}");
-        ledger.ask(&paper.file(), question, [Answer::advice(say!("Correct the file."))].into_iter().chain(unused));
-    } else {
-        ledger.warn(say!("there are more ballots than voters on the list: {places}"));
-    }
 }
 
 /// Asks about places that may be duplicates, having identical figures or trivially different names, if the outcome
@@ -161,7 +115,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
             }
             () => continue,
         };
-        let is_own = station.last().is_some_and(|cell| is_said(cell, request));
+        let is_own = station.last().is_some_and(|cell| request.hints.explains(cell));
         pairs.extend((!std::ptr::eq(first, place) && !is_own).then_some((first, place)));
     }
     let Some((first, again)) = pairs.first() else { return };
@@ -233,7 +187,7 @@ fn check_unnumbered(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let is_numbered = |place: &PlaceResult| place.station().last().is_some_and(|label| numbering.has(label));
     // Remote voting may be named by its place alone, and be of any size.
     let own = largest.taken.station.last().map(|at| largest.taken.table.columns[*at].text(largest.row));
-    let label = own.filter(|label| !label.is_empty() && !numbering.has(label) && !is_said(label, request));
+    let label = own.filter(|label| !label.is_empty() && !numbering.has(label) && !request.hints.explains(label));
     if let Some(label) = label.filter(|_| others().all(is_numbered)) {
         let question =
             say!("{} has no number, and more votes than all stations together. Is it a total?", largest.called());

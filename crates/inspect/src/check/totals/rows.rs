@@ -1,5 +1,6 @@
 //! Finds rows and cells of a table that may hide votes.
 
+use rustc_hash::FxHashSet;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
@@ -10,8 +11,10 @@ use saylau_tally::message::say;
 use saylau_tally::titles::seats_in;
 
 use crate::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
+use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::reading::{TableReading, standing};
+use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
 use crate::words::wording::sanitized;
 
@@ -125,4 +128,39 @@ pub(crate) fn lost_cells(open: &OpenTable) -> Option<Error> {
         rows.range(first + 1..).find(|(line, row)| row.cells.len() < expected && is_lost(**line, &row.cells[0]))?;
     let (file, line) = table.place(*line);
     Some(wrong_length(&open.files[file].path, line, row.cells.len(), expected))
+}
+
+/// Records as guesses the rows with figures that a reading drops or takes for something else than they say.
+pub(super) fn record_guesses(taken: &TableReading, ledger: &mut Ledger) {
+    let TableReading { open, table, reading, .. } = taken;
+    let mut classes = reading.classes.iter().chain(&table.others);
+    if let Some((line, _)) = classes.find(|(_, class)| {
+        matches!(class, Class::Copy | Class::OtherCount)
+            && !taken.is_chosen
+            && open.given.iter().all(|given| given.role != Role::Version)
+    }) {
+        ledger.guess(Answer::advice(say!(
+            "Line {} is taken for another report of the same votes. Take such rows out, or name them with --skip.",
+            table.place(*line).1
+        )));
+    }
+    let (&[names], false) = (&table.at(&reading.roles.choices)[..], taken.is_wide()) else { return };
+    let mut seen: FxHashSet<u32> = standing(reading).into_iter().map(|(_, choice)| choice).collect();
+    let is_counted = |contest| reading.contests.iter().any(|own| own.number == contest);
+    for fact in
+        reading.facts.list.iter().filter(|fact| fact.figure > 0 && seen.insert(fact.choice) && is_counted(fact.contest))
+    {
+        let (name, cell) = (&reading.facts.choices[fact.choice as usize], names.text(fact.row as usize));
+        if cell.is_empty() && names.is_spoilt(fact.row as usize) && !open.applied.has_met(&Argument::invalid("")) {
+            ledger.guess(Answer::new([Argument::invalid("")], say!("a spoilt ballot")));
+        } else if !cell.is_empty()
+            && name.account != Some(words::Account::Total)
+            && !taken.account_rows.contains_key(&name.text)
+        {
+            ledger.guess(Answer::new(
+                [filter_option(&open.headers, names.at, cell, RowFilter::skip)],
+                say!("no votes of its own"),
+            ));
+        }
+    }
 }

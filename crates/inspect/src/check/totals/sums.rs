@@ -8,10 +8,11 @@ use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
-use super::names::{exclude_option, is_said};
-use super::papers::{Paper, PlaceResult, sum};
+use super::names::exclude_option;
+use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::law::sum;
 use crate::propose::totals::reading::{self, TableReading};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
@@ -31,7 +32,9 @@ pub(super) fn check_candidates(paper: &Paper, request: &Request, ledger: &mut Le
     let leader = (0..paper.names.len()).max_by_key(|name| paper.votes[*name]);
     let has_rivals = paper.votes.iter().filter(|votes| **votes > 0).count() > 2;
     let is_stated = paper.places[0].taken.open.statement.is_some();
-    let Some(at) = leader.filter(|at| is_stated && has_rivals && !is_said(paper.names[*at], request)) else { return };
+    let Some(at) = leader.filter(|at| is_stated && has_rivals && !request.hints.explains(paper.names[*at])) else {
+        return;
+    };
     let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
     // In a single place that is just half of the votes, and a total would stand last.
     if is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {

@@ -3,7 +3,7 @@
 pub(crate) mod facts;
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::is_signature;
@@ -24,7 +24,7 @@ use crate::ask::Answer;
 use crate::ask::error::{stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
 use crate::request::opening::InspectOptions;
-use crate::words::{self, has_digit, suggested_role};
+use crate::words::{self, has_digit, match_key, suggested_role};
 use crate::{Role, open};
 
 /// A small table read fully into memory, such as a list of candidates or a voter roll.
@@ -50,6 +50,24 @@ pub(crate) struct Candidate {
     pub constituency: Option<String>,
     pub party: Option<String>,
     pub facts: Facts,
+}
+
+impl Candidate {
+    /// A search among `all` for the one whom a name or a code means. The exact name wins over one that looks like it.
+    pub(crate) fn by_name<'c, I: Iterator<Item = &'c Self>>(all: I) -> impl Fn(&str) -> Option<&'c Self> + use<'c, I> {
+        let keys = |one: &'c Self| {
+            [match_key(&one.name), one.name.clone()]
+                .into_iter()
+                .chain(one.code.as_deref().map(match_key))
+                .map(move |key| (key, one))
+        };
+        let all: BTreeMap<String, &Self> = all.flat_map(keys).collect();
+        move |name| all.get(name).or_else(|| all.get(&match_key(name))).copied()
+    }
+
+    pub(crate) fn stands_in(&self, constituency: &str) -> bool {
+        self.constituency.as_deref().map(match_key) == Some(match_key(constituency))
+    }
 }
 
 impl List {

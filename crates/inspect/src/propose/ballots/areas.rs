@@ -42,7 +42,7 @@ pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) ->
 impl BallotSet {
     /// Per mille of the ballots for a name in column `choice` whose name appears under only one value of column
     /// `place`.
-    pub(super) fn confined_per_mille(&self, choice: usize, place: usize) -> u64 {
+    pub(crate) fn confined_per_mille(&self, choice: usize, place: usize) -> u64 {
         self.table.determined_per_mille(choice, place, Some(&self.table.columns[choice].names()))
     }
 

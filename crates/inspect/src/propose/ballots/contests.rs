@@ -5,21 +5,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 use saylau_columns::words::key;
 use saylau_cvr::describe::FileContest;
-use saylau_ingest::grouped::Grouped;
 use saylau_sheets::alike::fold;
 use saylau_statement::compile::visible;
-use saylau_statement::{Assumed, DraftRule, documented};
+use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::{Message, say};
 
 use super::names::{self, Ids, Meaning, Paper};
-use super::table::{ALL, Column, NEARLY_ALL};
-use super::{BallotSet, areas, roles};
+use super::table::Column;
+use super::{BallotSet, areas};
 use crate::Role;
+use crate::ask::common::is_the_runoff;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::open::export::merge_contest;
 use crate::open::lists::{Candidate, List};
+use crate::propose::ballots::names::FoundNames;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::choices::can_be_id;
@@ -30,7 +31,7 @@ use crate::words::{self, suggested_role};
 const CONTEST: &str = "contest";
 
 /// The constituency id used when the ballots name no constituency.
-pub(super) const ONLY_CONSTITUENCY: &str = "1";
+pub(crate) const ONLY_CONSTITUENCY: &str = "1";
 
 /// The contests found in all ballot files.
 pub(crate) struct Election {
@@ -53,6 +54,7 @@ pub(crate) struct Contest {
     pub follows: Option<String>,
     /// One ballot paper per constituency, or a single one for the whole nation.
     pub papers: Vec<Paper>,
+    pub names: FoundNames,
     pub in_constituencies: bool,
     /// Whether the options are a fixed list, given by the user or the headers rather than collected from the votes.
     pub is_closed: bool,
@@ -108,7 +110,7 @@ struct ContestSlice {
 /// Finds the contests in all ballot sets and builds their ballot papers.
 pub(crate) fn find(
     all: &[BallotSet],
-    grouped: Option<&Grouped>,
+
     candidates: Option<&List>,
     ledger: &mut Ledger,
     asking: &BallotContext,
@@ -131,12 +133,12 @@ pub(crate) fn find(
     let mut ids = Ids::default();
     for mut contest in contests.drain(..) {
         let first = election.contests.iter().find(|first| Some(&first.id) == contest.follows.as_ref());
-        let known = names::PriorKnowledge { listed: listed.as_deref(), first, grouped };
+        let known = names::PriorKnowledge { listed: listed.as_deref(), first };
         election.assumed.extend(names::build_papers(&mut contest, all, &known, &mut ids, ledger, asking)?);
-        check_constituencies(&contest, all, asking)?;
+
         election.contests.push(contest);
     }
-    check_constituency_option(&election, all, asking)?;
+
     let votes: BTreeSet<Vote> = election.contests.iter().map(|contest| contest.vote).collect();
     if votes.len() == 1 && asking.choices.has_both_votes(asking.law) {
         election.assumed.push(one_vote(votes.contains(&Vote::List)).into());
@@ -373,6 +375,7 @@ fn merge_slices(cells: Vec<ContestSlice>, all: &[BallotSet], asking: &BallotCont
             is_closed: false,
             in_file: contest_from_readers(&parts, all),
             papers: Vec::new(),
+            names: FoundNames::default(),
             meanings: BTreeMap::new(),
             name,
             vote,
@@ -463,92 +466,8 @@ fn check_votes_and_rounds(
     match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
         Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(
             say!("“{}” has the same stations again, with two names in each. Is it the second round?", visible(&file)),
-            [
-                Answer::new(
-                    [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
-                    say!("yes: name it here, and not among the other files"),
-                ),
-                Answer::advice(say!("Otherwise put the ballots of both files into one.")),
-            ],
+            [is_the_runoff(), Answer::advice(say!("Otherwise put the ballots of both files into one."))],
         )),
-        _ => Ok(()),
-    }
-}
-
-/// Asks the user if the constituencies look wrong: the stations of one fall into sets with no candidate in common, or
-/// the same candidates stand in all of them.
-fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
-    let BallotSet { table, roles, .. } = &all[contest.parts[0].table];
-    if asking.choices.kind == DraftKind::Custom || contest.follows.is_some() {
-        return Ok(());
-    }
-    let offered = || -> Vec<Answer> {
-        if contest.in_constituencies {
-            let others = [
-                Answer::new([Argument::column("constituency", "file")], say!("each file is one")),
-                Answer::advice(say!("Otherwise add a column of constituencies to the files.")),
-            ];
-            roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(others).collect()
-        } else {
-            let kinds = ["majilis-constituency", "senate", "maslikhat"]
-                .map(|kind| Answer::new([Argument::new("kind", kind)], say!("they are constituencies")));
-            let paper = Answer::new(
-                [Argument::new("candidates", "FILE")],
-                say!("all stand on one ballot paper, which this file lists"),
-            );
-            kinds.into_iter().chain([paper]).collect()
-        }
-    };
-    if let Some([one, other]) =
-        names::disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies)
-    {
-        let question = say!(
-            "some stations choose among {one}, others among {other}, so these are different ballot papers. What tells them apart?"
-        );
-        return Err(asking.ask(question, offered()));
-    }
-    let is_lists = |part: &&Part| {
-        let read = &all[part.table];
-        part.area.is_some_and(|area| {
-            let [place, choice] = [area, part.choice].map(|at| documented(&read.table.columns[at].header));
-            let is_stated = choice == Some(Role::Choice)
-                && (place == Some(Role::Constituency)
-                    || (place == Some(Role::Region) && asking.choices.kind == DraftKind::Senate));
-            !is_stated
-                && !read.table.columns[area].is_told
-                && read.confined_per_mille(part.choice, area) < ALL - NEARLY_ALL
-        })
-    };
-    match contest.parts.iter().find(is_lists).filter(|_| contest.papers.len() > 1 && contest.vote != Vote::List) {
-        Some(Part { table, area: Some(area), .. }) => {
-            let column = &all[*table].table.columns[*area];
-            Err(asking.ask(
-                say!(
-                    "“{}” is headed as the constituency, but the same names stand in all of them. Is it one?",
-                    column.display_name()
-                ),
-                [
-                    Answer::new([Argument::column("constituency", column.option())], say!("yes, each elects its own")),
-                    Answer::new(
-                        [Argument::column("none", column.option())],
-                        say!("no, the ballots are of one constituency"),
-                    ),
-                    Answer::new([Argument::new("kind", "majilis-list")], say!("these are party lists")),
-                ],
-            ))
-        }
-        _ => Ok(()),
-    }
-}
-
-/// Fails if the user named a constituency column although every contest is counted nationwide.
-fn check_constituency_option(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
-    let mut columns = all.iter().flat_map(|read| &read.table.columns);
-    match columns.find(|column| column.is_told && column.hint == Some(Role::Constituency)) {
-        Some(column) if election.contests.iter().all(|contest| !contest.in_constituencies) => Err(asking.refuse(say!(
-            "`--column constituency={}`: this vote is counted in the nation as a whole; leave the option out",
-            column.option()
-        ))),
         _ => Ok(()),
     }
 }

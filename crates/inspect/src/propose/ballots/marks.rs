@@ -1,11 +1,10 @@
 //! Handles ballots with a column of marks per candidate, by adding a choice column that names the marked candidate.
 
 use saylau_statement::compile::ColumnSource;
-use saylau_tally::message::say;
 
 use super::table::{Column, Table};
 use crate::Role;
-use crate::ask::{Answer, Argument};
+use crate::ask::common::how_many_votes;
 use crate::propose::{BallotContext, Stop};
 use crate::words::{self, Spoilt};
 
@@ -86,21 +85,8 @@ pub(super) fn add_choice_columns(
             return Err(Stop::NoBallots);
         }
         if several > (total / OVERVOTED_ONE_IN).max(TOLERATED_OVERVOTES) && asking.choices.votes_each.is_none() {
-            let question = say!(
-                "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?",
-                all = total
-            );
-            return Err(asking.unclear(
-                question,
-                [
-                    Answer::new(
-                        [Argument::new("votes-each", asking.choices.likely_votes(paper.len()))],
-                        say!("every mark counts; give a smaller number if there is a limit"),
-                    ),
-                    Answer::new([Argument::new("votes-each", "1")], say!("these ballots are invalid")),
-                    Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
-                ],
-            ));
+            let (question, ways) = how_many_votes(several, total, asking.choices.likely_votes(paper.len()));
+            return Err(asking.unclear(question, ways));
         }
         choice.hint = Some(Role::Option);
         table.columns.push(choice);

@@ -610,7 +610,7 @@ fn rounds(column: &Column) -> Option<Vec<bool>> {
 }
 
 /// Formats a `--column ROLE=N` suggestion for each of `columns`, with its header and sample values.
-pub(super) fn column_suggestions(table: &Table, role: &str, columns: &[usize]) -> Vec<Answer> {
+pub(crate) fn column_suggestions(table: &Table, role: &str, columns: &[usize]) -> Vec<Answer> {
     columns
         .iter()
         .map(|at| {

@@ -334,10 +334,10 @@ impl Table {
 }
 
 /// The per mille that counts as nearly all ballots, so that one mistyped station among many changes no role.
-pub(super) const NEARLY_ALL: u64 = 900;
+pub(crate) const NEARLY_ALL: u64 = 900;
 
 /// All ballots, in per mille.
-pub(super) const ALL: u64 = 1000;
+pub(crate) const ALL: u64 = 1000;
 
 impl FileSet {
     /// Whether a group of rows is not ballots: empty rows, a repeated header or title, a total or a signature.

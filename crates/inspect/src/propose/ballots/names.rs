@@ -1,29 +1,25 @@
-//! Builds a contest's ballot papers: resolves each value in the choice column, and asks about doubtful ones.
-
-mod joined;
-mod strange;
+//! Builds a contest's ballot papers: resolves each value in the choice column.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_columns::words::key;
 use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
-use saylau_ingest::grouped::Grouped;
 use saylau_sheets::natural::natural;
 use saylau_statement::Assumed;
 use saylau_statement::compile::{BallotOption, ColumnSource, visible};
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::BallotSet;
 use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
+use crate::ask::common::how_many_votes;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
 use crate::open::lists::Candidate;
 use crate::open::lists::facts::Facts;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::choices::{AGAINST_ALL, can_be_id, role};
-use crate::words::wording::quoted_names;
+use crate::words::near::in_brackets;
 use crate::words::{self, Spoilt, match_key};
 
 /// The separators between names in one cell that the counting engine supports.
@@ -42,6 +38,17 @@ const VARIANT_RARITY: u64 = 20;
 pub(crate) struct Paper {
     pub constituency: String,
     pub options: Vec<BallotOption>,
+}
+
+/// The names on the ballots of a contest, whether or not they may stand.
+#[derive(Default)]
+pub(crate) struct FoundNames {
+    /// For each constituency, the ballots of each name, and the spoilt ones.
+    pub votes: Vec<(Vec<(String, u64)>, u64)>,
+    /// The names that the list of candidates or the first round allows.
+    pub allowed: Option<Vec<String>>,
+    /// The names that stand beside a code.
+    pub coded: BTreeSet<String>,
 }
 
 /// What a value in the column of choices means.
@@ -72,7 +79,6 @@ pub(super) struct PriorKnowledge<'k> {
     pub listed: Option<&'k [Candidate]>,
     /// For a runoff, its first round.
     pub first: Option<&'k Contest>,
-    pub grouped: Option<&'k Grouped>,
 }
 
 /// Maps each option's name to its id. It is shared by all contests, so that a runoff reuses the first round's ids.
@@ -176,12 +182,7 @@ pub(super) fn build_papers(
     let mut assumed = names.map_booleans();
     names.count();
     assumed.extend(names.merge_spellings(listed.is_some() || is_marked));
-    names.check_names(listed.as_deref(), is_marked, known, ledger)?;
     names.warn_of_hidden(ledger);
-    if listed.is_none() && !is_marked {
-        names.warn_of_joined_names(ledger);
-        names.warn_of_deciding_names(ledger);
-    }
     for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
     }
@@ -192,8 +193,23 @@ pub(super) fn build_papers(
         }),
         known.first,
         ids,
-    )?;
-    (contest.meanings, contest.papers) = (names.meanings, papers);
+    );
+    let mut votes: BTreeMap<&str, (Vec<(String, u64)>, u64)> = BTreeMap::new();
+    for ((value, constituency), found) in &values {
+        votes.entry(constituency).or_default().1 +=
+            if matches!(names.meanings[*value], Meaning::Spoilt(_)) { found.ballots } else { 0 };
+    }
+    for (name, places) in &names.votes {
+        for (constituency, own) in places {
+            votes.entry(constituency).or_default().0.push((name.clone(), *own));
+        }
+    }
+    let found = FoundNames {
+        votes: votes.into_values().collect(),
+        allowed: listed.as_ref().map(|all| all.iter().map(|one| one.name.clone()).collect()),
+        coded: values.values().filter_map(|found| found.name).map(str::to_owned).collect(),
+    };
+    (contest.meanings, contest.papers, contest.names) = (names.meanings, papers, found);
     contest.is_closed = listed.is_some() || is_marked || asking.choices.answers();
     Ok(assumed)
 }
@@ -287,16 +303,7 @@ impl NameResolver<'_> {
     /// the usual words for spoilt ballots.
     fn assign_meanings(&mut self, listed: Option<&[Candidate]>) {
         let hints = self.asking.hints;
-        let listed: BTreeMap<String, &String> = listed
-            .into_iter()
-            .flatten()
-            .flat_map(|one| {
-                [match_key(&one.name), one.name.clone()]
-                    .into_iter()
-                    .chain(one.code.as_deref().map(match_key))
-                    .map(|called| (called, &one.name))
-            })
-            .collect();
+        let listed = Candidate::by_name(listed.into_iter().flatten());
         // If answers are only added up, without a rule, an abstention is an answer of its own.
         let has_answers =
             !self.asking.choices.answers() && self.values.keys().any(|(value, _)| words::answer(value) == Some(true));
@@ -311,17 +318,14 @@ impl NameResolver<'_> {
                 .iter()
                 .find(|(spelling, _)| spelling.trim() == visible(value))
                 .map(|(_, name)| visible(name));
-            let beside = found
-                .name
-                .filter(|_| !listed.contains_key(&match_key(value)))
-                .map(|name| self.name_for_code(value, name));
+            let beside = found.name.filter(|_| listed(value).is_none()).map(|name| self.name_for_code(value, name));
             let name = same.clone().or(beside).unwrap_or_else(|| visible(value));
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
             let spoilt =
                 if same.is_some() { Spoilt::from_cell(&name).filter(|_| name != visible(value)) } else { found.spoilt };
-            let meaning = match (listed.get(&name).or_else(|| listed.get(&match_key(&name))), spoilt) {
+            let meaning = match (listed(&name), spoilt) {
                 _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
-                (Some(name), _) if !value.is_empty() => Meaning::Name((*name).clone()),
+                (Some(one), _) if !value.is_empty() => Meaning::Name(one.name.clone()),
                 (_, Some(spoilt)) => Meaning::Spoilt(spoilt),
                 _ if name.is_empty() || (same.is_none() && is_nobody(&name)) => Meaning::Spoilt(Spoilt::Blank),
                 _ => Meaning::Name(name),
@@ -420,29 +424,9 @@ impl NameResolver<'_> {
             return Err(Stop::NoBallots);
         }
         if several > all / OVERVOTED_ONE_IN && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {
-            let question = say!(
-                "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?"
-            );
-            return Err(self.asking.unclear(
-                question,
-                [
-                    Answer::new(
-                        [Argument::new(
-                            "votes-each",
-                            choices.likely_votes(
-                                self.meanings
-                                    .keys()
-                                    .map(|value| value.split(ALL_SEPARATORS).count())
-                                    .max()
-                                    .unwrap_or(2),
-                            ),
-                        )],
-                        say!("every mark counts; give a smaller number if there is a limit"),
-                    ),
-                    Answer::new([Argument::new("votes-each", "1")], say!("these ballots are invalid")),
-                    Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
-                ],
-            ));
+            let most = self.meanings.keys().map(|value| value.split(ALL_SEPARATORS).count()).max().unwrap_or(2);
+            let (question, ways) = how_many_votes(several, all, choices.likely_votes(most));
+            return Err(self.asking.unclear(question, ways));
         }
         Ok(())
     }
@@ -472,31 +456,6 @@ impl NameResolver<'_> {
     /// Whether both names occur in a common constituency.
     fn stand_together(&self, one: &str, other: &str) -> bool {
         self.votes[one].keys().any(|constituency| self.votes[other].contains_key(constituency))
-    }
-
-    /// Whether no polling station has both names, as happens when each clerk keeps to one spelling.
-    fn never_meet(&self, one: &str, other: &str) -> bool {
-        let (mut ones, mut others) = (FxHashSet::default(), FxHashSet::default());
-        for part in &self.contest.parts {
-            let BallotSet { table, roles, .. } = &self.all[part.table];
-            let (choice, station) =
-                (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
-            let is = |name: &str| {
-                choice
-                    .values
-                    .iter()
-                    .map(|value| matches!(self.meanings.get(value), Some(Meaning::Name(own)) if own == name))
-                    .collect::<Vec<_>>()
-            };
-            for (is, stations) in [(is(one), &mut ones), (is(other), &mut others)] {
-                stations.extend(
-                    part.groups()
-                        .filter(|group| is[choice.code(*group)])
-                        .map(|group| &station.values[station.code(group)]),
-                );
-            }
-        }
-        ones.is_disjoint(&others)
     }
 
     /// Warns of ballots that count as blank because their choice was redacted.
@@ -556,12 +515,15 @@ impl NameResolver<'_> {
             };
             let is_slip = |usual: &str| {
                 self.stand_together(name, usual)
-                    && (VARIANT_RARITY * self.ballots(name) <= self.ballots(usual) || self.never_meet(name, usual))
+                    && (VARIANT_RARITY * self.ballots(name) <= self.ballots(usual)
+                        || never_meet(&self.contest.parts, &self.meanings, self.all, name, usual))
             };
             // The party may follow the name in brackets.
             let bare = || {
-                usual(&match_key(in_brackets(name)?.0))
-                    .filter(|usual| self.stand_together(name, usual) && self.never_meet(name, usual))
+                usual(&match_key(in_brackets(name)?.0)).filter(|usual| {
+                    self.stand_together(name, usual)
+                        && never_meet(&self.contest.parts, &self.meanings, self.all, name, usual)
+                })
             };
             // ES&S appends a candidate's number in some columns or files only. Different numbers mean different people.
             let numbered = || {
@@ -585,21 +547,17 @@ impl NameResolver<'_> {
 
     /// Builds the ballot paper of each constituency that has ballots, ordered like the list of candidates or else
     /// alphabetically.
-    fn papers(&self, listed: Option<&[Candidate]>, first: Option<&Contest>, ids: &mut Ids) -> Result<Vec<Paper>, Stop> {
+    fn papers(&self, listed: Option<&[Candidate]>, first: Option<&Contest>, ids: &mut Ids) -> Vec<Paper> {
         let mut names: BTreeMap<&str, Vec<&str>> =
             self.values.keys().map(|(_, constituency)| (*constituency, Vec::new())).collect();
         let is_alone = names.len() == 1;
         let mut parties: BTreeMap<&str, String> = BTreeMap::new();
-        for Candidate { name, constituency, party, .. } in listed.into_iter().flatten() {
+        for one @ Candidate { name, constituency, party, .. } in listed.into_iter().flatten() {
             parties.extend(party.clone().map(|party| (name.as_str(), party)));
             let is_placed = constituency.is_some() && self.contest.parts.iter().any(|part| part.area.is_some());
             let has_votes = |here: &str| self.votes.get(name).is_some_and(|votes| votes.contains_key(here));
             for (here, names) in &mut names {
-                let stands = if is_placed {
-                    constituency.as_deref().map(match_key) == Some(match_key(here))
-                } else {
-                    is_alone || has_votes(here)
-                };
+                let stands = if is_placed { one.stands_in(here) } else { is_alone || has_votes(here) };
                 names.extend((stands && !names.contains(&name.as_str())).then_some(name.as_str()));
             }
         }
@@ -619,13 +577,7 @@ impl NameResolver<'_> {
         for (constituency, mut names) in names.into_iter().filter(|(constituency, _)| !constituency.is_empty()) {
             self.sort_options(&mut names, listed.is_some());
             names.retain(|name| !self.is_written_in(name));
-            if names.is_empty() {
-                let why = say!(
-                    "nobody is chosen on the ballots of “{}”; list who stands there with --candidates FILE",
-                    visible(constituency)
-                );
-                return Err(self.asking.unclear(why, []));
-            }
+
             let standing = |name: &str| BallotOption {
                 id: ids.id_for(name),
                 name: name.to_owned(),
@@ -638,7 +590,7 @@ impl NameResolver<'_> {
             });
         }
         papers.sort_by(|one, other| natural(&one.constituency, &other.constituency));
-        Ok(papers)
+        papers
     }
 
     /// Sorts `names` into the order they have in the file. A question has its answers even if all ballots are spoilt.
@@ -677,11 +629,6 @@ impl NameResolver<'_> {
     }
 }
 
-/// Splits `Name (text)` into the name and the text in brackets.
-fn in_brackets(name: &str) -> Option<(&str, &str)> {
-    name.strip_suffix(')')?.rsplit_once('(').map(|(bare, inside)| (bare.trim_end(), inside))
-}
-
 /// Whether a word in `name` mixes Latin and Cyrillic letters, a sign of the wrong keyboard layout.
 fn mixes_scripts(name: &str) -> bool {
     let is_cyrillic = |letter: char| ('Ѐ'..='ӿ').contains(&letter);
@@ -689,51 +636,30 @@ fn mixes_scripts(name: &str) -> bool {
         .any(|word| word.contains(is_cyrillic) && word.contains(|letter: char| letter.is_ascii_alphabetic()))
 }
 
-/// Finds two sets of candidates in one constituency that share no polling station, and formats them for a question.
-pub(super) fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 2]> {
-    let options = contest.papers.iter().flat_map(|paper| {
-        paper
-            .options
-            .iter()
-            .filter(|one| one.role.is_none())
-            .map(move |one| (paper.constituency.as_str(), one.name.as_str()))
-    });
-    let options: Vec<(&str, &str)> = options.collect();
-    let numbers: BTreeMap<(&str, &str), usize> = options.iter().copied().zip(0..).collect();
-    let mut sets: Vec<usize> = (0..options.len()).collect();
-    let root = |sets: &[usize], from: usize| {
-        std::iter::successors(Some(from), |at| (sets[*at] != *at).then(|| sets[*at])).last().unwrap_or(from)
-    };
-    for part in &contest.parts {
+/// Whether no polling station has both names, as happens when each clerk keeps to one spelling.
+pub(crate) fn never_meet(
+    parts: &[Part],
+    meanings: &BTreeMap<String, Meaning>,
+    all: &[BallotSet],
+    one: &str,
+    other: &str,
+) -> bool {
+    let (mut ones, mut others) = (FxHashSet::default(), FxHashSet::default());
+    for part in parts {
         let BallotSet { table, roles, .. } = &all[part.table];
         let (choice, station) = (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
-        let (mut first, mut known) = (FxHashMap::default(), FxHashMap::default());
-        for group in part.groups() {
-            let area = part.area.map(|area| table.columns[area].code(group));
-            let number = *known.entry((choice.code(group), area)).or_insert_with(|| {
-                let Some(Meaning::Name(name)) = contest.meanings.get(&choice.values[choice.code(group)]) else {
-                    return None;
-                };
-                numbers
-                    .get(&(
-                        part.area.zip(area).map_or(ONLY_CONSTITUENCY, |(at, code)| &table.columns[at].values[code]),
-                        name.as_str(),
-                    ))
-                    .copied()
-            });
-            if let Some(number) = number {
-                let (one, other) =
-                    (root(&sets, number), root(&sets, *first.entry((station.code(group), area)).or_insert(number)));
-                sets[one.max(other)] = one.min(other);
-            }
+        let is = |name: &str| {
+            choice
+                .values
+                .iter()
+                .map(|value| matches!(meanings.get(value), Some(Meaning::Name(own)) if own == name))
+                .collect::<Vec<_>>()
+        };
+        for (is, stations) in [(is(one), &mut ones), (is(other), &mut others)] {
+            stations.extend(
+                part.groups().filter(|group| is[choice.code(*group)]).map(|group| &station.values[station.code(group)]),
+            );
         }
     }
-    let mut found: BTreeMap<(&str, usize), Vec<&str>> = BTreeMap::new();
-    options
-        .iter()
-        .enumerate()
-        .for_each(|(at, (constituency, name))| found.entry((constituency, root(&sets, at))).or_default().push(name));
-    let found: Vec<_> = found.iter().filter(|(_, names)| names.len() > 1).collect();
-    let pair = found.windows(2).find(|pair| pair[0].0.0 == pair[1].0.0)?;
-    Some([0, 1].map(|at| quoted_names(pair[at].1.iter().copied())))
+    ones.is_disjoint(&others)
 }

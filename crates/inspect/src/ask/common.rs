@@ -1,0 +1,30 @@
+//! The questions and answers that files of several shapes raise.
+
+use saylau_tally::message::Message;
+use saylau_tally::message::say;
+
+use super::{Answer, Argument};
+
+/// The answer that a file is the runoff of the others.
+pub(crate) fn is_the_runoff() -> Answer {
+    Answer::new(
+        [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
+        say!("yes: name it here, and not among the other files"),
+    )
+}
+
+/// Asks how many votes a voter has, where `several` of `all` ballots have more than one mark.
+pub(crate) fn how_many_votes(several: u64, all: u64, likely: u64) -> (Message, [Answer; 3]) {
+    let question = say!(
+        "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?"
+    );
+    let ways = [
+        Answer::new(
+            [Argument::new("votes-each", likely)],
+            say!("every mark counts; give a smaller number if there is a limit"),
+        ),
+        Answer::new([Argument::new("votes-each", "1")], say!("these ballots are invalid")),
+        Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
+    ];
+    (question, ways)
+}

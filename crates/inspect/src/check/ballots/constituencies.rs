@@ -1,0 +1,167 @@
+//! Checks that ballots are divided into constituencies as their names suggest.
+
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashMap;
+use saylau_statement::compile::visible;
+use saylau_statement::documented;
+use saylau_tally::message::Message;
+use saylau_tally::message::say;
+
+use crate::Role;
+use crate::ask::Answer;
+use crate::ask::Argument;
+use crate::propose::BallotContext;
+use crate::propose::Stop;
+use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::contests::ONLY_CONSTITUENCY;
+use crate::propose::ballots::contests::{Contest, Election, Part, Vote};
+use crate::propose::ballots::names::Meaning;
+use crate::propose::ballots::roles;
+use crate::propose::ballots::table::ALL;
+use crate::propose::ballots::table::NEARLY_ALL;
+use crate::request::choices::DraftKind;
+use crate::words::wording::quoted_names;
+
+pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+    for contest in &election.contests {
+        if let Some(paper) = contest.papers.iter().find(|paper| paper.options.is_empty()) {
+            return Err(asking.unclear(
+                say!(
+                    "nobody is chosen on the ballots of “{}”; list who stands there with --candidates FILE",
+                    visible(&paper.constituency)
+                ),
+                [],
+            ));
+        }
+        check_constituencies(contest, all, asking)?;
+    }
+    check_constituency_option(election, all, asking)
+}
+
+/// Asks the user if the constituencies look wrong: the stations of one fall into sets with no candidate in common, or
+/// the same candidates stand in all of them.
+fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+    let BallotSet { table, roles, .. } = &all[contest.parts[0].table];
+    if asking.choices.kind == DraftKind::Custom || contest.follows.is_some() {
+        return Ok(());
+    }
+    let offered = || -> Vec<Answer> {
+        if contest.in_constituencies {
+            let others = [
+                Answer::new([Argument::column("constituency", "file")], say!("each file is one")),
+                Answer::advice(say!("Otherwise add a column of constituencies to the files.")),
+            ];
+            roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(others).collect()
+        } else {
+            let kinds = ["majilis-constituency", "senate", "maslikhat"]
+                .map(|kind| Answer::new([Argument::new("kind", kind)], say!("they are constituencies")));
+            let paper = Answer::new(
+                [Argument::new("candidates", "FILE")],
+                say!("all stand on one ballot paper, which this file lists"),
+            );
+            kinds.into_iter().chain([paper]).collect()
+        }
+    };
+    if let Some([one, other]) =
+        disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies)
+    {
+        let question = say!(
+            "some stations choose among {one}, others among {other}, so these are different ballot papers. What tells them apart?"
+        );
+        return Err(asking.ask(question, offered()));
+    }
+    let is_lists = |part: &&Part| {
+        let read = &all[part.table];
+        part.area.is_some_and(|area| {
+            let [place, choice] = [area, part.choice].map(|at| documented(&read.table.columns[at].header));
+            let is_stated = choice == Some(Role::Choice)
+                && (place == Some(Role::Constituency)
+                    || (place == Some(Role::Region) && asking.choices.kind == DraftKind::Senate));
+            !is_stated
+                && !read.table.columns[area].is_told
+                && read.confined_per_mille(part.choice, area) < ALL - NEARLY_ALL
+        })
+    };
+    match contest.parts.iter().find(is_lists).filter(|_| contest.papers.len() > 1 && contest.vote != Vote::List) {
+        Some(Part { table, area: Some(area), .. }) => {
+            let column = &all[*table].table.columns[*area];
+            Err(asking.ask(
+                say!(
+                    "“{}” is headed as the constituency, but the same names stand in all of them. Is it one?",
+                    column.display_name()
+                ),
+                [
+                    Answer::new([Argument::column("constituency", column.option())], say!("yes, each elects its own")),
+                    Answer::new(
+                        [Argument::column("none", column.option())],
+                        say!("no, the ballots are of one constituency"),
+                    ),
+                    Answer::new([Argument::new("kind", "majilis-list")], say!("these are party lists")),
+                ],
+            ))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Fails if the user named a constituency column although every contest is counted nationwide.
+fn check_constituency_option(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+    let mut columns = all.iter().flat_map(|read| &read.table.columns);
+    match columns.find(|column| column.is_told && column.hint == Some(Role::Constituency)) {
+        Some(column) if election.contests.iter().all(|contest| !contest.in_constituencies) => Err(asking.refuse(say!(
+            "`--column constituency={}`: this vote is counted in the nation as a whole; leave the option out",
+            column.option()
+        ))),
+        _ => Ok(()),
+    }
+}
+
+/// Finds two sets of candidates in one constituency that share no polling station, and formats them for a question.
+fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 2]> {
+    let options = contest.papers.iter().flat_map(|paper| {
+        paper
+            .options
+            .iter()
+            .filter(|one| one.role.is_none())
+            .map(move |one| (paper.constituency.as_str(), one.name.as_str()))
+    });
+    let options: Vec<(&str, &str)> = options.collect();
+    let numbers: BTreeMap<(&str, &str), usize> = options.iter().copied().zip(0..).collect();
+    let mut sets: Vec<usize> = (0..options.len()).collect();
+    let root = |sets: &[usize], from: usize| {
+        std::iter::successors(Some(from), |at| (sets[*at] != *at).then(|| sets[*at])).last().unwrap_or(from)
+    };
+    for part in &contest.parts {
+        let BallotSet { table, roles, .. } = &all[part.table];
+        let (choice, station) = (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
+        let (mut first, mut known) = (FxHashMap::default(), FxHashMap::default());
+        for group in part.groups() {
+            let area = part.area.map(|area| table.columns[area].code(group));
+            let number = *known.entry((choice.code(group), area)).or_insert_with(|| {
+                let Some(Meaning::Name(name)) = contest.meanings.get(&choice.values[choice.code(group)]) else {
+                    return None;
+                };
+                numbers
+                    .get(&(
+                        part.area.zip(area).map_or(ONLY_CONSTITUENCY, |(at, code)| &table.columns[at].values[code]),
+                        name.as_str(),
+                    ))
+                    .copied()
+            });
+            if let Some(number) = number {
+                let (one, other) =
+                    (root(&sets, number), root(&sets, *first.entry((station.code(group), area)).or_insert(number)));
+                sets[one.max(other)] = one.min(other);
+            }
+        }
+    }
+    let mut found: BTreeMap<(&str, usize), Vec<&str>> = BTreeMap::new();
+    options
+        .iter()
+        .enumerate()
+        .for_each(|(at, (constituency, name))| found.entry((constituency, root(&sets, at))).or_default().push(name));
+    let found: Vec<_> = found.iter().filter(|(_, names)| names.len() > 1).collect();
+    let pair = found.windows(2).find(|pair| pair[0].0.0 == pair[1].0.0)?;
+    Some([0, 1].map(|at| quoted_names(pair[at].1.iter().copied())))
+}

@@ -1,0 +1,193 @@
+//! Hands the names on ballots to their checks, and looks at cells that may hold more than a name.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use saylau_ingest::grouped::Grouped;
+use saylau_statement::compile::ColumnSource;
+use saylau_tally::message::say;
+
+use crate::ask::Answer;
+use crate::ask::error::DraftError;
+use crate::ask::ledger::Ledger;
+use crate::check::law::Law;
+use crate::check::names::{Figures, Names, Origin, Rows};
+use crate::propose::BallotContext;
+use crate::propose::Stop;
+use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::contests::{Contest, Vote};
+use crate::propose::ballots::names::{Meaning, never_meet};
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::request::filters::RowFilter;
+use crate::request::filters::filter_option;
+use crate::words::answer;
+use crate::words::choices::role;
+
+/// What people put between names, and what occurs within a name too.
+const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
+
+/// The ballots of one contest.
+pub(crate) struct ContestBallots<'c> {
+    pub contest: &'c Contest,
+    pub all: &'c [BallotSet],
+    pub grouped: Option<&'c Grouped>,
+    pub asking: &'c BallotContext<'c>,
+}
+
+impl Contest {
+    pub(super) fn law<'l>(&self, request: &'l Request, asking: &BallotContext) -> Law<'l> {
+        Law::new(request, self.vote == Vote::List || asking.elects_lists(), self.follows.is_some())
+    }
+}
+
+impl ContestBallots<'_> {
+    pub(crate) fn check_names(&self, request: &Request, ledger: &mut Ledger) -> Result<(), Stop> {
+        let Self { contest, asking, .. } = *self;
+        let (found, law) = (&contest.names, contest.law(request, asking));
+        let mut ballots: BTreeMap<&String, u64> = BTreeMap::new();
+        found
+            .votes
+            .iter()
+            .flat_map(|(names, _)| names)
+            .for_each(|(name, votes)| *ballots.entry(name).or_default() += votes);
+        let papers = found.votes.iter().map(|(all, invalid)| {
+            let (names, votes) = all.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
+            Figures { names, votes, invalid: *invalid }
+        });
+        let origin = if contest.in_file.is_some() { Origin::Form } else { Origin::Ballots };
+        let mut names = Names::new(asking.file.clone(), papers.collect(), origin, self, &law);
+        let allowed: Vec<&str> = found.allowed.iter().flatten().map(String::as_str).collect();
+        let known = BTreeSet::from_iter(&allowed);
+        for (name, votes) in &ballots {
+            let why = match () {
+                () if origin == Origin::Form
+                    && role(name) == Some("write-in")
+                    && (found.allowed.is_none() || *votes == 0) =>
+                {
+                    continue;
+                }
+                () if asking.choices.answers() && answer(name).is_none() => say!("it is neither yes nor no"),
+                () if asking.choices.answers() || found.allowed.is_none() || known.contains(&name.as_str()) => continue,
+                () if contest.follows.is_some() => say!("it did not stand in the first round"),
+                () => say!("it is not in the list of candidates"),
+            };
+            names.ask_about_unlisted(name, why, &allowed, ledger);
+        }
+        if !contest.is_closed {
+            names.firsts =
+                contest.in_file.as_ref().filter(|contest| contest.ranked).map(|_| self.with_first_preferences());
+            names.coded = found.coded.iter().map(String::as_str).collect();
+            names.check(ledger);
+            self.warn_of_joined_names(&ballots, ledger);
+        }
+        self.check_stray_quotes(ledger)?;
+        // With a ballot paper, the other contests are searched for unknown names too.
+        if found.allowed.is_some() { Ok(()) } else { Ok(ledger.ensure_all_listed()?) }
+    }
+
+    /// Fails on an unknown name that spans several rows. No option may turn them into a name or a spoilt ballot.
+    fn check_stray_quotes(&self, ledger: &Ledger) -> Result<(), Stop> {
+        let has_rows = |cell: &str| cell.lines().skip(1).any(|line| line.contains([',', ';', '\t', '|']));
+        let mut cells = self.contest.meanings.iter().filter(|(cell, _)| ledger.has_unknown_names() && has_rows(cell));
+        let Some((cell, Meaning::Name(name))) = cells.next() else { return Ok(()) };
+        let question = say!(
+            "A quote in this row makes one cell of {count} lines. Is it a stray one?",
+            count = cell.lines().count()
+        );
+        let way = Answer::advice(say!(
+            "If so, remove it from the file: no option can settle this. Otherwise put the name on one line."
+        ));
+        Err(DraftError::ask(self.location(name).unwrap_or_else(|| self.asking.file.clone()), question, [way]).into())
+    }
+
+    /// The names that are the first preference on at least one ballot.
+    fn with_first_preferences(&self) -> BTreeSet<&str> {
+        let cells = self.contest.parts.iter().flat_map(|part| {
+            let table = &self.all[part.table].table;
+            let choice = &table.columns[part.choice];
+            part.groups().filter(|group| table.votes[*group] > 0).map(|group| &choice.values[choice.code(group)])
+        });
+        let name = |cell: &String| {
+            if let Some(Meaning::Name(name)) = self.contest.meanings.get(cell) { Some(name.as_str()) } else { None }
+        };
+        cells.filter_map(name).collect()
+    }
+
+    /// Warns if a part that several names share has at least as many ballots as the leading name. A shared surname
+    /// (`Hill, Ann` and `Hill, Bo`) is no sign where the leader's name has that form too and surnames always come first.
+    fn warn_of_joined_names(&self, ballots: &BTreeMap<&String, u64>, ledger: &mut Ledger) {
+        let votes = |name: &String| ballots[name];
+        if self.asking.choices.kind != DraftKind::Custom || self.asking.elects_lists() || self.asking.choices.answers()
+        {
+            return;
+        }
+        let Some(leader) = ballots.keys().copied().max_by_key(|name| votes(name)) else { return };
+        let mut sharing: BTreeMap<&str, Vec<&String>> = BTreeMap::new();
+        let (mut firsts, mut others) = (BTreeSet::new(), BTreeSet::new());
+        for name in ballots.keys().copied().filter(|name| self.asking.hints.same.iter().all(|(_, said)| said != *name))
+        {
+            let parts = parts(name);
+            firsts.extend(parts.first().copied());
+            others.extend(parts.iter().skip(1).copied());
+            for part in parts {
+                sharing.entry(part).or_default().push(name);
+            }
+        }
+        if parts(leader).len() > 1 && firsts.is_disjoint(&others) {
+            return;
+        }
+        let could_lead = |names: &&Vec<&String>| {
+            names.len() > 1 && names.iter().fold(0_u64, |sum, name| sum.saturating_add(votes(name))) >= votes(leader)
+        };
+        let mut suspects = sharing.iter().filter(|(part, names)| *part != leader && could_lead(names));
+        if let Some(name) = suspects.find_map(|(_, names)| names.iter().find(|name| parts(name).len() > 1)) {
+            ledger.warn(say!(
+                "“{name}” is counted as one name, and the outcome may depend on it; if it is several, put | between them in the file"
+            ));
+        }
+    }
+}
+
+impl Rows for ContestBallots<'_> {
+    fn never_meet(&self, one: &str, other: &str) -> bool {
+        never_meet(&self.contest.parts, &self.contest.meanings, self.all, one, other)
+    }
+
+    fn leave_out(&self, name: &str) -> Option<Answer> {
+        let mut options = BTreeSet::new();
+        for part in &self.contest.parts {
+            let read = &self.all[part.table];
+            let choice = &read.table.columns[part.choice];
+            let ColumnSource::Cell(at) = choice.at else { return None };
+            let is_it =
+                |cell: &&str| matches!(self.contest.meanings.get(*cell), Some(Meaning::Name(own)) if own == name);
+            options.extend(
+                part.values(choice)
+                    .filter(is_it)
+                    .map(|cell| filter_option(&read.files.headers, at, cell, RowFilter::skip)),
+            );
+        }
+        (!options.is_empty()).then(|| Answer::new(options, say!("leave these rows out")))
+    }
+
+    fn location(&self, name: &str) -> Option<String> {
+        let (grouped, groups) = self.grouped.map(|grouped| (grouped, &grouped.groups))?;
+        let index = self.contest.parts.iter().find_map(|part| {
+            let table = &self.all[part.table].table;
+            let choice = &table.columns[part.choice];
+            let is_it = |group: &usize| matches!(self.contest.meanings.get(&choice.values[choice.code(*group)]), Some(Meaning::Name(own)) if own == name);
+            Some(*table.indexes.get(part.groups().find(is_it)?)? as usize)
+        })?;
+        let wanted: Vec<bool> = (0..groups.len()).map(|other| other == index).collect();
+        let row = groups.pick(&wanted, &vec![None; groups.len()]).ok()?.into_iter().next()?;
+        Some(format!("{}:{}", grouped.files[row.input].path.display(), row.line))
+    }
+}
+
+/// The names that `cell` would list if every joiner in it separated two.
+fn parts(cell: &str) -> Vec<&str> {
+    let split =
+        JOINERS.iter().fold(vec![cell], |parts, joiner| parts.iter().flat_map(|part| part.split(joiner)).collect());
+    split.into_iter().map(str::trim).filter(|part| !part.is_empty()).collect()
+}

@@ -1,0 +1,259 @@
+//! Checks the names of a contest, on ballots and in totals alike. A value that is counted as a name and is none takes
+//! votes from a real candidate.
+
+mod alike;
+mod odd;
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use saylau_statement::DraftRule;
+use saylau_tally::message::Message;
+use saylau_tally::message::say;
+
+use super::law::{Law, sum};
+use crate::ask::Answer;
+use crate::ask::Argument;
+use crate::ask::ledger::Ledger;
+use crate::request::choices::DraftChoices;
+use crate::request::choices::DraftKind;
+use crate::words::abbreviates;
+use crate::words::answer;
+use crate::words::choices::AGAINST_ALL;
+use crate::words::choices::is_account_name;
+use crate::words::choices::role;
+use crate::words::near::meant_by;
+use crate::words::near::near_names;
+use crate::words::wording::joined;
+use crate::words::wording::sanitized;
+
+/// The most doubtful names that are reported at once.
+const MAX_REPORTED: usize = 8;
+
+/// Where names are written, which says how much a strange one means.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// A clerk or a machine wrote one for each ballot.
+    Ballots,
+    /// Voters typed them, and people type anything.
+    Form,
+    /// Somebody has added up the votes under them, so a rare one is no slip of the hand.
+    Totals,
+}
+
+/// What only the rows of a contest know of its names.
+pub(crate) trait Rows {
+    /// Whether no place has both names, as happens when each clerk keeps to one spelling.
+    fn never_meet(&self, one: &str, other: &str) -> bool;
+    /// The answer that leaves out the rows or the column of a name.
+    fn leave_out(&self, name: &str) -> Option<Answer>;
+    /// The file and line where a name first stands.
+    fn location(&self, name: &str) -> Option<String>;
+}
+
+/// The figures of one constituency.
+#[derive(Default)]
+pub(crate) struct Figures<'n> {
+    pub names: Vec<&'n str>,
+    pub votes: Vec<u64>,
+    pub invalid: u64,
+}
+
+/// The names of a contest with their votes.
+pub(crate) struct Names<'n> {
+    file: String,
+    papers: Vec<Figures<'n>>,
+    /// The votes of each name, by the index of its constituency.
+    votes: BTreeMap<&'n str, BTreeMap<usize, u64>>,
+    /// The names that are neither answers nor lines such as "against all".
+    people: Vec<&'n str>,
+    origin: Origin,
+    rows: &'n dyn Rows,
+    law: &'n Law<'n>,
+    /// On ranked ballots, the names that some ballot has first.
+    pub firsts: Option<BTreeSet<&'n str>>,
+    /// The names that have a candidate's code beside them.
+    pub coded: BTreeSet<&'n str>,
+    /// Whether a column names one candidate, whom the answers are about.
+    pub is_about_one: bool,
+    /// Whether each name is a single cell, so that `--same` can refer to it.
+    pub are_cells: bool,
+}
+
+/// Why a name is suspect, and which may be meant.
+struct Doubt<'d> {
+    name: &'d str,
+    why: Message,
+    meant: Option<&'d str>,
+    /// Whether a warning is enough.
+    is_slight: bool,
+}
+
+impl<'n> Names<'n> {
+    pub(crate) fn new(
+        file: String,
+        papers: Vec<Figures<'n>>,
+        origin: Origin,
+        rows: &'n dyn Rows,
+        law: &'n Law,
+    ) -> Self {
+        let mut votes: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
+        for (at, paper) in papers.iter().enumerate() {
+            for (name, own) in paper.names.iter().zip(&paper.votes) {
+                votes.entry(*name).or_default().insert(at, *own);
+            }
+        }
+        let people = votes.keys().copied().filter(|name| role(name).is_none()).collect();
+        Self {
+            file,
+            people,
+            papers,
+            votes,
+            origin,
+            rows,
+            law,
+            firsts: None,
+            coded: BTreeSet::new(),
+            is_about_one: false,
+            are_cells: true,
+        }
+    }
+
+    /// Checks names that were taken as found.
+    pub(crate) fn check(&self, ledger: &mut Ledger) {
+        let near = near_names(self.votes.keys().copied());
+        let open = near.iter().filter(|(name, _)| {
+            !self.is_confirmed(name) && (self.origin != Origin::Form || role(name) != Some("write-in"))
+        });
+        let doubts = open.filter_map(|(name, near)| {
+            self.variant(name, near).or_else(|| self.typo(name, near)).or_else(|| self.oddity(name))
+        });
+        let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| doubt.is_slight);
+        slight.sort_by_key(|doubt| doubt.meant.is_none());
+        slight.iter().take(MAX_REPORTED).for_each(|doubt| ledger.warn(counted_apart(doubt.name, &doubt.why)));
+        grave.iter().take(MAX_REPORTED).for_each(|doubt| self.ask(doubt, true, ledger));
+        if grave.is_empty() {
+            self.check_spellings_of_places(&near, ledger);
+            self.check_deciding_slips(&near, ledger);
+        }
+    }
+
+    /// Asks about a name that is none of those `allowed`.
+    pub(crate) fn ask_about_unlisted(&self, name: &str, why: Message, allowed: &[&str], ledger: &mut Ledger) {
+        self.ask(&Doubt { name, why, meant: meant_by(name, allowed.iter().copied()), is_slight: false }, false, ledger);
+    }
+
+    fn ask(&self, &Doubt { name, ref why, meant, .. }: &Doubt, may_stand: bool, ledger: &mut Ledger) {
+        let same = |meant: &str, meaning| Answer::new([Argument::same(name, meant)], meaning);
+        let opposite =
+            || self.votes.keys().find(|other| answer(other).is_some_and(|is_yes| Some(is_yes) != answer(name)));
+        let mut ways = match (answer(name), meant) {
+            _ if self.choices().answers() => {
+                ["Yes", "No"].map(|answer| same(answer, say!("another word for this answer"))).into()
+            }
+            (Some(is_yes), _) => match opposite().map(|other| if is_yes { (name, *other) } else { (*other, name) }) {
+                Some((yes, no)) => vec![
+                    Answer::new(
+                        [Argument::same(yes, "NAME"), Argument::same(no, AGAINST_ALL)],
+                        say!("for and against NAME, who stands alone"),
+                    ),
+                    Answer::advice(say!(
+                        "For a vote on a question, use --rule question in place of --kind and any other --rule."
+                    )),
+                ],
+                None if is_yes => vec![same("NAME", say!("votes for NAME, who stands alone"))],
+                None => vec![same(AGAINST_ALL, say!("votes against all candidates"))],
+            },
+            (None, Some(meant)) => vec![same(meant, say!("another spelling of this name"))],
+            (None, None) => vec![same("NAME", say!("another spelling of NAME"))],
+        };
+        let is_spelling = meant.is_some() || answer(name).is_some();
+        ways.insert(
+            if is_spelling { ways.len() } else { 0 },
+            Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
+        );
+        ways.extend(may_stand.then(|| same(name, say!("a candidate or list of this name"))));
+        if self.choices().rule == Some(DraftRule::Plurality) && answer(name) == Some(false) {
+            ways.push(Answer::advice(say!(
+                "Under --rule plurality, votes against all stop nobody. If they should, use --rule majority."
+            )));
+        }
+        let at = if is_account_name(name) && !abbreviates(name, "spoilt") { 0 } else { ways.len() };
+        ways.splice(at..at, self.rows.leave_out(name));
+        let question = match self.origin {
+            Origin::Totals => say!("What is “{name}”? It has {} {0|vote|votes}, and {why}.", self.total(name)),
+            _ => say!("What is “{name}”? It is on {} {0|ballot|ballots}, and {why}.", self.total(name)),
+        };
+        // Finding a line takes another pass through the ballots.
+        let line = (!ledger.has_unknown_names()).then(|| self.rows.location(name)).flatten();
+        ledger.ask_about_name(name, line.unwrap_or_else(|| self.file.clone()), sanitized(&question), ways);
+    }
+
+    fn choices(&self) -> &DraftChoices {
+        &self.law.request.choices
+    }
+
+    fn is_confirmed(&self, name: &str) -> bool {
+        self.law.request.hints.explains(name)
+    }
+
+    /// Whether a doubt that rests on a name's looks only warns.
+    fn is_lenient(&self) -> bool {
+        self.origin == Origin::Form && self.choices().kind == DraftKind::Custom
+    }
+
+    fn total(&self, name: &str) -> u64 {
+        sum(self.votes[name].values().copied())
+    }
+
+    fn stand_together(&self, one: &str, other: &str) -> bool {
+        self.votes[one].keys().any(|paper| self.votes[other].contains_key(paper))
+    }
+
+    /// Whether the outcome changes if the votes of each first name go to the second, or else are spoilt.
+    fn depends_on(&self, moves: &[(&str, Option<&str>)]) -> bool {
+        let papers: BTreeSet<&usize> = moves.iter().flat_map(|(name, _)| self.votes[name].keys()).collect();
+        papers.into_iter().map(|at| &self.papers[*at]).any(|paper| {
+            let (mut votes, mut invalid) = (paper.votes.clone(), paper.invalid);
+            let at = |name: &str| paper.names.iter().position(|other| *other == name);
+            for (from, to) in moves.iter().filter_map(|(from, to)| Some((at(from)?, to))) {
+                let moved = std::mem::take(&mut votes[from]);
+                let to = to.map_or(&mut invalid, |to| &mut votes[at(to).unwrap_or(from)]);
+                *to = to.saturating_add(moved);
+            }
+            self.law.differs(&paper.names, (&paper.votes, paper.invalid), (&votes, invalid))
+        })
+    }
+
+    /// Whether the outcome changes if the figures of a name are no ballots at all.
+    fn depends_on_figures_of(&self, name: &str) -> bool {
+        self.votes[name].keys().map(|at| &self.papers[*at]).any(|Figures { names, votes, invalid }| {
+            let others: Vec<u64> =
+                names.iter().zip(votes).map(|(other, votes)| if *other == name { 0 } else { *votes }).collect();
+            self.law.differs(names, (votes, *invalid), (&others, *invalid))
+        })
+    }
+}
+
+/// Asks whether the names of each pair are one.
+pub(crate) fn ask_if_same(file: &str, pairs: &[(&str, &str)], ledger: &mut Ledger) {
+    let names = list_pairs(pairs);
+    let ways = [
+        Answer::new(pairs.iter().map(|(one, other)| Argument::same(one, other)), say!("yes, add them up")),
+        Answer::new(pairs.iter().map(|(one, _)| Argument::same(one, one)), say!("no, each stands alone")),
+    ];
+    ledger.ask(
+        file,
+        say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?"),
+        ways,
+    );
+}
+
+fn list_pairs(pairs: &[(&str, &str)]) -> Message {
+    sanitized(&joined(pairs.iter().map(|(one, other)| say!("“{one}” and “{other}”")), "; "))
+}
+
+/// The warning that a doubtful `name` is counted as it stands, and `why` it is doubtful.
+fn counted_apart(name: &str, why: &Message) -> Message {
+    say!("“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is")
+}

@@ -1,0 +1,165 @@
+//! Proposes which names in totals are spellings of others, or codes in `--candidates`. The tables are then read again
+//! with these as options.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_sheets::alike::fold;
+use saylau_sheets::input::InputPath;
+use saylau_tally::message::say;
+
+use crate::ask::error::TallyError;
+use crate::ask::ledger::Ledger;
+use crate::check::names::Rows;
+use crate::check::totals::papers::{Paper, PlaceResult};
+use crate::open::lists::facts::Withdrawal;
+use crate::open::lists::{Candidate, List};
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::state::headers::sole_candidate;
+use crate::words::answer;
+use crate::words::choices::{AGAINST_ALL, role};
+use crate::words::near::may_be_same_name;
+use crate::words::wording::sanitized;
+
+/// Each name as it is written, with the name that it stands for.
+type Spellings = BTreeMap<String, String>;
+
+/// The spellings in these `papers`, and the entries of the table of candidates if they were matched against one.
+pub(super) fn propose(
+    papers: &[Paper],
+    request: &Request,
+    ledger: &mut Ledger,
+) -> Result<(Spellings, Option<Vec<Candidate>>), TallyError> {
+    let answers = for_and_against(papers, request)?;
+    Ok(match &request.hints.candidates {
+        _ if !answers.is_empty() => (answers, None),
+        Some(path) => by_list(path, papers, request, ledger).map(|(all, listed)| (all, Some(listed)))?,
+        None => (look_alikes(papers, request), None),
+    })
+}
+
+/// The names that only look like another, which more places have.
+fn look_alikes(papers: &[Paper], request: &Request) -> Spellings {
+    let mut all = BTreeMap::new();
+    // Merge nothing under `--reading`: its numbers refer to the readings of the names as written.
+    for paper in papers.iter().filter(|paper| paper.has_plain_names() && request.choices.reading.is_none()) {
+        let mut places = vec![0_usize; paper.names.len()];
+        paper
+            .places
+            .iter()
+            .flat_map(|place| &place.figures)
+            .for_each(|figure| places[figure.name] += usize::from(figure.votes > 0));
+        let mut order: Vec<usize> = (0..places.len()).filter(|at| places[*at] > 0).collect();
+        order.sort_by_key(|at| std::cmp::Reverse(places[*at]));
+        let mut usual = BTreeMap::new();
+        for written in order
+            .into_iter()
+            .map(|at| paper.names[at])
+            .filter(|name| !fold(name).is_empty() && !request.hints.explains(name))
+        {
+            let name = *usual.entry(fold(written)).or_insert(written);
+            // Two spellings with a column each in one table may be two candidates.
+            let has_both = |place: &PlaceResult| {
+                [written, name].iter().all(|name| place.taken.open.headers.iter().any(|header| header == name))
+            };
+            if name != written
+                && paper.never_meet(written, name)
+                && !paper.places.iter().any(has_both)
+                && !all.contains_key(name)
+            {
+                all.insert(written.to_owned(), name.to_owned());
+            }
+        }
+    }
+    all
+}
+
+/// For a yes/no vote on a single candidate, maps "yes" to the candidate's name, taken from the candidates list or a
+/// column, and "no" to against all. Empty for any other vote.
+fn for_and_against(papers: &[Paper], request: &Request) -> Result<Spellings, TallyError> {
+    let is_by_law = request.choices.kind != DraftKind::Custom && !request.choices.answers();
+    let [paper] = papers else { return Ok(BTreeMap::new()) };
+    let given =
+        |wanted: bool| paper.names.iter().find(|name| answer(name) == Some(wanted) && !request.hints.explains(name));
+    let (Some(yes), Some(no), 2, true) = (given(true), given(false), paper.names.len(), is_by_law) else {
+        return Ok(BTreeMap::new());
+    };
+    let list = request.hints.candidates.as_ref().map(|path| List::read(path, &request.look)).transpose()?;
+    let listed = list.as_ref().and_then(List::only_name).map(str::to_owned);
+    let in_table = sole_candidate(paper.places[0].taken.table).map(|(_, name)| name);
+    let name = listed.or(in_table).filter(|name| !name.is_empty());
+    Ok(name
+        .into_iter()
+        .flat_map(|name| [((*yes).to_owned(), name), ((*no).to_owned(), AGAINST_ALL.to_owned())])
+        .collect())
+}
+
+/// Matches the tables' names and codes against the candidates list at `path`. Returns a map from each differing
+/// spelling to the listed name, and the candidates. A name found on only one side goes to the ledger.
+fn by_list(
+    path: &InputPath,
+    papers: &[Paper],
+    request: &Request,
+    ledger: &mut Ledger,
+) -> Result<(Spellings, Vec<Candidate>), TallyError> {
+    // The tables' codes show which column of the list they refer to, so use them even after they were replaced by
+    // names.
+    let code =
+        |name: &str| request.hints.same.iter().rfind(|(code, meant)| meant == name && code.contains(char::is_numeric));
+    let names = papers.iter().flat_map(|paper| &paper.names);
+    let chosen = names.map(|name| fold(code(name).map_or(name, |(code, _)| code))).collect();
+    let places: BTreeSet<String> =
+        papers.iter().map(|paper| fold(&paper.title)).filter(|title| !title.is_empty()).collect();
+    let list = List::read(path, &request.look)?;
+    let (listed, layout) = (list.candidates(&chosen, &places)?, list.layout(&chosen, &places)?);
+    list.unused(&layout.columns(), layout.has_header, ledger);
+    let has_places =
+        listed.iter().any(|one| one.constituency.as_ref().is_some_and(|place| places.contains(&fold(place))));
+    let mut meant: BTreeMap<&str, &str> = BTreeMap::new();
+    let mut found = BTreeSet::new();
+    for paper in papers {
+        let stands = |one: &&Candidate| !has_places || one.constituency.is_none() || one.stands_in(&paper.title);
+        let own: Vec<&Candidate> = listed.iter().filter(stands).collect();
+        let checks = LazyCell::new(|| paper.to_names());
+        let by_name = Candidate::by_name(own.iter().copied());
+        for (at, name) in paper.names.iter().enumerate() {
+            let is_like = |one: &&&Candidate| !paper.has_plain_names() && may_be_same_name(name, &one.name);
+            match by_name(name).or_else(|| own.iter().find(is_like).copied()) {
+                Some(one) => {
+                    found.insert((&one.name, &one.code));
+                    meant.extend(paper.has_plain_names().then_some((*name, one.name.as_str())));
+                }
+                // Votes against all need no list entry, and a candidate of another constituency has no votes in this
+                // one.
+                None if role(name) == Some("against-all") || paper.votes[at] == 0 => {}
+                None => {
+                    let allowed: Vec<&str> = own.iter().map(|one| one.name.as_str()).collect();
+                    checks.ask_about_unlisted(name, say!("it is not in the list of candidates"), &allowed, ledger);
+                }
+            }
+        }
+    }
+    // Some are rightly missing: a runoff has only two candidates, the list may cover both votes, and a withdrawn
+    // candidate may be struck from the protocol.
+    let is_missed = |one: &Candidate| {
+        !request.hints.is_runoff
+            && one.facts.withdrawal != Some(Withdrawal::BeforeTheVote)
+            && (one.constituency.is_some() == request.choices.splits()
+                || listed.iter().all(|other| other.constituency.is_some() == one.constituency.is_some()))
+    };
+    for one in listed.iter().filter(|one| is_missed(one) && !found.contains(&(&one.name, &one.code))) {
+        ledger.warn(sanitized(&say!(
+            "“{}” is in the list of candidates, and no table has a figure for this name",
+            one.name
+        )));
+    }
+    let mut spellings = BTreeMap::new();
+    for (written, name) in meant.into_iter().filter(|(written, name)| written != name) {
+        // Do not propose a replacement that was already requested but had no effect.
+        if request.hints.same.iter().all(|(said, meant)| said != written || meant != name) {
+            spellings.insert(written.to_owned(), name.to_owned());
+        }
+    }
+    Ok((spellings, listed))
+}
