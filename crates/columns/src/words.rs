@@ -4,9 +4,12 @@
 mod folding;
 mod vocabulary;
 
+use saylau_tally::count;
+
 pub use self::folding::{key, norm};
 use self::vocabulary::WORDS;
 pub use self::vocabulary::Word;
+use crate::headers::{self, Says};
 
 /// The role of a column according to its header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -239,7 +242,18 @@ pub fn header_account(header: &str) -> Option<Account> {
     if is_hourly(&said) {
         return Some(Account::Part);
     }
-    if let Some(account) = account_of_number_phrase(&said) {
+    let by_words = account_of_number_phrase(&said);
+    // The rules for headers know the inflected forms that a sentence has.
+    if matches!(by_words, None | Some(Account::Part))
+        && said.rsplit(' ').next().is_some_and(|last| Word::Number.has(last))
+    {
+        match headers::read(header) {
+            Some(Says::Account(count::Account::OnList)) => return Some(Account::Electors),
+            Some(Says::Account(count::Account::InBoxes)) => return Some(Account::Ballots),
+            _ => {}
+        }
+    }
+    if let Some(account) = by_words {
         // A known phrase says more than its single words.
         return account_of(&bare(header)).filter(|_| account == Account::Part).or(Some(account));
     }

@@ -296,24 +296,52 @@ fn common_names(column: &Column, rows: usize) -> Vec<&str> {
     usual.map(|(&row, _)| column.name_of(row as usize)).collect()
 }
 
-/// Fills empty cells with the value above them in place and contest columns that look like merged cells. Total rows
-/// stay empty.
+/// Fills empty cells with the value above them in place and contest columns that look like merged cells, and in the
+/// accounts that are merged with them. Total rows stay empty.
 fn fill_down(columns: &mut [Column]) {
-    let is_merged = |column: &Column| {
-        let once = column.distinct == column.filled && column.filled > 1 && 2 * column.filled <= column.cells.len() + 1;
-        once && column.kind == Kind::Text
-            && column.cells[0] > 0
-            && match column.header {
-                None => column.at == 0 && column.cells.windows(2).all(|pair| pair.contains(&0)),
-                Some(header) => matches!(header, Header::Contest | Header::Place),
-            }
+    let totals = |column: &Column| {
+        column
+            .texts
+            .iter()
+            .map(|text| words::account(text) == Some(Account::Total) || words::begins_total(text))
+            .collect::<Vec<bool>>()
     };
-    let Some(rows) = columns.iter().find(|column| is_merged(column)).map(|column| column.cells.len()) else { return };
-    let mut is_total = vec![false; rows];
+    let is_merged = |column: &Column| {
+        let is_label = column.header.map_or(column.at == 0 && column.kind == Kind::Text, |header| {
+            matches!(header, Header::Contest | Header::Place)
+        });
+        if !is_label || column.filled == column.cells.len() || column.cells[0] == 0 {
+            return false;
+        }
+        let is_total = totals(column);
+        let rows: Vec<u32> = (0..column.cells.len())
+            .filter(|row| !is_total[column.cells[*row] as usize])
+            .map(|row| column.name_code(row))
+            .collect();
+        let mut seen = BTreeSet::new();
+        rows.iter().all(|name| *name == 0 || seen.insert(name))
+            && seen.len() > 1
+            && 2 * seen.len() <= rows.len() + 1
+            && ((column.kind == Kind::Text && column.header.is_some()) || rows.windows(2).all(|pair| pair.contains(&0)))
+    };
+    let merged: Vec<bool> = columns.iter().map(is_merged).collect();
+    let Some(first) = merged.iter().position(|is| *is).map(|at| columns[at].cells.clone()) else { return };
+    let mut is_total = vec![false; first.len()];
     for column in &*columns {
         is_total.iter_mut().zip(column.totals()).for_each(|(is, says)| *is |= says);
     }
-    for column in columns.iter_mut().filter(|column| is_merged(column)) {
+    let has_names = columns
+        .iter()
+        .any(|column| column.kind == Kind::Text && matches!(column.header, Some(Header::Choice | Header::Party)));
+    let goes_along = |column: &Column| {
+        has_names
+            && column.account.is_some()
+            && column.cells.iter().zip(&first).all(|(own, label)| (*own == 0) == (*label == 0))
+    };
+    for column in columns
+        .iter_mut()
+        .filter(|column| (merged[column.at] && (has_names || column.kind == Kind::Text)) || goes_along(column))
+    {
         let (mut cells, mut last) = (column.cells.clone(), 0);
         for (cell, is_total) in cells.iter_mut().zip(&is_total) {
             if *cell > 0 {

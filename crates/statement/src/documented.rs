@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use saylau_columns::words::norm;
+use saylau_tally::count::Account;
 
 use crate::Role;
 
@@ -37,6 +38,8 @@ pub enum Meaning {
     Spoilt,
     /// The sum of other figures.
     Total,
+    /// A line of a protocol, with its account if that is known.
+    Line(Option<Account>),
 }
 
 impl Meaning {

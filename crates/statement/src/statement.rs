@@ -1,6 +1,6 @@
 //! The role of each column and the meaning of each name, with what they rest on.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use saylau_columns::words::norm;
@@ -74,12 +74,14 @@ pub struct Statement {
     roles: Vec<Option<(Role, Basis)>>,
     paper: Paper,
     vote: Vote,
+    /// The names that are proposed as lines of a protocol; `None` if the table is none.
+    lines: Option<BTreeMap<String, Option<Account>>>,
 }
 
 impl Statement {
     /// States what the `headers`, the roles from `--column` (`options`), the ballot paper and the law say.
     pub fn new(headers: &[&str], options: &[(usize, Role)], paper: &Paper, vote: Vote) -> Self {
-        let mut statement = Self { roles: vec![None; headers.len()], paper: paper.clone(), vote };
+        let mut statement = Self { roles: vec![None; headers.len()], paper: paper.clone(), vote, lines: None };
         for &(at, role) in options {
             statement.fill(at, role, Basis::Option);
         }
@@ -171,6 +173,21 @@ impl Statement {
         self.fill(at, role, Basis::Proposed);
     }
 
+    /// Proposes that the table is a protocol, in which these names are `lines` and the others have votes.
+    pub fn propose_protocol(&mut self, lines: BTreeMap<String, Option<Account>>) {
+        self.lines = Some(lines);
+    }
+
+    /// Whether the table is proposed as a protocol.
+    pub fn is_protocol(&self) -> bool {
+        self.lines.is_some()
+    }
+
+    /// The role of a column, unless it is only proposed.
+    pub fn stated(&self, at: usize) -> Option<Role> {
+        self.role(at).filter(|_| self.basis(at) != Some(Basis::Proposed))
+    }
+
     /// The role of a column, stated or proposed.
     pub fn role(&self, at: usize) -> Option<Role> {
         Some((*self.roles.get(at)?)?.0)
@@ -231,9 +248,13 @@ impl Statement {
         }
     }
 
-    /// What a name stands for, if the ballot paper or the manual says so.
+    /// What a name stands for, by the ballot paper, the manual or a proposal.
     pub fn meaning(&self, name: &str) -> Option<Meaning> {
         let word = Meaning::of_word(name);
-        if self.paper.has(name) && word != Some(Meaning::Spoilt) { Some(Meaning::Listed) } else { word }
+        if self.paper.has(name) && word != Some(Meaning::Spoilt) {
+            Some(Meaning::Listed)
+        } else {
+            word.or_else(|| Some(Meaning::Line(*self.lines.as_ref()?.get(name)?)))
+        }
     }
 }

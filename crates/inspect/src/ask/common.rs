@@ -1,7 +1,6 @@
 //! The questions and answers that files of several shapes raise.
 
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::{Answer, Argument};
 
@@ -27,4 +26,9 @@ pub(crate) fn how_many_votes(several: u64, all: u64, likely: u64) -> (Message, [
         Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
     ];
     (question, ways)
+}
+
+/// The answer that leaves out the `sheet` or `file` of this name.
+pub(crate) fn leave_out(what: &str, name: &str) -> Answer {
+    Answer::new([Argument::new("skip", format_args!("{what}={name}"))], say!("leave it out"))
 }

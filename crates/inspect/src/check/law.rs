@@ -4,21 +4,17 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use saylau_definition::ElectionFile;
-use saylau_statement::DraftRule;
-use saylau_statement::compile;
-use saylau_tally::count::Account;
-use saylau_tally::count::{ContestSums, Count};
+use saylau_statement::{DraftRule, compile};
+use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::law::{Case, Edition, decide};
 use saylau_tally::outcome::{Outcome, QuestionKind};
-use saylau_tally::text::Id;
-use saylau_tally::text::Text;
+use saylau_tally::text::{Id, Text};
 
 use crate::compile::contest::{CONTEST, contest};
 use crate::compile::election;
 use crate::request::Request;
-use crate::request::choices::DraftChoices;
-use crate::request::choices::DraftKind;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::answer;
 use crate::words::choices::role;
 

@@ -6,19 +6,24 @@ use saylau_reading::grid::Class;
 use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES};
 use saylau_reading::words::{self, Account, Header};
 use saylau_reading::{Question, Reading, Verdict};
+use saylau_tally::count;
 use saylau_tally::message::{Message, say};
 
+use crate::ask::common::is_the_runoff;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{self, Answer, Argument};
 use crate::check::totals::joined::skip_duplicates_advice;
 use crate::check::totals::rows::{second_table_question, unclosed_quote_question};
 use crate::explain::{self, explain_offer, unread_columns};
 use crate::open::register::Register;
+use crate::propose::totals::accounts::{adds_up, find_accounts};
 use crate::propose::totals::has_only_names;
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
-use crate::state::columns::ensure_obeyed;
+use crate::state::columns::{column_word, ensure_obeyed};
+use crate::words::choices::role;
+use crate::words::has;
 use crate::words::wording::sanitized;
 /// A plausible reading sets aside at most one row in this many, or two rows of a short table.
 const ROWS_PER_SET_ASIDE: usize = 10;
@@ -57,7 +62,11 @@ pub(crate) fn choose_reading<'t>(
             reading.notes.insert(0, text);
             reading
         }
-        (Verdict::Ask(mut question), None) if check == "form" && is_landslide(open, &question.readings, choices) => {
+        (Verdict::Ask(mut question), None)
+            if check == "form"
+                && (is_landslide(open, &question.readings, choices)
+                    || is_confirmed(open, &question.readings, choices)) =>
+        {
             question.readings.swap_remove(0)
         }
         (Verdict::Ask(mut question), None)
@@ -100,6 +109,31 @@ fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
         && open.table.at(&reading.roles.choices).iter().all(is_name)
         && accounts.peek().is_some()
         && accounts.all(|account| account == Account::Invalid)
+}
+
+/// Whether the only reading of an election's table has the names of the ballot paper above its votes, or names whose
+/// votes add up to the ballots.
+fn is_confirmed(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) -> bool {
+    let [reading] = readings else { return false };
+    let accounts = find_accounts(open, reading);
+    let names = || {
+        open.table
+            .at(&reading.roles.choices)
+            .into_iter()
+            .map(|column| column.name.as_str())
+            .filter(|name| role(name).is_none())
+    };
+    let is_name = |name: &str| {
+        name.contains(char::is_uppercase) && !has(name, "of-lines") && !has(name, "way") && !words::is_of_sex(name)
+    };
+    choices.decides()
+        && reading.roles.votes.is_empty()
+        && !reading.facts.ballots
+        && names().count() > 1
+        && (names().all(|name| open.paper.has(name))
+            || (names().all(is_name)
+                && accounts.contains_key(&count::Account::Invalid)
+                && adds_up(&open.table, reading, &accounts)))
 }
 
 /// Whether every choice column is headed like a person's full name, with no word that suggests an account.
@@ -177,7 +211,11 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
             )
         })
         .collect();
+    answers.extend(each_column_alone(open, &offered));
     answers.extend(skip_duplicates_advice(open));
+    if check == "places-in-several-files" && open.files.len() == 2 && choices.may_have_runoff() {
+        answers.push(is_the_runoff());
+    }
     // List the columns only if a single reading is to be confirmed, or none is offered.
     let is_choice = offered.len() > 1;
     let mut lines = Vec::from_iter((!is_choice).then(Message::default));
@@ -199,6 +237,22 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
     DraftError::Asked(vec![
         ask::Question::new(file, sanitized(&say!("{} [{check}]", question.text)), answers).with_details(lines),
     ])
+}
+
+/// Where the first reading adds up two columns of votes, the answers that count one alone, unless those are `offered`.
+fn each_column_alone(open: &OpenTable, offered: &[(usize, Reading)]) -> Vec<Answer> {
+    let Some((&[choice], votes @ [_, _])) =
+        offered.first().map(|(_, reading)| (&reading.roles.choices[..], &reading.roles.votes[..]))
+    else {
+        return Vec::new();
+    };
+    let alone = |at: &usize| {
+        Answer::new(
+            [("choice", choice), ("votes", *at)].map(|(role, at)| Argument::column(role, column_word(open, at))),
+            say!("only “{}” counts", open.headers[*at]),
+        )
+    };
+    votes.iter().filter(|at| offered.iter().all(|(_, reading)| reading.roles.votes != [**at])).map(alone).collect()
 }
 
 /// Whether a reading is worth offering: somebody has votes, and few rows are set aside.

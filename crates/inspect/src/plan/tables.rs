@@ -360,7 +360,10 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
         .filter(|_| request.purpose == Purpose::Result)
         .filter_map(without_vote)
         .for_each(|note| ledger.tell(note));
-    let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
+    let mut skipped: Vec<Message> = Vec::new();
+    for line in opened.iter().flat_map(|open| &open.applied.left_out) {
+        skipped.extend((!skipped.contains(line)).then(|| line.clone()));
+    }
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let is_given = listed.is_some() || request.choices.answers();
     let mut plan = count_classified(sorted, exports, &ledger.caveats(Some(is_given)), request)?;

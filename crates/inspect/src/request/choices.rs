@@ -180,6 +180,11 @@ impl DraftChoices {
         self.votes_each.map(|votes| if votes == Self::ANY_NUMBER && candidates > 0 { candidates } else { votes })
     }
 
+    /// Whether the law or the rule may call a second round.
+    pub(crate) fn may_have_runoff(&self) -> bool {
+        self.kind == DraftKind::President || self.kind.in_constituencies() || self.rule == Some(DraftRule::Majority)
+    }
+
     /// Whether the rule lets a voter mark several candidates.
     pub(crate) fn may_have_several_votes(&self) -> bool {
         self.kind == DraftKind::Custom && !self.answers() && !self.counts_rounds()

@@ -67,6 +67,11 @@ impl RowFilter {
         one_line(cell.trim()).to_lowercase() == self.value.to_lowercase()
     }
 
+    /// Whether it is `--skip sheet=…` for this sheet.
+    pub(crate) fn skips_sheet(&self, sheet: &str) -> bool {
+        !self.is_only && self.column == "sheet" && self.fits(sheet)
+    }
+
     pub(crate) fn is_only(&self) -> bool {
         self.is_only
     }

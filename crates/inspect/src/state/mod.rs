@@ -2,6 +2,7 @@
 
 pub(crate) mod columns;
 pub(crate) mod headers;
+mod protocol;
 pub(crate) mod rows;
 pub(crate) mod statement;
 
@@ -11,7 +12,7 @@ use std::path::PathBuf;
 
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
-use saylau_reading::column::{Groups, Kind};
+use saylau_reading::column::Groups;
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table, grid};
 use saylau_sheets::error::Error;
@@ -47,6 +48,7 @@ pub(crate) struct OpenTable {
     pub given: Vec<AssignedRole>,
     /// What headers, options and the ballot paper state; `None` if the layout is left to the guesser.
     pub statement: Option<Statement>,
+    pub paper: Paper,
     /// The rows that the columns of `--column none` tell apart; the table no longer has their cells.
     pub unused: Option<Groups>,
     /// Whether cells were moved to other rows or columns, so that positions do not match the file's.
@@ -110,7 +112,11 @@ pub(crate) fn open_with_options(
         return Ok(opened);
     }
     let (mut first, mut unfit) = (None, None);
-    for grid in grids {
+    let skips = |(_, file): &(Grid, File)| {
+        said.filters.iter().find(|filter| file.sheet().is_some_and(|sheet| filter.skips_sheet(sheet)))
+    };
+    let (skipped, all): (Vec<_>, _) = (grids.iter().filter_map(skips).collect(), grids.len());
+    for grid in grids.into_iter().filter(|grid| skipped.len() == all || skips(grid).is_none()) {
         let is_meant = |table: &Table| match columns::resolve(table, choices) {
             // A position means the same in another sheet only under the same header.
             Ok(given) => {
@@ -125,6 +131,9 @@ pub(crate) fn open_with_options(
             }
         };
         opened.tables.extend(build_tables(vec![grid], choices, said, is_meant)?);
+    }
+    for table in opened.tables.iter_mut().filter(|_| skipped.len() < all) {
+        skipped.iter().for_each(|filter| table.applied.skip_sheet(filter));
     }
     match unfit.filter(|_| first.is_none() && opened.exports.is_empty()) {
         Some(error) => Err(error.into()),
@@ -297,17 +306,9 @@ fn build_tables(
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));
         let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
-        let open = statement
-            .iter()
-            .filter(|statement| statement.choice().is_empty())
-            .flat_map(Statement::open)
-            .map(|at| &table.columns[at]);
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
-        let spoilt = open
-            .filter(|column| column.kind == Kind::Figure && column.account.is_none() && no_votes.contains(&column.name))
-            .map(|column| (column.at, Is::Account(words::Account::Invalid)));
         let documented =
-            statement.iter().flat_map(|statement| statement::hints(statement, &table)).chain(spoilt).collect();
+            statement.iter().flat_map(|statement| statement::hints(statement, &table, &no_votes)).collect();
         let mut table = apply_roles(table, &given, documented, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         // A column that its role empties, such as one of remarks, keeps its header.
@@ -330,6 +331,7 @@ fn build_tables(
             given,
             statement,
             unused,
+            paper: said.paper.cloned().unwrap_or_default(),
             is_rearranged,
             applied,
             untidy: untidy.clone(),
@@ -387,7 +389,10 @@ impl OpenTable {
 fn state(table: &Table, given: &[AssignedRole], paper: Option<&Paper>, choices: &DraftChoices) -> Option<Statement> {
     let headers: Vec<&str> = table.columns.iter().map(|column| column.name.as_str()).collect();
     let options: Vec<_> = (0..headers.len()).filter_map(|at| Some((at, role_of(given, at)?))).collect();
-    let statement = Statement::new(&headers, &options, &paper.cloned().unwrap_or_default(), choices.vote());
+    let mut statement = Statement::new(&headers, &options, &paper.cloned().unwrap_or_default(), choices.vote());
+    if choices.decides() && choices.reading.is_none() {
+        protocol::complete(&mut statement, table);
+    }
     applies(&statement, table).then_some(statement)
 }
 

@@ -51,6 +51,11 @@ pub(crate) struct RowOptionEffects {
 }
 
 impl RowOptionEffects {
+    pub(super) fn skip_sheet(&mut self, filter: &RowFilter) {
+        self.met.insert(filter.option());
+        self.left_out.push(sanitized(&say!("{} leaves out this sheet.", filter.option())));
+    }
+
     pub(crate) fn has_met(&self, option: &Argument) -> bool {
         self.met.contains(option)
     }

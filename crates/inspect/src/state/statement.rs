@@ -1,5 +1,7 @@
 //! Fits a table to its statement before the guesser sees it.
 
+use std::collections::BTreeSet;
+
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::hints::Is;
@@ -9,9 +11,23 @@ use saylau_statement::{Basis, Role, Shape, Statement, Vote};
 use super::columns::hint;
 use crate::words::choices;
 
-/// Tells the guesser the documented headers that its own vocabulary takes for something else.
-pub(crate) fn hints(statement: &Statement, table: &Table) -> Vec<(usize, Is)> {
+/// Tells the guesser the documented headers that its own vocabulary takes for something else, and the open columns
+/// of ballots with `no_votes`.
+pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<String>) -> Vec<(usize, Is)> {
     let of = |column: &Column| {
+        // With a capital, such a word may be a surname.
+        let is_spoilt = column.account.map_or(no_votes.contains(&column.name), |account| {
+            account == words::Account::Invalid
+                && statement.vote() != Vote::Open
+                && !column.name.contains(char::is_uppercase)
+        });
+        if is_spoilt
+            && column.kind == Kind::Figure
+            && statement.role(column.at).is_none()
+            && statement.choice().is_empty()
+        {
+            return Some((column.at, Is::Account(words::Account::Invalid)));
+        }
         let role = statement.role(column.at).filter(|_| statement.basis(column.at) == Some(Basis::Header))?;
         let is_misread = match hint(role) {
             Is::Account(account) => column.account != Some(account),

@@ -28,7 +28,15 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
         headers::read(name.split_once(',').or(name.split_once(" the "))?.0)
             .filter(|says| matches!(says, Says::Yes | Says::No))
     };
-    match headers::read(name).or_else(begins) {
+    // `Number of votes cast against`.
+    let counts_answer = || {
+        let said = Some(words::norm(name))
+            .filter(|said| said.split(' ').any(|word| Word::Number.has(word)) || words::speaks_of_votes(said))?;
+        let is_filler = |word: &&str| has(word, "of-lines") || Word::Number.has(word);
+        let rest = said.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" ");
+        headers::read(&rest).filter(|says| matches!(says, Says::Yes | Says::No))
+    };
+    match counts_answer().or_else(|| headers::read(name)).or_else(begins) {
         _ if is_write_in(name) => Some("write-in"),
         Some(Says::AgainstAll) => Some("against-all"),
         Some(Says::Yes) => Some("yes"),
@@ -92,4 +100,38 @@ pub(crate) fn is_no_vote(name: &str) -> bool {
         && words::account(name).is_none()
         && (Spoilt::from_cell(name) == Some(Spoilt::Blank) || is_abstention(name))
         && role(name).is_none()
+}
+
+/// The account that a header or cell names. `known` is the reader's coarser classification; without one, the text may
+/// be a candidate and the result is `None`.
+pub(crate) fn account_named_by(text: &str, known: Option<words::Account>) -> Option<Account> {
+    match (known?, headers::read(text)) {
+        // `Total votes rejected` merely starts like a header for ballots cast.
+        (words::Account::Invalid, Some(Says::Account(Account::InBoxes))) => Some(Account::Invalid),
+        (_, Some(Says::Account(account) | Says::Part(account))) => Some(account),
+        (words::Account::Electors, _) => Some(Account::OnList),
+        (words::Account::Ballots, _) => Some(Account::InBoxes),
+        (words::Account::Invalid, _) => Some(Account::Invalid),
+        (words::Account::Valid, _) => Some(Account::Valid),
+        _ => None,
+    }
+}
+
+/// Whether a label counts voters or ballots: it is a known word for them, or a sentence about them. A name has capitals
+/// after its first word, or calls itself a party.
+pub(crate) fn is_protocol_line(label: &str) -> bool {
+    let counts = |account: Option<words::Account>| account.is_some_and(|account| account < words::Account::Total);
+    let is_account = |text: &str| matches!(headers::read(text), Some(Says::Account(_) | Says::Part(_)));
+    let label = label.trim_start_matches(|sign: char| !sign.is_alphabetic());
+    let is_sentence = || {
+        label.split_once(' ').is_some_and(|(first, rest)| {
+            let begins_so =
+                counts(words::account(first)) || words::hints_at_account(label) || Word::Remark.begins(label);
+            !rest.contains(char::is_uppercase)
+                && !rest.contains(['»', '"', '”'])
+                && (counts(words::header_account(label))
+                    || (begins_so && is_account(label) && !words::names_choice(label)))
+        })
+    };
+    role(label).is_none() && (counts(words::account(label)) || is_sentence())
 }

@@ -324,7 +324,7 @@ impl<'g> RowClassifier<'g> {
         let mut above = title.clone();
         let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
         let is_title = |row: usize| {
-            self.filled[row] == 1 && (self.width > 2 || headed) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
+            self.filled[row] == 1 && (self.width > 2 || headed || introduces_lines(grid.stores[0].text(row))) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
     // A lone mark is a ballot.
     && !is_mark(&first_cell(grid, row, self.width))
     // A lone number is a station without figures.
@@ -420,4 +420,9 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
         ratio(filled, sample.len()) > FIFTH && numbers > 0 && ratio(numbers, there()) > HALF
     };
     (0..width).filter(holds).collect()
+}
+
+/// Whether a label only announces the lines below it, as `Votes for each candidate:` does.
+fn introduces_lines(label: &str) -> bool {
+    label.ends_with(':') && (words::speaks_of_votes(label) || words::Word::Remark.begins(label))
 }

@@ -5,21 +5,15 @@ use std::collections::BTreeMap;
 use rustc_hash::FxHashMap;
 use saylau_statement::compile::visible;
 use saylau_statement::documented;
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use crate::Role;
-use crate::ask::Answer;
-use crate::ask::Argument;
-use crate::propose::BallotContext;
-use crate::propose::Stop;
-use crate::propose::ballots::BallotSet;
-use crate::propose::ballots::contests::ONLY_CONSTITUENCY;
-use crate::propose::ballots::contests::{Contest, Election, Part, Vote};
+use crate::ask::{Answer, Argument};
+use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
-use crate::propose::ballots::roles;
-use crate::propose::ballots::table::ALL;
-use crate::propose::ballots::table::NEARLY_ALL;
+use crate::propose::ballots::table::{ALL, NEARLY_ALL};
+use crate::propose::ballots::{BallotSet, roles};
+use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::wording::quoted_names;
 

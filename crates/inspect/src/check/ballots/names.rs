@@ -1,7 +1,6 @@
 //! Hands the names on ballots to their checks, and looks at cells that may hold more than a name.
 
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ingest::grouped::Grouped;
 use saylau_statement::compile::ColumnSource;
@@ -12,15 +11,13 @@ use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::check::law::Law;
 use crate::check::names::{Figures, Names, Origin, Rows};
-use crate::propose::BallotContext;
-use crate::propose::Stop;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Vote};
 use crate::propose::ballots::names::{Meaning, never_meet};
+use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::request::filters::RowFilter;
-use crate::request::filters::filter_option;
+use crate::request::filters::{RowFilter, filter_option};
 use crate::words::answer;
 use crate::words::choices::role;
 

@@ -9,15 +9,10 @@ use saylau_tally::message::say;
 use super::{Doubt, Names, Origin, ask_if_same, counted_apart, list_pairs};
 use crate::ask::ledger::Ledger;
 use crate::words::choices::role;
-use crate::words::has_digit;
-use crate::words::match_key;
-use crate::words::near::differ_by_initials;
-use crate::words::near::differ_by_label;
-use crate::words::near::folded_words;
-use crate::words::near::in_brackets;
-use crate::words::near::is_cut;
-use crate::words::near::is_one_slip;
-use crate::words::near::may_be_same_name;
+use crate::words::near::{
+    differ_by_initials, differ_by_label, folded_words, in_brackets, is_cut, is_one_slip, may_be_same_name,
+};
+use crate::words::{has_digit, match_key};
 
 /// Names of up to this many characters are too short for one edit, or a missing word, to suggest a typo.
 const SHORT_NAME: usize = 3;

@@ -4,28 +4,19 @@
 mod alike;
 mod odd;
 
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_statement::DraftRule;
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::law::{Law, sum};
-use crate::ask::Answer;
-use crate::ask::Argument;
 use crate::ask::ledger::Ledger;
-use crate::request::choices::DraftChoices;
-use crate::request::choices::DraftKind;
-use crate::words::abbreviates;
-use crate::words::answer;
-use crate::words::choices::AGAINST_ALL;
-use crate::words::choices::is_account_name;
-use crate::words::choices::role;
-use crate::words::near::meant_by;
-use crate::words::near::near_names;
-use crate::words::wording::joined;
-use crate::words::wording::sanitized;
+use crate::ask::{Answer, Argument};
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::words::choices::{AGAINST_ALL, is_account_name, role};
+use crate::words::near::{meant_by, near_names};
+use crate::words::wording::{joined, sanitized};
+use crate::words::{abbreviates, answer};
 
 /// The most doubtful names that are reported at once.
 const MAX_REPORTED: usize = 8;

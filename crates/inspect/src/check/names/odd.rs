@@ -2,14 +2,12 @@
 
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::Word;
-use saylau_tally::message::Message;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::{Doubt, Names, Origin};
 use crate::check::law::sum;
 use crate::request::choices::DraftKind;
-use crate::words::choices::is_account_name;
-use crate::words::choices::role;
+use crate::words::choices::{is_account_name, role};
 use crate::words::{self, abbreviates};
 
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.

@@ -40,7 +40,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         {
             continue;
         }
-        let stated = open.statement.as_ref().and_then(|statement| statement.role(column.at));
+        let stated = open.statement.as_ref().and_then(|statement| statement.stated(column.at));
         if role != Role::Empty && stated != Some(role) && !is_documented(column, role, request) {
             ledger.role(&[column.at], &open.headers[column.at], role);
         }

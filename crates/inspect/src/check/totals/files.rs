@@ -9,7 +9,7 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
-use crate::ask::common::is_the_runoff;
+use crate::ask::common::{is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::open::File;
@@ -139,7 +139,18 @@ pub(super) fn check_single_contest(
     let mut ways: Vec<Answer> = if together {
         titles.iter().filter(|title| !title.is_empty()).map(|title| only("contest", title)).collect()
     } else if results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path) {
-        results.iter().map(|taken| only("sheet", &reading::label(taken))).collect()
+        let names = |taken: &TableReading| {
+            taken
+                .contests()
+                .flat_map(|contest| &contest.options)
+                .map(|(_, name, _)| name.clone())
+                .collect::<BTreeSet<_>>()
+        };
+        let is_odd = |taken: &&TableReading| {
+            results.len() > 2 && results.iter().filter(|other| names(other) == names(taken)).count() == 1
+        };
+        let odd = results.iter().filter(is_odd).map(|taken| leave_out("sheet", &reading::label(taken)));
+        odd.take(MAX_OFFERED / 2).chain(results.iter().map(|taken| only("sheet", &reading::label(taken)))).collect()
     } else {
         Vec::new()
     };

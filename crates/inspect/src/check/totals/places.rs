@@ -12,6 +12,7 @@ use saylau_tally::message::{Message, say};
 
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
+use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
@@ -119,7 +120,8 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         pairs.extend((!std::ptr::eq(first, place) && !is_own).then_some((first, place)));
     }
     let Some((first, again)) = pairs.first() else { return };
-    let are_again: BTreeSet<*const PlaceResult> = pairs.iter().map(|(_, again)| std::ptr::from_ref(*again)).collect();
+    let (firsts, seconds): (BTreeSet<_>, BTreeSet<_>) =
+        pairs.iter().map(|(first, again)| (std::ptr::from_ref(*first), std::ptr::from_ref(*again))).unzip();
     // `103` and `0103` in a stated column are one station, whatever depends on it.
     let number = |place: &PlaceResult| place.station().into_iter().map(fold).collect::<Vec<_>>();
     let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
@@ -128,7 +130,9 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
             && first.station() != again.station()
             && number(first) == number(again)
     };
-    let decides = paper.depends_on(|place, _| are_again.contains(&std::ptr::from_ref(place)));
+    let decides = [seconds, firsts]
+        .iter()
+        .any(|dropped| paper.depends_on(|place, _| dropped.contains(&std::ptr::from_ref(place))));
     if !decides && !pairs.iter().any(is_repeated) {
         if again.station().is_empty()
             && station_in_title(again).is_some_and(|title| station_in_title(first) == Some(title))
@@ -156,7 +160,16 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     } else {
         Answer::new(own, say!("no, each stands alone"))
     };
-    ledger.ask(&again.taken.open.called(), question, [yes, no]);
+    // Either of two files may be the corrected one.
+    let file = |place: &&PlaceResult| {
+        Some(leave_out("file", place.taken.table.file_column().filter(|_| place.station().is_empty())?.text(place.row)))
+    };
+    let files: Vec<Answer> = [first, again].into_iter().filter_map(file).collect();
+    ledger.ask(
+        &again.taken.open.called(),
+        question,
+        if files.is_empty() { vec![yes] } else { files }.into_iter().chain([no]),
+    );
 }
 
 /// The number of the station that the lines above the table of a file name, as in `Polling station no. 62`.

@@ -1,9 +1,11 @@
 //! Finds rows and cells of a table that may hide votes.
 
+use std::cell::LazyCell;
+
 use rustc_hash::FxHashSet;
 use saylau_reading::Reading;
-use saylau_reading::column::{Column, Kind};
-use saylau_reading::grid::Class;
+use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::grid::{Aside, Class};
 use saylau_reading::words::{self, Word};
 use saylau_sheets::error::Error;
 use saylau_statement::{Role, documented};
@@ -16,6 +18,7 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
+use crate::words::is_address;
 use crate::words::wording::sanitized;
 
 /// The most characters of a row that a question quotes.
@@ -161,6 +164,41 @@ pub(super) fn record_guesses(taken: &TableReading, ledger: &mut Ledger) {
                 [filter_option(&open.headers, names.at, cell, RowFilter::skip)],
                 say!("no votes of its own"),
             ));
+        }
+    }
+}
+
+/// Says which of two reports of a station counts, and how to count the other: the second may correct the first.
+pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
+    let TableReading { open, table, reading, station, .. } = taken;
+    let again = reading.classes.iter().filter(|(_, class)| *class == Class::SetAside(Aside::Again));
+    let (roles, rows) = (&reading.roles, 0..table.rows());
+    let (names, votes) = if taken.is_wide() { (&[][..], &roles.choices) } else { (&roles.choices[..], &roles.votes) };
+    let figures =
+        LazyCell::new(|| Groups::by(&table.at(&[station, &roles.contests[..], names].concat()), table.rows()));
+    let mut pairs = again
+        .filter_map(|(line, _)| table.lines.binary_search(line).ok())
+        .map(|row| (figures.first[figures.of[row] as usize] as usize, row));
+    let Some((first, second)) = pairs
+        .find(|(first, second)| table.at(votes).iter().any(|column| column.number(*first) != column.number(*second)))
+    else {
+        return;
+    };
+    let [one, other] = [first, second].map(|row| {
+        let (file, line) = table.place(table.lines[row]);
+        format!("{}:{line}", open.files[file].name)
+    });
+    ledger.remark(sanitized(&say!("{one} is counted, and not {other}, which has other figures for the same place")));
+    for (row, place) in [(first, one), (second, other)] {
+        let is_own = |column: &&Column| {
+            !is_address(column.text(row))
+                && rows.clone().all(|other| other == row || column.name_code(other) != column.name_code(row))
+        };
+        if let Some(column) = table.columns.iter().filter(is_own).max_by_key(|column| column.kind == Kind::Text) {
+            ledger.tell(sanitized(&say!(
+                "{} leaves out {place}.",
+                filter_option(&open.headers, column.at, column.text(row), RowFilter::skip)
+            )));
         }
     }
 }

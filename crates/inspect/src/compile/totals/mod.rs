@@ -23,6 +23,7 @@ use self::numbers::number_format;
 use self::rows::totals;
 use super::contest::{CONTEST, may_stand};
 use super::options::{from_headers, from_names};
+use crate::propose::totals::accounts::adds_up;
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
@@ -41,6 +42,8 @@ pub(crate) struct TotalsLayout {
     pub(super) listed: bool,
     /// Whether every place has a figure for every candidate.
     is_full: bool,
+    /// Whether the ballots show that the empty cells are zeros.
+    has_no_gaps: bool,
     /// Whether a register lists the stations and none is in two contests. The contests are then constituencies, and
     /// one's stations are not missing from the others.
     pub(crate) shares_no_station: bool,
@@ -78,7 +81,13 @@ impl TotalsLayout {
         let mut runs = reading.facts.list.chunk_by(|one, next| one.contest == next.contest);
         let left_out = runs.any(|run| !wanted.contains(&run[0].contest));
         let votes = if taken.is_wide() { &roles.choices } else { &roles.votes };
-        let named = roles.places.iter().chain(&roles.contests).chain(&roles.regions).copied();
+        let named = roles
+            .places
+            .iter()
+            .chain(&roles.contests)
+            .chain(&roles.regions)
+            .chain(taken.accounts.values().flatten().filter(|_| !table.turned))
+            .copied();
         let is_merged =
             |at: &usize| table.columns[*at].is_filled_down() || (table.turned && table.columns[*at].header.is_some());
         let source = TotalsSource {
@@ -107,6 +116,9 @@ impl TotalsLayout {
             places: positions(&roles.places),
             district: taken.district(),
             blank: reading.missing.0,
+            has_no_gaps: reading.missing.0 == 0
+                || taken.accounts.contains_key(&Account::Valid)
+                || adds_up(table, reading, &taken.accounts),
             votes_a_ballot: taken.votes_per_ballot(),
             ..Self::default()
         };
@@ -248,9 +260,7 @@ impl TotalsLayout {
     fn decide_listing(mut self, choices: &DraftChoices, alone: bool) -> Self {
         let by_law = choices.kind != DraftKind::Custom;
         let is_one = alone || !(choices.kind.in_constituencies() || self.source.constituency.is_some());
-        // Valid ballots show whether an empty cell is a zero.
-        let lacks =
-            self.blank > 0 && !self.source.accounts.contains_key(&Account::Valid) && !choices.kind.in_constituencies();
+        let lacks = !self.has_no_gaps && !choices.kind.in_constituencies();
         self.listed = choices.answers()
             || (is_one && self.is_full && (by_law || self.source.choice.is_empty()))
             || (by_law && lacks);

@@ -6,7 +6,7 @@ use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Header, is_constituency};
 use saylau_reading::{Contest, Verdict, read};
 use saylau_sheets::input::InputPath;
-use saylau_statement::DraftRule;
+use saylau_sheets::opening::is_workbook;
 use saylau_tally::law::Edition;
 use saylau_tally::message::say;
 
@@ -44,20 +44,25 @@ pub(super) fn split_by_cells(part: &Part, column: &Column, cells: &[&str]) -> [P
     })
 }
 
-/// Whether the election may have a runoff and a header of the first file mentions a round.
+/// Whether the election may have a runoff and the headers or sheets of the first file mention rounds.
 pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
     let (choices, Some(path)) = (&request.choices, request.paths.first()) else { return false };
-    let has_runoff = choices.kind == DraftKind::President
-        || choices.kind.in_constituencies()
-        || choices.has_both_votes(request.law());
+    let sheets = || open::wanted("", &request.look).map(|wanted| open::sheets(path, &wanted)).unwrap_or_default();
+    let are_rounds = |sheets: Vec<String>| {
+        sheets.len() == 2 && sheets.iter().all(|sheet| has(sheet, "round")) && choices.sheet.is_none()
+    };
+    let is_headed = |head: &Head| head.headers.iter().any(|header| has(header, "round"));
     let head = || Head::open(path, &open::wanted("", &request.look).ok()?).ok().flatten();
-    (has_runoff || choices.rule == Some(DraftRule::Majority))
+    (choices.may_have_runoff() || choices.has_both_votes(request.law()))
         && !request.hints.is_runoff
         && choices.reading.is_none()
         && choices.columns.is_empty()
         && request.filters.is_empty()
         && path.is_file()
-        && head().is_some_and(|head| head.headers.iter().any(|header| has(header, "round")))
+        && match head() {
+            Some(head) if !is_workbook(head.text.read_as.as_ref()) => is_headed(&head),
+            head => head.as_ref().is_some_and(is_headed) || are_rounds(sheets()),
+        }
 }
 
 /// Splits the input into the first round and the second, if any. The second may have its own files, sheet or vote

@@ -18,7 +18,7 @@ use crate::open::lists::Candidate;
 use crate::open::lists::facts::Facts;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
-use crate::words::choices::{AGAINST_ALL, can_be_id, role};
+use crate::words::choices::{AGAINST_ALL, can_be_id, counts_invalid, role};
 use crate::words::near::in_brackets;
 use crate::words::{self, Spoilt, match_key};
 
@@ -327,6 +327,10 @@ impl NameResolver<'_> {
                 _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
                 (Some(one), _) if !value.is_empty() => Meaning::Name(one.name.clone()),
                 (_, Some(spoilt)) => Meaning::Spoilt(spoilt),
+                // A form may have a column of marks for them.
+                _ if same.is_none() && counts_invalid(&name) && Spoilt::from_cell(&name).is_some() => {
+                    Meaning::Spoilt(Spoilt::Invalid)
+                }
                 _ if name.is_empty() || (same.is_none() && is_nobody(&name)) => Meaning::Spoilt(Spoilt::Blank),
                 _ => Meaning::Name(name),
             };

@@ -7,7 +7,8 @@ use saylau_statement::{Basis, Role, Shape, Statement, Vote};
 use super::columns::ColumnOption;
 use super::header::Header;
 use crate::propose::BallotContext;
-use crate::words::{counts, suggested_role};
+use crate::words::choices::is_protocol_line;
+use crate::words::{Spoilt, counts, suggested_role};
 
 fn headers(header: &Header) -> Vec<&str> {
     header.headings.iter().map(|heading| heading.text.as_str()).collect()
@@ -40,6 +41,7 @@ pub(super) fn are_totals(statement: &Statement, rows: &[Vec<String>]) -> bool {
     !statement.has_ballots()
         && match statement.shape() {
             Some(Shape::Long) => true,
+            _ if are_protocols(rows) => true,
             _ if places.is_empty() || names.len() < 2 || !statement.choice().is_empty() => false,
             _ => {
                 names.iter().all(is_number)
@@ -65,4 +67,18 @@ pub(super) fn choice(statement: &Statement, header: &Header, asking: &BallotCont
         statement.shape() == Some(Shape::Ballots) && (statement.has_ballots() || statement.has(Role::Station));
     (are_ballots && asking.insists && !has_further_votes && statement.basis(choice) != Some(Basis::Option))
         .then_some(choice)
+}
+
+/// Whether lines of a protocol, such as the number of voters, stand among the rows, which have figures where those do.
+fn are_protocols(rows: &[Vec<String>]) -> bool {
+    let is_figure = |cell: &String| cell.parse::<u64>().is_ok();
+    let is_line = |cell: &String| cell.contains(' ') && is_protocol_line(cell) && Spoilt::from_cell(cell).is_none();
+    let mut seen = BTreeSet::new();
+    let line = rows.iter().find_map(|row| {
+        let at = row.iter().rposition(is_figure)?;
+        row[..at].iter().any(|cell| seen.insert(cell) && is_line(cell)).then_some(at)
+    });
+    line.is_some_and(|at| {
+        2 * rows.iter().map(|row| &row[at]).filter(|cell| is_figure(cell)).collect::<BTreeSet<_>>().len() > rows.len()
+    })
 }

@@ -16,6 +16,7 @@ use saylau_tally::relations::contradictions;
 
 use crate::state::OpenTable;
 use crate::state::columns::role_of;
+use crate::words::choices::account_named_by;
 use crate::words::wording::{self, joined};
 
 /// The zero-based column indices of each account. An account with several columns is their sum.
@@ -303,21 +304,6 @@ pub(crate) fn among_choices(reading: &Reading) -> BTreeMap<String, Account> {
     lines
 }
 
-/// The account that a header or cell names. `known` is the reader's coarser classification; without one, the text may
-/// be a candidate and the result is `None`.
-fn account_named_by(text: &str, known: Option<words::Account>) -> Option<Account> {
-    match (known?, headers::read(text)) {
-        // `Total votes rejected` merely starts like a header for ballots cast.
-        (words::Account::Invalid, Some(Says::Account(Account::InBoxes))) => Some(Account::Invalid),
-        (_, Some(Says::Account(account) | Says::Part(account))) => Some(account),
-        (words::Account::Electors, _) => Some(Account::OnList),
-        (words::Account::Ballots, _) => Some(Account::InBoxes),
-        (words::Account::Invalid, _) => Some(Account::Invalid),
-        (words::Account::Valid, _) => Some(Account::Valid),
-        _ => None,
-    }
-}
-
 /// The sum of `columns` in one row, or `None` if any of the cells is not a number: a partial sum would mislead.
 pub(crate) fn row_sum(table: &Table, columns: &[usize], row: usize) -> Option<u64> {
     columns.iter().try_fold(0_u64, |sum, at| match table.columns[*at].figure(row) {
@@ -358,4 +344,12 @@ fn without_accounts(count: &Count, accounts: &[Account]) -> Count {
 pub(crate) fn unchecked_warning(accounts: &[Account]) -> Message {
     let names = joined(accounts.iter().map(|account| wording::account(*account)), ", ");
     say!("these figures contradict the votes nearly everywhere, so the votes are not checked against them: {names}")
+}
+
+/// Whether the votes and the invalid ballots of every row make up its ballots, so that no figure is missing.
+pub(crate) fn adds_up(table: &Table, reading: &Reading, accounts: &Accounts) -> bool {
+    let of = |account| accounts.get(&account).map(|columns| table.at(columns));
+    let parts = [table.at(&reading.roles.choices), of(Account::Invalid).unwrap_or_default()].concat();
+    let ballots = of(Account::InBoxes).or_else(|| of(Account::Issued)).filter(|_| reading.roles.votes.is_empty());
+    ballots.is_some_and(|ballots| (0..table.rows()).all(|row| parts.sum_in(row) == ballots.sum_in(row)))
 }

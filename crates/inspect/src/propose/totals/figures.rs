@@ -9,6 +9,7 @@ use saylau_reading::column::{Column, Columns, Figure, Groups};
 use saylau_reading::facts::{Fact, Facts, NAMELESS, Name, Places};
 use saylau_reading::forms::{Proof, Roles, Votes, are_namesakes};
 use saylau_reading::grid::{Aside, Class};
+use saylau_reading::hints::Is;
 use saylau_reading::invariants::Misfit;
 use saylau_reading::words::Account;
 use saylau_reading::{Contest, Reading};
@@ -18,6 +19,8 @@ use saylau_tally::message::{Message, say};
 use super::reading::is_damaged;
 use super::rows::Rows;
 use super::{Completed, Stated};
+use crate::Role;
+use crate::state::columns::hint;
 
 /// The most totals that a note names.
 const MAX_NAMED: usize = 3;
@@ -94,12 +97,17 @@ impl<'t> Stated<'t> {
             let name = |row: &u32| {
                 let name = Name::new(joined(&columns, *row));
                 let account = match self.statement.meaning(&name.text) {
+                    Some(Meaning::Line(None)) => Some(Account::Other),
                     _ if columns.iter().any(|column| column.is_spoilt(*row as usize)) => {
                         let text = if name.text.is_empty() { NAMELESS.to_owned() } else { name.text };
                         return Name { text, account: Some(Account::Invalid) };
                     }
                     Some(Meaning::Spoilt) => Some(Account::Invalid),
                     Some(Meaning::Total) => Some(Account::Total),
+                    Some(Meaning::Line(line)) => match line.map(|line| hint(Role::Account(line))) {
+                        Some(Is::Account(account)) => Some(account),
+                        _ => Some(Account::Other),
+                    },
                     Some(_) => None,
                     None => rows
                         .lines

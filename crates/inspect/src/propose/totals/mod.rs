@@ -96,7 +96,11 @@ impl<'t> Stated<'t> {
 
     /// Whether the guesser has nothing to add.
     fn is_closed(&self, Completed { roles, rows }: &Completed) -> bool {
-        !self.has_open_columns() && !rows.has_open_places && !rows.has_open_names && self.has_one_paper(roles, rows)
+        self.statement.is_protocol()
+            || (!self.has_open_columns()
+                && !rows.has_open_places
+                && !rows.has_open_names
+                && self.has_one_paper(roles, rows))
     }
 
     fn answers_differ(&self, readings: &[Reading]) -> bool {

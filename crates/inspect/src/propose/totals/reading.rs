@@ -149,7 +149,7 @@ impl<'t> TableReading<'t> {
         let region = self.region();
         let role = |column: &Column| {
             let guessed = self.inferred_role(column, region);
-            let stated = self.open.statement.as_ref().and_then(|statement| statement.role(column.at));
+            let stated = self.open.statement.as_ref().and_then(|statement| statement.stated(column.at));
             let guessed = if stated == Some(guessed.0) { (guessed.0, Why::Header) } else { guessed };
             role_of(&self.open.given, column.at)
                 .map_or(guessed, |role| (if role.account().is_some() { guessed.0 } else { role }, Why::Person))
@@ -253,7 +253,7 @@ impl<'t> TableReading<'t> {
             |columns: &[usize]| column_names(columns.iter().map(|at| (at + 1, self.table.columns[*at].name.as_str())));
         let (votes, names) = (headed(&roles.votes), headed(&roles.choices));
         let is_said =
-            |at: &usize| role_of(&self.open.given, *at).or_else(|| self.open.statement.as_ref()?.role(*at)).is_some();
+            |at: &usize| role_of(&self.open.given, *at).or_else(|| self.open.statement.as_ref()?.stated(*at)).is_some();
         let first = if self.is_chosen || roles.choices.iter().chain(&roles.votes).all(is_said) {
             None
         } else if self.reading.facts.ballots {

@@ -142,6 +142,7 @@ impl Stated<'_> {
         let (table, all) = (self.table, || 0..self.table.rows());
         let is_label = |column: &&Column| match self.statement.role(column.at) {
             Some(role) => role.is_place() || role == Role::Time,
+            None if column.header == Some(words::Header::Place) => true,
             None => column.at == 0 && column.kind == Kind::Figure && !roles.choices.contains(&0),
         };
         let labels: Vec<&Column> = table.columns.iter().filter(is_label).collect();

@@ -6,6 +6,7 @@ use saylau_columns::words::{Word, begins_total, ends_in_total, key};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
+use crate::ask::common::leave_out;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
@@ -105,6 +106,7 @@ pub(crate) fn remove_summary(
         [
             Answer::advice(say!("Correct the file.")),
             Answer::new([Argument::new("sheet", &label)], say!("count this one")),
+            leave_out("sheet", &label),
         ],
     ))
 }

@@ -1,0 +1,81 @@
+//! Recognises a commission's protocol by its words: labels, each with one figure. Some are lines such as "voters on the
+//! list", and the others are candidates. The headers of such a table say little, and often it has none.
+
+use std::collections::BTreeMap;
+
+use saylau_columns::headers::{self, Says};
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::table::Table;
+use saylau_reading::words::{self, Header};
+use saylau_statement::{Meaning, Role, Shape, Statement};
+use saylau_tally::count::Account;
+
+use crate::words::choices::account_named_by;
+use crate::words::choices::is_protocol_line;
+use crate::words::has;
+
+/// Completes the statement of a table, if that is a protocol.
+pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
+    let file = table.file_column().map(|file| file.at);
+    let is_beside = |column: &&Column| {
+        matches!(column.kind, Kind::Empty | Kind::Share)
+            || statement.role(column.at) == Some(Role::Beside)
+            || (statement.role(column.at).is_none() && numbers_lines(column))
+    };
+    let (beside, used): (Vec<&Column>, Vec<&Column>) =
+        table.columns.iter().filter(|column| Some(column.at) != file).partition(is_beside);
+    let [labels, figures] = used[..] else { return None };
+    let is_free = matches!(statement.role(labels.at), None | Some(Role::Choice | Role::Party))
+        && statement.role(figures.at).is_none_or(|role| role == Role::Votes);
+    if !is_free
+        || labels.kind != Kind::Text
+        || figures.kind != Kind::Figure
+        || labels.distinct * table.files.len() != table.rows()
+    {
+        return None;
+    }
+    let names = || (0..labels.distinct).map(|row| labels.name_of(row));
+    let (listed, others): (Vec<&str>, Vec<&str>) =
+        names().partition(|name| statement.meaning(name) == Some(Meaning::Listed));
+    let lines: Vec<&str> = others.into_iter().filter(|name| is_protocol_line(name)).collect();
+    let has_sentences = lines.iter().any(|line| words::account(line).is_none());
+    let are_votes = figures.header == Some(Header::Votes);
+    let signs = lines.len() + usize::from(are_votes) + usize::from(listed.len() > 1);
+    let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
+    if signs < 2 || lines.len() == labels.distinct || (is_plain && !has_sentences) {
+        return None;
+    }
+    statement.propose_protocol(accounts(&lines)?);
+    statement.propose(labels.at, Role::Choice);
+    statement.propose(figures.at, Role::Votes);
+    beside.iter().for_each(|column| statement.propose(column.at, Role::Beside));
+    Some(())
+}
+
+/// Whether a first column numbers the lines, or the candidates among them.
+fn numbers_lines(column: &Column) -> bool {
+    column.at == 0
+        && column.header.is_none_or(|header| header == Header::Ballot)
+        && column.texts.get(1).is_some_and(|first| first.trim_end_matches(['.', ')']) == "1")
+        && column.texts[1..].iter().all(|text| text.len() < "10.10".len())
+}
+
+/// The account of each line. Of two that sound alike, the first is the whole and the second a part of it, except that
+/// the ballots in the boxes follow the voters who came. `None` if an account has to be added up from its parts.
+fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
+    let mut all: BTreeMap<String, Option<Account>> = BTreeMap::new();
+    for line in lines {
+        let mut account = match headers::read(line) {
+            Some(Says::Part(_)) => return None,
+            _ if has(line, "of-which") || has(line, "way") => None,
+            _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),
+        };
+        match all.values_mut().find(|other| **other == account) {
+            Some(other @ Some(Account::InBoxes)) => *other = None,
+            None | Some(Some(Account::Invalid | Account::Blank)) => {}
+            Some(_) => account = None,
+        }
+        all.insert((*line).to_owned(), account);
+    }
+    Some(all)
+}
