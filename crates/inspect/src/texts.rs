@@ -1870,4 +1870,10 @@ saylau_tally::message::texts! {
     "{} leaves out {place}."
         "{} {place} жолын есептен шығарады."
         "{} исключает строку {place}."
+    "If the question does not amend the Constitution, the regions do not matter: add --amends-constitution no."
+        "Сұрақ Конституцияны өзгертпесе, өңірлер маңызды емес: --amends-constitution no деп қосыңыз."
+        "Если вопрос не изменяет Конституцию, регионы не важны: добавьте --amends-constitution no."
+    "It has the columns of several profiles. Which one describes it?"
+        "Оның бағандары бірнеше профильге сай келеді. Қайсысы оны сипаттайды?"
+        "Его столбцы подходят к нескольким профилям. Какой из них его описывает?"
 }

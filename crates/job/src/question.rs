@@ -47,14 +47,6 @@ impl Question {
 
     /// The questions about files that an error asks.
     pub(crate) fn of_files(error: &DraftError) -> Vec<Self> {
-        let asked = |text, answers| Self { text, answers, choose: 1, advice: None };
-        if let DraftError::Profiles { profiles, .. } = error {
-            // This released variant has its options as one text.
-            let names = profiles.split(", ").map(|option| option.trim_start_matches("--profile ").to_owned());
-            let answers =
-                names.map(|name| Answer { options: vec![("profile".to_owned(), name)], meaning: Message::default() });
-            return vec![asked(error.to_message(), answers.collect())];
-        }
         let answer = |answer: &ask::Answer| Answer {
             options: answer.arguments.iter().map(|one| (one.name.to_owned(), one.value.clone())).collect(),
             meaning: answer.meaning.clone(),
@@ -64,7 +56,9 @@ impl Question {
             .iter()
             .map(|one| Self {
                 advice: one.whole_answer(),
-                ..asked(one.headline(), one.answers().map(answer).collect())
+                text: one.headline(),
+                answers: one.answers().map(answer).collect(),
+                choose: 1,
             })
             .collect()
     }

@@ -12,12 +12,10 @@ use saylau_tally::secrecy::HIGHEST_BOUND;
 use saylau_tally::text::{Id, is_control};
 
 use crate::difference::{Difference, difference};
-use crate::mappings;
 use crate::reading::PROGRAM;
 use crate::record::Record;
 use crate::secrecy::DEFINITION;
-use crate::signers;
-use crate::{deputies, parts};
+use crate::{deputies, mappings, parts, signers};
 
 /// The first thing in a record that fits nothing else in it, or that no program wrote.
 pub fn misfit(record: &Record) -> Option<Difference> {

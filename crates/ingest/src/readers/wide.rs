@@ -11,13 +11,12 @@ use saylau_tally::text::Id;
 use toml::Spanned;
 
 use crate::readers::long::positions;
-use crate::readers::mapping;
 use crate::readers::option_columns::{OptionColumns, option_columns};
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Origin, Protocol, SourceRows, is_placeholder, malformed, not_a_number};
-use crate::readers::stated_total;
 use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::Versions;
+use crate::readers::{mapping, stated_total};
 use crate::scope::{Locator, Scope};
 use saylau_definition::{Layout, SourceSettings, WideLayout};
 use saylau_sheets::column_name::ColumnName;

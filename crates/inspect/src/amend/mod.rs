@@ -227,7 +227,12 @@ impl<'r> Election<'r> {
 
     /// Applies `--amends-constitution` to the referendum questions.
     fn enter_amendment(&mut self) -> Result<(), TallyError> {
-        let Some(amends) = self.request.hints.amends_constitution else { return Ok(()) };
+        let Some(amends) = self.request.hints.amends_constitution else {
+            if self.loaded.findings.iter().any(|finding| finding.code == Code::RegionsNotListed) {
+                self.ledger.tell(say!("If the question does not amend the Constitution, the regions do not matter: add --amends-constitution no."));
+            }
+            return Ok(());
+        };
         let mut questions = self.contests()?;
         questions.retain(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
         if questions.is_empty() {

@@ -4,6 +4,8 @@ use std::hash::BuildHasher;
 use std::io::{Cursor, Read};
 
 use rustc_hash::FxBuildHasher;
+use saylau_columns::headers::counts_votes;
+use saylau_columns::words::Word;
 use saylau_cvr::ExportInput;
 use saylau_cvr::describe::{Described, survey};
 use saylau_reading::grid;
@@ -74,7 +76,8 @@ impl Head {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell))
         };
         let is_known = |cell: &String| {
-            suggested_role(cell).is_some() && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
+            (suggested_role(cell).is_some() || counts_votes(cell) || Word::Person.heads(cell))
+                && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
         };
         let has_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
             < filled(first).min(REPEATED_CELLS_LIMIT)

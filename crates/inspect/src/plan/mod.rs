@@ -17,17 +17,19 @@ use std::fs::File;
 use std::io::{self, Read};
 
 use saylau_ingest::grouped::Digests;
+use saylau_ingest::{Loaded, Options};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::{Entry, InputPath};
 use saylau_sheets::opening::explain;
 use saylau_statement::compile::law_toml;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 use tempfile::TempDir;
 
 use crate::amend::below;
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
 use crate::compile::Draft;
 use crate::count::is_countable;
 use crate::request::choices::DraftKind;
@@ -100,8 +102,7 @@ fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     let paths = in_folders.as_deref().unwrap_or(paths);
     let (profile, loaded, is_named) = match request.profile {
         ByProfile::Named(profile) => (profile.clone(), profile.count_inputs(paths, options)?, true),
-        ByProfile::Recognised if choices.kind != DraftKind::Majilis => match Profile::recognise_inputs(paths, options)?
-        {
+        ByProfile::Recognised if choices.kind != DraftKind::Majilis => match recognised(paths, options)? {
             Some((profile, loaded)) => (profile, loaded, false),
             None => return Ok(None),
         },
@@ -131,6 +132,21 @@ fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     let count =
         if decides { Digests::Wanted.load(&draft.toml, &draft.inputs(&request.store), options) } else { Ok(loaded) };
     Ok(Some(Plan { reading, profile: (!is_named).then(|| profile.name().to_owned()), ..Plan::new(draft, count) }))
+}
+
+/// The built-in profile that fits the files, with its count. Asks if several do.
+fn recognised(paths: &[InputPath], options: &Options) -> Result<Option<(Profile, Loaded)>, DraftError> {
+    let mut all = Profile::fitting(paths, options);
+    if all.len() < 2 {
+        return Ok(all.pop());
+    }
+    let ways =
+        all.iter().map(|(profile, _)| Answer::new([Argument::new("profile", profile.name())], Message::default()));
+    Err(DraftError::ask(
+        paths[0].display().to_string(),
+        say!("It has the columns of several profiles. Which one describes it?"),
+        ways,
+    ))
 }
 
 /// Replaces a lone folder that holds a single file by that file; returns any other paths unchanged.

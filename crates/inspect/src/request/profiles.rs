@@ -76,13 +76,15 @@ impl Profile {
     /// Finds the built-in profile that fits the files, and returns it with its count. A profile fits only if the files
     /// have every column that it names, all rows can be counted, and nothing contradicts it.
     pub fn recognise(paths: &[PathBuf], options: &Options) -> Result<Option<(Self, Loaded)>, DraftError> {
-        Self::recognise_inputs(&Store::default().all(paths), options)
+        let mut all = Self::fitting(&Store::default().all(paths), options);
+        if all.len() > 1 {
+            let names: Vec<String> = all.iter().map(|(profile, _)| format!("--profile {}", profile.name)).collect();
+            return Err(DraftError::Profiles { file: paths[0].display().to_string(), profiles: names.join(", ") });
+        }
+        Ok(all.pop())
     }
 
-    pub(crate) fn recognise_inputs(
-        paths: &[InputPath],
-        options: &Options,
-    ) -> Result<Option<(Self, Loaded)>, DraftError> {
+    pub(crate) fn fitting(paths: &[InputPath], options: &Options) -> Vec<(Self, Loaded)> {
         let mut fit: Option<Vec<&str>> = None;
         for path in paths {
             let known = fit.as_ref();
@@ -92,7 +94,7 @@ impl Profile {
                 .filter(|(name, _)| *name != ONLY_BY_NAME && known.is_none_or(|known| known.contains(name)))
                 .collect();
             if left.is_empty() || !path.is_file() {
-                return Ok(None);
+                return Vec::new();
             }
             fit = Some(fitting_input(&left, path));
         }
@@ -104,13 +106,7 @@ impl Profile {
         let profiles = fit.filter_map(|name| Self::shipped().find(|profile| profile.name == name));
         let counted =
             profiles.filter_map(|profile| Some((profile.count_inputs(paths, options).ok().filter(clean)?, profile)));
-        let mut counted: Vec<_> = counted.map(|(loaded, profile)| (profile, loaded)).collect();
-        if counted.len() > 1 {
-            let names: Vec<String> = counted.iter().map(|(profile, _)| format!("--profile {}", profile.name)).collect();
-            let file = paths.first().map_or_else(String::new, |path| path.display().to_string());
-            return Err(DraftError::Profiles { file, profiles: names.join(", ") });
-        }
-        Ok(counted.pop())
+        counted.map(|(loaded, profile)| (profile, loaded)).collect()
     }
 
     /// Counts files exactly as this profile describes them, without any detection.

@@ -13,10 +13,11 @@ use saylau_statement::documented;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
+use super::columns::hint;
 use super::rows::values;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use crate::words::choices::{counts_invalid, counts_voting_method};
+use crate::words::choices::{counts_invalid, counts_voting_method, is_protocol_line, role};
 use crate::words::{has, is_all};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
@@ -31,6 +32,14 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
     let rivals = table.columns.iter().filter(is_open).filter(|column| !counts_voting_method(&column.name)).count();
     let is_long = table.columns.iter().any(|column| column.kind == Kind::Text && is_choice_column(column));
     let has_contests = table.columns.iter().any(|column| column.header == Some(Header::Contest));
+    let names = table
+        .columns
+        .iter()
+        .filter(|column| column.kind == Kind::Text && is_choice_column(column))
+        .max_by_key(|column| column.filled)
+        .filter(|_| choices.decides() && !choices.answers());
+    let has_votes =
+        table.columns.iter().any(|column| column.header == Some(Header::Votes) || role(&column.name) == Some("no"));
     let role = |column: &Column| {
         let (is_figure, says) = (column.kind == Kind::Figure, headers::read(&column.name));
         let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
@@ -50,6 +59,17 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             _ if is_unknown && counts_invalid(&column.name) && !table.grouped => Is::Account(words::Account::Invalid),
             _ if is_unknown && rivals > 1 && !is_long && counts_voting_method(&column.name) => {
                 Is::Account(words::Account::Other)
+            }
+            (_, Some(Says::Account(account))) if is_unknown && choices.decides() && is_protocol_line(&column.name) => {
+                hint(Role::Account(account))
+            }
+            (_, Some(Says::Yes)) if is_figure && names.is_some() && !has_votes => Is::Header(Header::Votes),
+            // A number on the ballot paper cannot stand for the lines that have none, such as the invalid ballots.
+            _ if is_figure
+                && column.header == Some(Header::List)
+                && names.is_some_and(|names| names.filled > column.filled && names.distinct > column.distinct) =>
+            {
+                Is::Nothing
             }
             _ if is_unknown && column.distinct == 1 && (filtered.contains(&column.at) || describes()) => {
                 Is::Account(words::Account::Other)

@@ -10,9 +10,8 @@ use saylau_reading::words::{self, Header};
 use saylau_statement::{Meaning, Role, Shape, Statement};
 use saylau_tally::count::Account;
 
-use crate::words::choices::account_named_by;
-use crate::words::choices::is_protocol_line;
-use crate::words::has;
+use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line};
+use crate::words::{answer, has};
 
 /// Completes the statement of a table, if that is a protocol.
 pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
@@ -37,8 +36,10 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     let names = || (0..labels.distinct).map(|row| labels.name_of(row));
     let (listed, others): (Vec<&str>, Vec<&str>) =
         names().partition(|name| statement.meaning(name) == Some(Meaning::Listed));
-    let lines: Vec<&str> = others.into_iter().filter(|name| is_protocol_line(name)).collect();
-    let has_sentences = lines.iter().any(|line| words::account(line).is_none());
+    let has_answers = others.iter().any(|name| answer(name) == Some(true));
+    let lines: Vec<&str> =
+        others.into_iter().filter(|name| is_protocol_line(name) || (!has_answers && is_no_vote(name))).collect();
+    let has_sentences = lines.iter().any(|line| words::account(line).is_none() && !is_no_vote(line));
     let are_votes = figures.header == Some(Header::Votes);
     let signs = lines.len() + usize::from(are_votes) + usize::from(listed.len() > 1);
     let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
@@ -67,6 +68,7 @@ fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
     for line in lines {
         let mut account = match headers::read(line) {
             Some(Says::Part(_)) => return None,
+            _ if is_no_vote(line) => Some(Account::Blank),
             _ if has(line, "of-which") || has(line, "way") => None,
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),
         };

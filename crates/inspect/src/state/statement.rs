@@ -6,7 +6,7 @@ use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
-use saylau_statement::{Basis, Role, Shape, Statement, Vote};
+use saylau_statement::{Basis, Role, Shape, Statement, Vote, says_total};
 
 use super::columns::hint;
 use crate::words::choices;
@@ -84,7 +84,10 @@ pub(crate) fn may_split_figures(statement: &Statement, column: &Column) -> bool 
 
 /// Whether a statement says enough of a table to hold the guesser to it.
 pub(crate) fn applies(statement: &Statement, table: &Table) -> bool {
-    let has_places = [Role::Station, Role::Region, Role::Constituency].into_iter().any(|role| statement.has(role));
+    let has_total =
+        |column: &Column| column.header == Some(Header::Place) && column.texts.iter().any(|label| says_total(label));
+    let has_places = [Role::Station, Role::Region, Role::Constituency].into_iter().any(|role| statement.has(role))
+        || (statement.vote() != Vote::Open && table.columns.iter().any(has_total));
     let has_ballots = statement.has(Role::Ballot) || statement.has(Role::Weight);
     let has_accounts = table.columns.iter().any(|column| statement.role(column.at).and_then(Role::account).is_some());
     table.rows() > 0

@@ -30,8 +30,9 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
     };
     // `Number of votes cast against`.
     let counts_answer = || {
-        let said = Some(words::norm(name))
-            .filter(|said| said.split(' ').any(|word| Word::Number.has(word)) || words::speaks_of_votes(said))?;
+        let said = Some(words::norm(name)).filter(|said| {
+            said.contains(' ') && said.split(' ').any(|word| Word::Yes.has(word) || Word::No.has(word))
+        })?;
         let is_filler = |word: &&str| has(word, "of-lines") || Word::Number.has(word);
         let rest = said.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" ");
         headers::read(&rest).filter(|says| matches!(says, Says::Yes | Says::No))

@@ -73,8 +73,10 @@ fn unnumbered(name: &str) -> &str {
 fn by_way(names: &[&str]) -> bool {
     let is_sum =
         |name: &str| words::account(name) == Some(words::Account::Total) || words::header(name) == Some(Header::Votes);
-    names.len() > 1
-        && names.iter().all(|name| words::is_way(name) || is_sum(name) || *name == "%" || Word::Share.is(name))
+    // The one word that goes with a percentage is a unit.
+    matches!(names, ["%", _])
+        || (names.len() > 1
+            && names.iter().all(|name| words::is_way(name) || is_sum(name) || *name == "%" || Word::Share.is(name)))
 }
 
 /// Moves a header that was merged over two text columns to the one with more distinct values: `Candidates` may span a

@@ -323,12 +323,14 @@ impl<'g> RowClassifier<'g> {
         let headed = self.has_headings(&body, head);
         let mut above = title.clone();
         let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
+        // A sheet may have empty columns as a margin.
+        let first = grid.stores.iter().position(|store| store.texts.len() > 1).unwrap_or(0);
         let is_title = |row: usize| {
-            self.filled[row] == 1 && (self.width > 2 || headed || introduces_lines(grid.stores[0].text(row))) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
+            self.filled[row] == 1 && (self.width > 2 || headed || introduces_lines(grid.stores[first].text(row))) && (grid.stores[first].code(row) > 0 || introduces_lines(&first_cell(grid, row, self.width)) || numeric.is_empty())
     // A lone mark is a ballot.
     && !is_mark(&first_cell(grid, row, self.width))
     // A lone number is a station without figures.
-    && !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
+    && !(numeric.first() == Some(&first) && looks_like_number(grid.stores[first].text(row)))
         };
         let odd = extract_rows(&mut body, |row| is_head(*row) || is_title(*row));
         let (mut data, mut alone) = (0, Vec::new());

@@ -19,12 +19,11 @@ use crate::verify::{Held, verify_held};
 use crate::verify_vote::is_vote;
 use crate::view::status;
 use saylau_record::bundle::{Bundle, Form};
-use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
-use saylau_record::results_csv;
 use saylau_record::state::State;
 use saylau_record::write::Written;
+use saylau_record::{digest, results_csv};
 use saylau_words::Words;
 
 pub use self::rctab::rctab_summaries;

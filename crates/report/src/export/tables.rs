@@ -3,10 +3,10 @@
 
 use csv::{Terminator, Writer, WriterBuilder};
 
-use saylau_record::deputies;
 use saylau_record::parts::PartRow;
 use saylau_record::record::Record;
 use saylau_record::results_csv::heading;
+use saylau_record::{cell, deputies};
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Contest, Role};
 use saylau_tally::finding::LaterCode;
@@ -14,7 +14,6 @@ use saylau_tally::text::Id;
 
 use crate::export::Source;
 use saylau_record::canonical::put_number;
-use saylau_record::cell;
 use saylau_record::error::Error;
 
 /// A table and what `datapackage.json` says of it.

@@ -13,8 +13,7 @@ use crate::view::titles::{self, is_of_majilis};
 use crate::view::{assumed, rounds};
 use saylau_record::record::Record;
 use saylau_record::state::State;
-use saylau_words::numbers;
-use saylau_words::{Values, Words};
+use saylau_words::{Values, Words, numbers};
 
 /// A page with a block for each of more seats would only be large.
 const MOST_BLOCKS: u64 = 10_000;

@@ -13,6 +13,7 @@ use std::path::PathBuf;
 
 use saylau_ingest::below::{LowerCommission, Received};
 use saylau_sheets::input::InputPath;
+use saylau_statement::compile::law_toml;
 use saylau_tally::election::Election as Model;
 use saylau_tally::finding::{Code, LaterCode};
 use saylau_tally::message::say;
@@ -30,7 +31,6 @@ use crate::ask::{Answer, Argument};
 use crate::compile::Draft;
 use crate::open::results::is_result;
 use crate::request::Request;
-use crate::request::law::law_toml;
 
 /// Whether a request is for adding up results.
 pub(crate) fn are_given(request: &Request) -> bool {

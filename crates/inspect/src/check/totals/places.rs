@@ -161,8 +161,13 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         Answer::new(own, say!("no, each stands alone"))
     };
     // Either of two files may be the corrected one.
-    let file = |place: &&PlaceResult| {
-        Some(leave_out("file", place.taken.table.file_column().filter(|_| place.station().is_empty())?.text(place.row)))
+    let file = |place: &&PlaceResult| match place.taken.table.file_column() {
+        _ if !place.station().is_empty() => None,
+        Some(names) => Some(leave_out("file", names.text(place.row))),
+        None => place.taken.open.files[0]
+            .sheet()
+            .filter(|_| first.taken.open.files[0].path == again.taken.open.files[0].path)
+            .map(|sheet| leave_out("sheet", sheet)),
     };
     let files: Vec<Answer> = [first, again].into_iter().filter_map(file).collect();
     ledger.ask(
@@ -180,11 +185,11 @@ fn station_in_title(place: &PlaceResult) -> Option<u64> {
         .iter()
         .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
     place.taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| {
-        words::norm(&row.text)
-            .split(' ')
-            .skip_while(|word| !words::Word::Poll.has(word) && !has(word, "of-a-station"))
-            .take(TITLE_WORDS)
-            .find_map(|word| word.parse().ok())
+        let title = words::norm(&row.text);
+        let all: Vec<&str> = title.split(' ').collect();
+        let at = all.iter().position(|word| words::Word::Poll.has(word) || has(word, "of-a-station"))?;
+        // In Kazakh the number comes first.
+        all[at..].iter().take(TITLE_WORDS).chain(all[..at].iter().rev().take(2)).find_map(|word| word.parse().ok())
     })
 }
 

@@ -22,7 +22,7 @@ use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_sheets::error::Error;
-use saylau_sheets::form::{Keep, Position};
+use saylau_sheets::form::{Keep, Marker, Position};
 use saylau_sheets::input::InputPath;
 use saylau_statement::compile::CsvDialect;
 use saylau_statement::documented;
@@ -173,7 +173,7 @@ impl FileSet {
             (Some(grouped), _) => grouped,
             (None, Some(guess)) => Self {
                 is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < LARGE_SAMPLE_ROWS,
-                ..Self::from_form(&answers, guess)
+                ..Self::from_form(&answers, with_signatures(guess, heads)?)
             },
             (None, None) => return Ok(None),
         };
@@ -304,20 +304,42 @@ fn data_rows(mut rows: Vec<Vec<String>>, header: &Header) -> Vec<Vec<String>> {
     without_signatures(rows)
 }
 
-/// Sampled `rows` without the signatures below them, which have words in a column of numbers.
 fn without_signatures(mut rows: Vec<Vec<String>>) -> Vec<Vec<String>> {
-    let Some(last) = rows.iter().rposition(|row| row.iter().any(|cell| cell.parse::<u64>().is_ok())) else {
-        return rows;
-    };
+    rows.truncate(rows.len() - signatures(&rows).len());
+    rows
+}
+
+/// The signatures below sampled `rows`, which have words in a column of numbers.
+fn signatures(rows: &[Vec<String>]) -> &[Vec<String>] {
+    let last = rows.iter().rposition(|row| row.iter().any(|cell| cell.parse::<u64>().is_ok()));
+    let (above, below) = rows.split_at(last.map_or(rows.len(), |last| last + 1));
     let signs = |row: &Vec<String>| {
         row.iter()
             .find(|cell| !cell.is_empty())
-            .is_some_and(|cell| is_signature(cell) && rows[..=last].iter().all(|above| !above.contains(cell)))
+            .is_some_and(|cell| is_signature(cell) && above.iter().all(|row| !row.contains(cell)))
     };
-    if let Some(first) = rows[last + 1..].iter().position(signs) {
-        rows.truncate(last + 1 + first);
+    &below[below.iter().position(signs).unwrap_or(below.len())..]
+}
+
+/// Tells the reader of a form that the signatures below it are no ballots.
+fn with_signatures(mut guess: FormGuess, heads: &[Head]) -> Result<FormGuess, Error> {
+    for head in heads.iter().filter(|head| head.whole || heads.len() > 1) {
+        let rows = head.first_rows(LARGE_SAMPLE_ROWS)?;
+        let (above, below) = rows.split_at(rows.len() - signatures(&rows).len());
+        for (at, cell) in below.iter().filter_map(|row| row.iter().enumerate().find(|(_, cell)| !cell.is_empty())) {
+            let marker = Marker { column: Position(at), equals: cell.clone() };
+            let is_in_numbers = above
+                .iter()
+                .rev()
+                .filter_map(|row| row.get(at))
+                .find(|cell| !cell.is_empty())
+                .is_some_and(|last| last.parse::<u64>().is_ok());
+            if is_in_numbers && !guess.form.not_ballots.contains(&marker) {
+                guess.form.not_ballots.push(marker);
+            }
+        }
     }
-    rows
+    Ok(guess)
 }
 
 /// Whether a small sample shows voters, weights or form questions, and so justifies a larger one. This spares plain
