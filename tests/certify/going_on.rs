@@ -210,3 +210,26 @@ fn a_result_that_withholds_its_digests_finds_its_state() {
         desk.said(&format!("verify {out} --inputs o-election"));
     }
 }
+
+#[test]
+fn a_total_row_is_settled_by_the_corrections_that_make_it_add_up() {
+    let desk = Desk::new();
+    let north = "North,1,410,300\nNorth,2,40,250\nNorth,Total,810,550\n";
+    let south = "South,3,350,200\nSouth,4,120,170\nSouth,Total,470,370\n";
+    desk.save("a.csv", format!("region,station,Ash,Elm\n{north}{south}"));
+    let corrected = "a.csv --rule plurality --seats 1 --date 2024-06-09 --corrections r.csv";
+    // One vote short, and the whole difference for the other candidate.
+    for wrong in ["North/2,Ash,40,399", "North/2,Elm,250,610"] {
+        assert!(desk.save("r.csv", recount(&[wrong])).refused(corrected, 3).contains("total-not-of-rows"), "{wrong}");
+    }
+    assert!(
+        desk.save("r.csv", recount(&["North/2,Ash,40,399", "North/2,Ash,399,400"]))
+            .said(&format!("certify {corrected} --out o"))
+            .contains("1,280")
+    );
+    desk.said("verify o --inputs o-election");
+
+    // An election that was stored without the key keeps its finding.
+    desk.save("o-election/election.toml", desk.read("o-election/election.toml").replace("settle_totals = true", ""));
+    assert!(desk.refused("o-election", 3).contains("total-not-of-rows"));
+}

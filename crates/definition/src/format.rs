@@ -123,6 +123,8 @@ pub(crate) struct CommissionFormat {
 #[serde(deny_unknown_fields)]
 pub(crate) struct CorrectionsFormat {
     pub file: Spanned<String>,
+    #[serde(default)]
+    pub settle_totals: bool,
 }
 
 #[derive(Deserialize)]

@@ -168,6 +168,7 @@ pub struct ElectionFile {
     text: TomlText,
     warnings: OnceLock<Vec<Text>>,
     originals: OnceLock<Vec<Original>>,
+    settles_totals: OnceLock<bool>,
     unstated: OnceLock<Vec<Unstated>>,
     premises: OnceLock<Premises>,
 }
@@ -192,6 +193,7 @@ impl ElectionFile {
             text,
             warnings: OnceLock::new(),
             originals: OnceLock::new(),
+            settles_totals: OnceLock::new(),
             unstated: OnceLock::new(),
             premises: OnceLock::new(),
         })
@@ -207,6 +209,13 @@ impl ElectionFile {
     #[doc(hidden)]
     pub fn originals(&self) -> &[Original] {
         self.originals.get().map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether a total row may agree with the corrected figures instead of the written ones, once its settings have
+    /// been read.
+    #[doc(hidden)]
+    pub fn settles_totals(&self) -> bool {
+        self.settles_totals.get() == Some(&true)
     }
 
     /// What each contest says of figures that the files do not state, once its settings have been read.
@@ -258,6 +267,7 @@ impl ElectionFile {
         let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
         let warnings = format.warning.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
         self.warnings.get_or_init(|| warnings);
+        self.settles_totals.get_or_init(|| format.corrections.as_ref().is_some_and(|table| table.settle_totals));
         self.originals.get_or_init(|| format.original);
         let date = format.date.span();
         let calendar = format.calendar.map(|format| calendar::read(self, format, date)).transpose()?;

@@ -229,7 +229,7 @@ fn run_pipeline(
     described::fill_in_options(&mut settings, file, &inputs, &described)?;
     let mut scope = Scope::new(&settings, file, registered.as_ref());
     scope.parts = parts;
-    let (mut files, readings) = inputs.read(&scope, folder, options, described, drafted)?;
+    let (mut files, mut readings) = inputs.read(&scope, folder, options, described, drafted)?;
     require_votes_each(&scope, &inputs, &readings)?;
     let mut rows_of = |reading: &SourceRows| RowCounts {
         read: reading.rows,
@@ -243,6 +243,7 @@ fn run_pipeline(
     findings.extend(skipped::findings(&inputs, &readings));
     let unused = unused::merge_across_files(&scope, &inputs, &readings);
     findings.extend(selection::findings(&inputs, &readings));
+    let mut totals: Vec<_> = readings.iter_mut().flat_map(|reading| reading.wrong_totals.drain(..)).collect();
     let mut assembled = assemble(&scope, &inputs, readings)?;
     every_row_is_accounted_for(&inputs, &rows, &assembled)?;
     unstated::fill_in_present(&scope, &mut assembled)?;
@@ -250,7 +251,8 @@ fn run_pipeline(
     let filled = unstated::fill_in_invalid(&scope, &mut assembled, corrections.as_deref().unwrap_or_default());
     let previous = read_previous(folder, file, &settings, &mut sources)?;
 
-    findings.append(&mut assembled.findings);
+    totals.retain(|total| !total.is_settled_by(corrections.as_deref().unwrap_or_default()));
+    findings.extend(totals.into_iter().map(|total| total.finding).chain(assembled.findings.drain(..)));
     findings.extend(protocol_contradictions(&scope, &inputs, &assembled)?);
     findings.extend(checks::compare(&scope, &inputs, &assembled));
     findings.extend(copies::check(&scope, &inputs, &assembled));

@@ -28,6 +28,7 @@ pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in_options;
 pub(crate) use self::rows::Extract;
 pub(crate) use self::stations::readings;
+pub(crate) use self::totals::WrongTotal;
 
 use crate::inputs::Inputs;
 use crate::load::Options;

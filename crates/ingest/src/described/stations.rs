@@ -8,6 +8,7 @@ use saylau_definition::{ContestOf, Description, Layout, Purpose, SourceSettings}
 use saylau_sheets::folder::ReadFile;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::RowPlace;
+use saylau_tally::correction::Corrected;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
@@ -183,8 +184,25 @@ impl UsageReader<'_> {
                 .with("counted", whole(total.counted));
             let contest = self.only.or_else(|| self.scope.contest(self.texts.text(total.contest)));
             finding.contest = contest.map(|contest| self.scope.contest_id(contest).clone());
-            reading.findings.push(finding);
+            if self.scope.file.settles_totals()
+                && self.scope.settings.sources[self.inputs.usages[usage].source].purpose == Purpose::Count
+            {
+                reading.wrong_totals.push(total.with_names(finding, |place, choice| self.figure_name(place, choice)));
+            } else {
+                reading.findings.push(finding);
+            }
         }
+    }
+
+    fn figure_name(&self, place: PlaceKey, choice: u32) -> Option<totals::FigureName> {
+        let located = self.locate(place).ok()?;
+        let figure = match self.resolve_choice(&located, choice).ok()? {
+            ProtocolLine::Account(account) => Corrected::Account(account),
+            ProtocolLine::Option(at) => {
+                Corrected::Option(self.scope.ballot(located.contest, located.ballot)[at].id.clone())
+            }
+        };
+        Some(([self.scope.contest_id(located.contest).clone(), located.constituency, located.station], figure))
     }
 }
 

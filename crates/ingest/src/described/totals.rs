@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_definition::Description;
+use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
+use saylau_tally::finding::Finding;
+use saylau_tally::text::Id;
 
 use super::found::PlaceKey;
 use super::{Extract, Interner};
@@ -16,12 +19,52 @@ pub(super) struct Mismatch<'t> {
     pub line: u64,
     pub stated: u128,
     pub counted: u128,
+    totals: Vec<Entry>,
+    /// Each set of figures that the totals may be the sum of.
+    tried: Vec<Vec<Entry>>,
+}
+
+/// A figure as a correction names it: by its contest, constituency and station.
+pub(super) type FigureName = ([Id; 3], Corrected);
+
+/// A wrong total with its figures, to be checked again once they are corrected.
+pub(crate) struct WrongTotal {
+    pub finding: Finding,
+    totals: Vec<Entry>,
+    tried: Vec<Vec<(Entry, Option<FigureName>)>>,
+}
+
+impl Mismatch<'_> {
+    pub fn with_names(self, finding: Finding, name: impl Fn(PlaceKey, u32) -> Option<FigureName>) -> WrongTotal {
+        let named = |rows: Vec<Entry>| rows.into_iter().map(|row| (row, name(row.place, row.choice))).collect();
+        WrongTotal { finding, totals: self.totals, tried: self.tried.into_iter().map(named).collect() }
+    }
+}
+
+impl WrongTotal {
+    /// Whether the corrected figures add up to it.
+    pub fn is_settled_by(&self, corrections: &[Correction]) -> bool {
+        let name =
+            |one: &Correction| ([&one.contest, &one.constituency, &one.station].map(Id::clone), one.figure.clone());
+        let latest: BTreeMap<FigureName, u64> =
+            corrections.iter().map(|one| (name(one), one.new.unwrap_or(0))).collect();
+        self.tried.iter().any(|rows| {
+            // Where several rows make up a figure, the first takes all of the new one.
+            let mut left = latest.clone();
+            let corrected = rows.iter().map(|(row, name)| {
+                let new = name.as_ref().and_then(|name| left.get_mut(name)).map(std::mem::take);
+                Entry { number: new.map_or(row.number, u128::from), ..*row }
+            });
+            first_wrong(&self.totals, corrected.collect()).is_none()
+        })
+    }
 }
 
 /// A figure with its row.
 #[derive(Clone, Copy)]
 struct Entry {
     place: PlaceKey,
+    choice: u32,
     line: u64,
     number: u128,
 }
@@ -47,6 +90,7 @@ pub(super) fn mismatches<'t>(
         if !(is_revised && figure.repeats) || repeated.insert((place, figure.choice)) {
             rows.entry((place.contest, figure.choice)).or_default().push(Entry {
                 place,
+                choice: figure.choice,
                 line: row.line,
                 number: figure.number.into(),
             });
@@ -59,6 +103,7 @@ pub(super) fn mismatches<'t>(
             if is_revised && !constituencies.contains(&place.constituency) { 0 } else { place.constituency };
         stated.entry((place.contest, constituency, figure.choice)).or_default().push(Entry {
             place,
+            choice: figure.choice,
             line: row.line,
             number: figure.number.into(),
         });
@@ -83,27 +128,31 @@ pub(super) fn mismatches<'t>(
                 line: totals.last()?.line,
                 stated,
                 counted,
+                totals,
+                tried: vec![own],
             });
         }
         let has_rows = !own.is_empty();
         first_wrong(&totals, own)?;
-        let (mut total, mut counted) = first_wrong(&totals, rows_of(&|other| meant(other) == meant(choice)))?;
+        let mut tried = Vec::new();
+        let mut compare = |rows: Vec<Entry>| {
+            tried.push(rows.clone());
+            first_wrong(&totals, rows)
+        };
+        let (mut total, mut counted) = compare(rows_of(&|other| meant(other) == meant(choice)))?;
         // A total that names no choice of the rows may sum them all, with or without the ballots that count for nobody.
         if !has_rows {
             let account = |choice| Account::from_name(meant(choice));
-            first_wrong(
-                &totals,
-                rows_of(&|other| {
-                    matches!(account(other), None | Some(Account::Invalid | Account::Blank | Account::Overvoted))
-                }),
-            )?;
-            let of_votes = first_wrong(&totals, rows_of(&|other| account(other).is_none()))?;
+            compare(rows_of(&|other| {
+                matches!(account(other), None | Some(Account::Invalid | Account::Blank | Account::Overvoted))
+            }))?;
+            let of_votes = compare(rows_of(&|other| account(other).is_none()))?;
             if choice == 0 {
                 (total, counted) = of_votes;
             }
         }
         let name = texts.text(if choice == 0 { total.place.station } else { choice });
-        Some(Mismatch { contest, name, line: total.line, stated: total.number, counted })
+        Some(Mismatch { contest, name, line: total.line, stated: total.number, counted, totals, tried })
     };
     stated.into_iter().filter_map(mismatch).collect()
 }

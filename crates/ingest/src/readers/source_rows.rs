@@ -338,6 +338,8 @@ pub(crate) struct SourceRows {
     pub aside: Vec<SetAsideRow>,
     /// The findings made while reading.
     pub findings: Vec<Finding>,
+    /// Wrong totals that become findings unless the corrections settle them.
+    pub wrong_totals: Vec<crate::described::WrongTotal>,
     /// Columns of numbers that a source of protocols does not use; absent for ballots.
     pub unused: Option<UnusedColumns>,
 }

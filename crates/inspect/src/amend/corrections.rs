@@ -4,6 +4,7 @@ use saylau_sheets::error::{Error, ErrorKind, Spot};
 use saylau_statement::{Role, documented};
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, Election as Model};
+use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Item, Table};
@@ -68,7 +69,12 @@ impl Election<'_> {
         ensure_contests(&list, &new, &self.loaded.election)?;
         self.plan.draft.files.retain(|(_, other)| *other != name);
         self.plan.copies.push((name.clone(), table(&made.iter().chain(&new).collect::<Vec<_>>())));
-        self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", &name)])));
+        let has_wrong_total = self.loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows);
+        let own =
+            self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", &name)])));
+        if has_wrong_total {
+            own["settle_totals"] = toml_edit::value(true);
+        }
         self.count_corrected().map_err(|error| {
             let row = error.line().and_then(|line| new.get(line.checked_sub(made.len() + 2)?));
             match row.filter(|_| error.file() == name) {
