@@ -46,8 +46,14 @@ export async function open(program, flags = []) {
     const ask = (method, params) => send(method, params, sessionId);
     /** What the page tells the console, what it throws, what its policy forbids, and the addresses it asks for. */
     const heard = { messages: [], requests: [] };
+    /** The kinds of the dialogs that the page has opened, and whether the next ones are answered with yes. */
+    const dialogs = { opened: [], accept: true };
     listeners.add(({ method, params, sessionId: from }) => {
       if (from !== sessionId) return;
+      if (method === "Page.javascriptDialogOpening") {
+        dialogs.opened.push(params.type);
+        ask("Page.handleJavaScriptDialog", { accept: dialogs.accept });
+      }
       if (method === "Runtime.exceptionThrown") heard.messages.push(params.exceptionDetails.exception?.description ?? params.exceptionDetails.text);
       if (method === "Log.entryAdded") heard.messages.push(params.entry.text);
       if (method === "Runtime.consoleAPICalled") heard.messages.push(params.args.map(({ value }) => value).join(" "));
@@ -62,6 +68,7 @@ export async function open(program, flags = []) {
     });
     return {
       heard,
+      dialogs,
       ask,
       async go(url) {
         const done = loaded();

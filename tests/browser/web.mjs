@@ -2,7 +2,7 @@
 //
 //   cargo build && crates/web/build && node tests/browser/web.mjs
 //
-// It needs Node 20, Chromium and unzip, and no package. SAYLAU names the program, PAGE the page and CHROMIUM the browser.
+// It needs Node 20, Chromium, zip and unzip, and no package. SAYLAU names the program, PAGE the page and CHROMIUM the browser.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -16,6 +16,15 @@ const SAYLAU = resolve(process.env.SAYLAU ?? join(ROOT, "target/debug/saylau"));
 const PRESIDENT = { kind: "president", date: "1999-01-10" };
 const BOX = "ballot,choice,status\n1,Ash,cast\n2,Beech,cancelled\n3,Ash,cast\n4,Beech,cancelled\n5,Beech,cast\n";
 
+const MISTYPED = `Протокол
+Участок;Избирателей;Бюллетеней;Недействительных;Ахметов;Берикова
+1;900;710;10;400;300
+2;950;655;5;40;250
+3;800;657;7;350;300
+Итого;2650;2022;22;1150;850
+`;
+const FOR_THE_TERMINAL = /--[a-z]|saylau [a-z]|election\.toml/;
+
 const page = await openPage();
 const scratch = mkdtempSync(join(tmpdir(), "saylau-web-"));
 let work = "";
@@ -24,7 +33,8 @@ beforeEach(async () => {
   work = mkdtempSync(join(scratch, "test-"));
   await page.begin();
 });
-afterEach(() => {
+afterEach(async () => {
+  assert.doesNotMatch(await cards(), FOR_THE_TERMINAL);
   assert.deepEqual(page.heard.messages, []);
   assert.deepEqual(page.heard.requests.filter(address => !/^(file|blob|data):/.test(address)), []);
 });
@@ -46,21 +56,32 @@ function file(name, content) {
 /** @param {string} path @param {string} name */
 const fixture = (path, name) => file(name, readFileSync(join(ROOT, "fixtures", path)));
 
-/** @param {string} button */
-async function download(button) {
+/** @param {string} button @param {string} ending */
+async function saved(button, ending) {
   const downloadPath = mkdtempSync(join(work, "saved-"));
   await page.browser.send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath });
   await page.click(button);
   await page.idle();
-  assert.equal(await page.text("#trouble"), "");
-  const archive = join(downloadPath, await eventually(() => readdirSync(downloadPath).find(name => name.endsWith(".zip")), "the download"));
-  execFileSync("unzip", ["-q", archive, "-d", downloadPath]);
+  assert.equal(await page.has("#trouble *"), false);
+  return join(downloadPath, await eventually(() => readdirSync(downloadPath).find(name => name.endsWith(ending)), "the download"));
+}
+
+/** @param {string} button */
+async function download(button) {
+  const archive = await saved(button, ".zip");
+  execFileSync("unzip", ["-q", archive, "-d", dirname(archive)]);
   return { archive, folder: archive.replace(/\.zip$/, "") };
 }
 
+/** @returns {Promise<string>} All that the page says of the files. */
+const cards = () => page.value("[...document.querySelectorAll('.card, #further, #in-words, #choices')].map(card => card.textContent).join('\\n')");
+
 /** Downloads both folders, verifies them, and compares the result with that of the command on the page. */
 async function sameAsTheCommand() {
+  await page.awaits("#command, #reading:not([aria-busy]) :is(.bad, .question)");
+  assert.ok(await page.has("#command"), await cards());
   const command = await page.text("#command");
+  if (await page.has("#save-corrections")) cpSync(await saved("#save-corrections", ".csv"), join(work, "corrections.csv"));
   const [result, election] = [await download("#save-result"), await download("#save-election")];
   run(`saylau verify ${result.folder} --inputs ${election.folder}`);
   run(command);
@@ -73,16 +94,43 @@ async function sameAsTheCommand() {
 }
 
 /** @returns {Promise<string[]>} Each name on the ballot papers with its votes. */
-const votes = () => page.value("[...document.querySelectorAll('.paper tr')].map(row => `${row.cells[0].textContent} ${row.cells[2].textContent}`)");
+const votes = () => page.value("[...document.querySelectorAll('.paper tbody tr')].map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`)");
 
 /** @param {string} option Clicks the answer that gives it. */
 async function answer(option) {
-  await page.value(`[...document.querySelectorAll('.answer')].find(button => button.querySelector('code').textContent.startsWith(${JSON.stringify(option)})).click()`);
+  await page.value(`[...document.querySelectorAll('.answer')].find(button => button.dataset.options?.startsWith(${JSON.stringify(option)})).click()`);
   await page.idle();
 }
 
 /** @param {string} expression Of `frame`, the document in the frame. */
 const inFrame = expression => page.value(`(frame => frame?.readyState === "complete" && ${expression})(document.querySelector('#frame')?.contentDocument)`);
+
+/** @param {string} name @param {string} fate */
+const sayOf = (name, fate) => page.set(`[data-name="${name}"]`, fate).then(page.idle);
+
+/** @param {string} selector */
+const clickOn = selector => page.click(selector).then(page.idle);
+
+/** @param {number} table @param {number} row @param {number} column */
+const cell = (table, row, column) => `#rows-${table} tbody tr:nth-child(${row}) td:nth-of-type(${column})`;
+
+/** Sends the open form of a correction. @param {string} input @param {number} figure */
+async function correct(input, figure) {
+  await page.set(input, `${figure}`);
+  await page.set("#correction-reason", 'Mistyped, see "protocol 2"');
+  await page.set("#correction-author", "The secretary");
+  await clickOn("#correction-apply");
+}
+
+/** Downloads the empty table, and types figures into its open cells, row by row. @param {number[]} figures */
+async function filledTable(figures) {
+  const [book, sheet] = [file("filled.xlsx", readFileSync(await saved("#blank-save", ".xlsx"))), "xl/worksheets/sheet1.xml"];
+  const empty = execFileSync("unzip", ["-p", book, sheet], { encoding: "utf8" });
+  assert.equal(empty.match(/s="3"\/>/g).length, figures.length);
+  file(sheet, empty.replace(/s="3"\/>/g, () => `s="3"><v>${figures.shift()}</v></c>`));
+  execFileSync("zip", ["-q", book, sheet], { cwd: work });
+  return book;
+}
 
 /** @param {number} count */
 function manyBallots(count) {
@@ -141,6 +189,7 @@ for (const [kind, expected] of [["majilis", "seats"], ["senate", "elected"]]) {
   test(`the example of the ${kind}`, async () => {
     run(`saylau example ${kind}`);
     await page.click(`#example-${kind}`);
+    await clickOn("#confirm-paper");
     const { outcomes } = await sameAsTheCommand();
     assert.ok([expected, "runoff"].every(wanted => outcomes.some(outcome => outcome.kind === wanted)));
   });
@@ -181,6 +230,179 @@ test("the menu above a column, and the answer to a loose end, count again", asyn
   assert.match(readFileSync(join(written, "results.csv"), "utf8"), /,b,/);
 });
 
+const NAMES = { Ахметов: [400, 410], Берикова: [300, 0], "Б. С.": [0, 280], Никто: [11, 9], Прочерк: [4, 2], "По открепительным": [150, 120] };
+for (const [shape, text] of Object.entries({
+  rows: ["Участок;Кандидат;Голоса", ...[0, 1].flatMap(at => Object.entries(NAMES).filter(([, figures]) => figures[at] > 0).map(([name, figures]) => `${at + 1};${name};${figures[at]}`))],
+  columns: [`Участок;${Object.keys(NAMES).join(";")}`, ...[0, 1].map(at => `${at + 1};${Object.values(NAMES).map(figures => figures[at]).join(";")}`)],
+  ballots: ["Участок;Выбор", ...[0, 1].flatMap(at => Object.entries(NAMES).flatMap(([name, figures]) => Array(figures[at]).fill(`${at + 1};${name}`)))],
+})) {
+  test(`the ballot paper of ${shape} is set right by its menus, confirmed, and held to control figures`, async () => {
+    await page.add(file("votes.csv", `${text.join("\n")}\n`));
+    await page.fill(PRESIDENT);
+    assert.match(await page.text("#basis"), /as found, ballots not reconciled/);
+    await sayOf("По открепительным", "spoilt");
+    await sayOf("По открепительным", "out");
+    await sayOf("Б. С.", "=Берикова");
+    await sayOf("Никто", "against-all");
+    await sayOf("Прочерк", "spoilt");
+    assert.deepEqual((await votes()).toSorted(), ["Against all 20", "Ахметов 810", "Берикова 580"]);
+    assert.equal(await page.text(".paper tfoot .votes"), "6");
+    for (const [figure, number] of Object.entries({ ballots: "1 417", invalid: "6", stations: "2" })) await page.set(`#expect-${figure}`, number);
+    await clickOn("#confirm-paper");
+    assert.deepEqual([await page.has("[data-code=control-figure-differs]"), await page.has("#save-result")], [true, false]);
+    await page.set("#expect-ballots", "1416");
+    await clickOn("#expect-apply");
+    const { outcomes, record } = await sameAsTheCommand();
+    assert.equal(await page.text("#basis"), "Basis: columns stated, ballot paper given, ballots reconciled.");
+    assert.match(outcomes[0].elected[0], /ахметов/i);
+    assert.equal(record.election.contests[0].constituencies[0].options.filter(({ role }) => role === "against-all").length, 1);
+    await sayOf("Б. С.", "candidate");
+    assert.ok((await votes()).includes("Б. С. 280") && await page.has("#confirm-paper"));
+  });
+}
+
+test("a finding leads to its cell, which is corrected with a reason while the file stays as it is", async () => {
+  await page.add(file("протокол.csv", MISTYPED));
+  await page.fill(PRESIDENT);
+  await page.click("[data-code=boxes-not-accounted] .lead");
+  assert.deepEqual([await page.text("tr.doubted .chosen"), await page.value("document.activeElement.value")], ["40", "40"]);
+  await page.set(".meant", "400");
+  await clickOn("#correction-apply");
+  assert.equal(await page.has("#corrections"), false);
+  await correct(".meant", 400);
+  const { record, outcomes, election } = await sameAsTheCommand();
+  assert.deepEqual([await page.text("td del"), await page.text("td ins")], ["40", "400"]);
+  const [{ correction }] = record.corrections.made;
+  assert.deepEqual([correction.station, correction.old, correction.new, correction.reason], ["2", 40, 400, 'Mistyped, see "protocol 2"']);
+  assert.deepEqual([outcomes[0].elected, record.acceptances ?? []], [["Ахметов"], []]);
+  assert.equal(readFileSync(join(election.folder, "протокол.csv"), "utf8"), MISTYPED);
+  await clickOn("#corrections button");
+  assert.equal(await page.has("#save-result"), false);
+});
+
+test("“Yes, the runoff” takes the file that is there, and a cell is corrected in its own round", async () => {
+  file("both/a.csv", "station,candidate,votes\n1,Ash,400\n1,Elm,310\n1,Fir,120\n2,Ash,200\n2,Elm,190\n2,Fir,85\n");
+  file("both/b.csv", "station,candidate,votes\n1,Ash,400\n1,Elm,310\n2,Ash,215\n2,Elm,260\n");
+  await page.add(join(work, "both"));
+  await page.fill(PRESIDENT);
+  await page.set(".question input[type=date]", "1999-01-24");
+  await answer("--second-round");
+  await page.click(cell(1, 2, 3));
+  await correct(".meant", 410);
+  const { outcomes, election } = await sameAsTheCommand();
+  assert.deepEqual(await votes(), ["Ash 600", "Elm 500", "Fir 205", "Ash 615", "Elm 670"]);
+  assert.deepEqual(outcomes[1].elected, ["Elm"]);
+
+  await page.begin();
+  cpSync(election.folder, join(work, "stored"), { recursive: true });
+  await page.add(join(work, "stored"));
+  await page.set("#station-name", "2");
+  await page.click("#station-open");
+  await page.click("#cell .answers button:last-child");
+  await correct("[data-figure=Ash]", 315);
+  assert.deepEqual((await sameAsTheCommand()).outcomes[1].elected, ["Ash"]);
+});
+
+test("the table marks guesses, totals and rows left out, and grows with the screen", async () => {
+  const names = ["Abdrakhmanov", "Baimukhanova", "Dzhaksybekov", "Yermekbayeva", "Zhumagaliyev", "Iskanderova", "Kaliakparov", "Mukhamedzhanova", "Nurmagambetov"];
+  const row = (/** @type {number} */ step) => names.map((_, at) => 31 + (at + 2) ** 3 * step % 97);
+  const rows = [["station", ...names], [1, ...row(3)], [2, ...row(7)], [3, ...row(11)], ["Total", ...row(3).map((one, at) => one + row(7)[at])]];
+  await page.add(file("wide.csv", `${rows.join("\n")}\n`));
+  await page.fill(PRESIDENT);
+  await page.click(cell(0, 3, 1));
+  await clickOn("#rows-skip");
+  assert.deepEqual(await page.value("[...document.querySelectorAll('.scroll tbody th')].map(one => one.textContent.trim())"), ["2", "3", "4 left out", "5 total"]);
+  assert.deepEqual([await page.has(".guessed #role-0-1"), await page.has(".guessed #role-0-2")], [false, true]);
+  assert.deepEqual(await page.value("[...document.querySelector('#role-0-2').options].slice(0, 2).map(one => one.value)"), ["station", "option"]);
+  await clickOn("#confirm-paper");
+  assert.equal(await page.has(".guessed"), false);
+  await page.size(1900, 900);
+  assert.ok(await page.value("(box => box.offsetWidth > document.body.offsetWidth && box.scrollWidth <= box.offsetWidth)(document.querySelector('.scroll'))"));
+  await page.size(1200, 900);
+  await sameAsTheCommand();
+});
+
+for (const [language, kind, areas, figures, expected] of [
+  ["kk", "president", [{ candidates: "Әбенов\nKim & <Co>", stations: "007-008" }], [900, 720, 10, 400, 300, 10, 800, 562, 7, 350, 200, 5], ["Әбенов"]],
+  ["ru", "majilis-constituency", [{ name: "1", candidates: "Ash\nElm", stations: "007" }, { name: "2", candidates: "Oak\nFir", stations: "12" }],
+    [900, 720, 10, 400, 300, 10, 800, 562, 7, 200, 350, 5], ["Ash", "Fir"]],
+  ["en", "senate", [{ name: "Akmola", candidates: "Ash\nElm" }, { name: "Aktobe", candidates: "Oak\nFir" }], [90, 73, 1, 40, 30, 2, 80, 59, 3, 20, 35, 1], ["Ash", "Fir"]],
+  ["kk", "referendum", [{ stations: "007, 9" }], [900, 710, 10, 400, 300, 800, 557, 7, 350, 200], ["adopted"]],
+]) {
+  test(`the empty table of a ${kind} in ${language} is filled in and counted without a guess`, async () => {
+    await page.begin(language);
+    await page.click("#blank summary");
+    await page.click("#blank-against");
+    await page.set("#blank-kind", kind);
+    for (const [at, area] of areas.entries()) {
+      if (at > 0) await page.click("#blank-more");
+      for (const [key, text] of Object.entries(area)) {
+        await page.value(`document.querySelector("#blank-${key}-${at}").focus()`);
+        await page.ask("Input.insertText", { text });
+      }
+    }
+    await page.add(await filledTable(figures));
+    await page.fill({ date: "1999-10-10" });
+    if (kind !== "referendum") await clickOn("#confirm-paper");
+    const { outcomes, written } = await sameAsTheCommand();
+    assert.equal(await page.has(".guessed"), false);
+    assert.deepEqual(outcomes.flatMap(outcome => outcome.elected ?? outcome.kind), expected);
+    assert.match(readFileSync(join(written, "results.csv"), "utf8"), kind === "senate" ? /Aktobe/ : /,007,/);
+  });
+}
+
+test("electors that the law asks for are taken from a column, and a row that stands twice is left out", async () => {
+  await page.add(file("senate.csv", "region,A1,candidate,votes\nAkmola,150,Ash,61\nAkmola,150,Elm,27\nAktobe,210,Oak,83\nAktobe,210,Fir,44\n"));
+  await page.fill({ kind: "senate", date: "1999-09-17" });
+  await page.set(".question select", "2");
+  await answer("--column on_list");
+  assert.deepEqual((await sameAsTheCommand()).outcomes.flatMap(({ elected }) => elected), ["Ash", "Oak"]);
+  await page.begin();
+  await page.add(file("twice.csv", "station,Ash,Elm\n1,50,30\n2,41,75\n2,75,41\n3,20,22\n"));
+  await page.fill(PRESIDENT);
+  await page.click(cell(0, 2, 2));
+  await clickOn("#row-skip");
+  await sameAsTheCommand();
+  assert.deepEqual(await votes(), ["Ash 145", "Elm 93"]);
+});
+
+test("advice names the page's controls in every language", async () => {
+  await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
+  await page.fill({ kind: "custom", rule: "party-list", date: "2024-06-09" });
+  for (const language of ["kk", "ru", "en"]) {
+    await page.click(`#language-${language}`);
+    await page.awaits(`html[lang=${language}]`);
+    assert.ok((await page.text(".message")).includes(await page.text("label:has(#field-seats) span")));
+    assert.doesNotMatch(await cards(), FOR_THE_TERMINAL);
+  }
+});
+
+test("a file that is dropped during start-up finds the menus filled", async () => {
+  const source = "WebAssembly.compile = (compile => async bytes => { await new Promise(go => { window.start = go; }); return compile(bytes); })(WebAssembly.compile)";
+  const { identifier } = await page.ask("Page.addScriptToEvaluateOnNewDocument", { source });
+  await page.go(`file://${page.file}#en`);
+  await page.ask("Page.removeScriptToEvaluateOnNewDocument", { identifier });
+  await eventually(() => page.value("'start' in window"), "the start-up");
+  await page.drop(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
+  await page.awaits(".items li");
+  await page.value("start()");
+  await page.idle();
+  assert.ok(await page.has("#field-kind [value=president]") && await page.has("#role-0-1 [value=region]"));
+});
+
+test("leaving asks first, until the result is downloaded", async () => {
+  await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
+  await page.fill(PRESIDENT);
+  Object.assign(page.dialogs, { opened: [], accept: false });
+  await page.click("#start-over");
+  await page.ask("Runtime.evaluate", { expression: "location.reload()", userGesture: true });
+  await eventually(() => page.dialogs.opened.length === 2, "both questions");
+  page.dialogs.accept = true;
+  await download("#save-result");
+  await page.begin();
+  assert.deepEqual(page.dialogs.opened, ["confirm", "beforeunload"]);
+});
+
 test("a tie waits for the lot, which does not hold for other files", async () => {
   const tie = file("tie.csv", "candidate,votes\nAsh,40\nElm,30\nFir,30\n");
   await page.add(tie);
@@ -197,7 +419,8 @@ test("a rule of one's own, a spelling set right, a provisional count, and two na
   await page.add(file("board.csv", "candidate,votes\nAsh,47\nOak,3\nElm,47\nPine,5\nFir,47\n"));
   await page.fill({ kind: "custom", rule: "plurality", seats: "2", date: "2024-06-09" });
   await page.set("#option-name", "same");
-  await page.set("#option-value", "Pine=Oak");
+  await page.set("#option-left", "Pine");
+  await page.set("#option-value", "Oak");
   await page.click("#option-apply");
   await page.click("#provisional");
   assert.equal((await sameAsTheCommand()).record.provisional, true);
@@ -236,7 +459,8 @@ test("a finding is accepted with a reason, beside a commission as the page shows
   await page.set("#use-1", "commission");
   await page.idle();
   assert.equal(await page.has("#save-result"), false);
-  await page.set(".question input", "One ballot wasn't found");
+  await page.click(".acceptance summary");
+  await page.set(".acceptance input", "One ballot wasn't found");
   await answer("--accept");
   assert.equal((await sameAsTheCommand()).record.acceptances[0].reason.en, "One ballot wasn't found");
 });
@@ -297,8 +521,8 @@ test("bad input gets the program's own message, in the reader's language", async
   for (const language of ["kk", "ru", "en"]) {
     await page.click(`#language-${language}`);
     await page.awaits(`html[lang=${language}]`);
-    const message = await page.text(".message");
-    assert.throws(() => run(`saylau certify cut.xlsx --kind president --date 1999-01-10 --lang ${language}`), ({ stderr }) => stderr.includes(message));
+    const message = await page.text(".message p");
+    assert.throws(() => run(`saylau certify cut.xlsx --kind president --date 1999-01-10 --lang ${language}`), ({ stderr }) => stderr.includes(message.slice(1)));
     said.add(message);
   }
   assert.equal(said.size, 3);
@@ -363,7 +587,7 @@ test("the keyboard alone leads to the result, on the screen of a phone", async (
   /** @param {string} selector */
   const press = async selector => {
     for (let presses = 0; !await page.has(`${selector}:focus`); presses += 1) {
-      assert.ok(presses < 60, `Tab does not reach ${selector}`);
+      assert.ok(presses < 100, `Tab does not reach ${selector}`);
       await page.key("Tab", "Tab", { windowsVirtualKeyCode: 9 });
     }
     await page.key("Enter", "Enter", { windowsVirtualKeyCode: 13, text: "\r" });

@@ -43,6 +43,8 @@ pub use self::compile::beginning::{Beginning, NewContest, NewMember, NewOption, 
 #[doc(hidden)]
 pub use self::compile::members::Members;
 #[doc(hidden)]
+pub use self::explain::rows::{ShownRow, ShownRows};
+#[doc(hidden)]
 pub use self::explain::{Shown, ShownColumn};
 pub use self::open::export::FileRead;
 #[doc(hidden)]

@@ -40,7 +40,9 @@ impl Finding {
         Self(About::LooseEnd(line))
     }
 
-    fn of_count(&self) -> Option<&finding::Finding> {
+    /// Its station and its figures, unless it is a loose end.
+    #[doc(hidden)]
+    pub fn of_count(&self) -> Option<&finding::Finding> {
         if let About::Count { finding, .. } = &self.0 { Some(finding) } else { None }
     }
 

@@ -1,7 +1,9 @@
 //! How the files were read, for a person to check.
 
+use std::collections::BTreeMap;
+
 use saylau_ingest::Loaded;
-use saylau_inspect::{Plan, ShownColumn};
+use saylau_inspect::{Plan, ShownColumn, ShownRows};
 use saylau_tally::finding::{self, Code, Severity};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
@@ -16,6 +18,7 @@ pub struct Reading {
     in_short: Vec<Message>,
     notes: Vec<Message>,
     columns: Vec<Column>,
+    rows: BTreeMap<usize, ShownRows>,
     papers: Vec<BallotPaper>,
     /// Of ballots: whether a person gave every ballot paper.
     is_closed: Option<bool>,
@@ -53,10 +56,10 @@ impl Column {
         &self.0.examples
     }
 
-    /// Its first cells, where it is of a table of totals.
+    /// Whether nothing states its role.
     #[doc(hidden)]
-    pub fn first_cells(&self) -> &[String] {
-        &self.0.first
+    pub fn is_guessed(&self) -> bool {
+        self.0.is_guessed
     }
 }
 
@@ -76,6 +79,7 @@ impl Reading {
             in_short: plan.reading.in_short(),
             notes: copy.chain(profile).chain(plan.names_voters.then_some(private)).collect(),
             columns: plan.reading.columns.iter().cloned().map(Column).collect(),
+            rows: plan.reading.rows.clone(),
             is_closed: plan.is_closed.filter(|_| plan.count.is_ok()),
             loose_ends: counted.loose_ends.into_iter().chain(unused).collect(),
             names_voters: plan.names_voters,
@@ -101,6 +105,12 @@ impl Reading {
     /// The columns with their roles. There are none for the files that an election's folder had already.
     pub fn columns(&self) -> &[Column] {
         &self.columns
+    }
+
+    /// The rows of each table of totals, keyed by the index of its first column.
+    #[doc(hidden)]
+    pub fn rows(&self) -> &BTreeMap<usize, ShownRows> {
+        &self.rows
     }
 
     /// The ballot paper of each contest in each constituency, with its votes.

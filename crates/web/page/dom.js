@@ -30,11 +30,17 @@ export function fill(id, ...children) {
   const part = byId(id);
   const focused = part.contains(document.activeElement) ? document.activeElement?.id : undefined;
   const open = [...part.querySelectorAll("details[open][id]")].map(details => details.id);
-  const scrolled = [...part.querySelectorAll(".scroll[id]")].map(box => ({ id: box.id, left: box.scrollLeft }));
+  const scrolled = [...part.querySelectorAll(".scroll[id]")].map(box => ({ id: box.id, left: box.scrollLeft, top: box.scrollTop }));
+  const typedIn = [...part.querySelectorAll("input")].filter(input => "kept" in input.dataset && input.value !== input.defaultValue);
   part.replaceChildren(...nodes(children));
   part.hidden = !part.hasChildNodes();
   for (const one of open) document.getElementById(one)?.setAttribute("open", "");
-  for (const { id: box, left } of scrolled) document.getElementById(box)?.scrollTo(left, 0);
+  for (const { id: box, left, top } of scrolled) document.getElementById(box)?.scrollTo(left, top);
+  // What is typed and not yet sent outlasts a count.
+  for (const before of typedIn) {
+    const input = document.getElementById(before.id);
+    if (input instanceof HTMLInputElement && input.defaultValue === before.defaultValue) input.value = before.value;
+  }
   if (focused !== undefined) (document.getElementById(focused) ?? part.querySelector("h2"))?.focus({ preventScroll: true });
 }
 
@@ -59,3 +65,19 @@ export function menu(entries, chosen, choose, attributes) {
 
 /** A form that is sent by Enter or by its button, and goes nowhere. @param {() => unknown} send @param {Children} children */
 export const form = (send, ...children) => h("form", { submit: event => { event.preventDefault(); send(); } }, children);
+
+/** @param {string} label @param {HTMLElement} control */
+export const field = (label, control) => h("label", {}, h("span", {}, label), control);
+
+/** @param {string} id @param {string[]} values */
+export const suggestions = (id, values) => h("datalist", { id }, values.map(value => h("option", { value })));
+
+/** The browser has begun to save a file long before so many milliseconds are over. */
+const SAVING = 60_000;
+
+/** @param {Member} file @param {string} type */
+export function save({ name, blob }, type) {
+  const href = URL.createObjectURL(new Blob([blob], { type }));
+  h("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), SAVING);
+}

@@ -8,25 +8,38 @@ export const election = {
   fields: {},
   /** @type {Choice[]} */
   choices: [],
+  /** @type {Correction[]} Replaced as a whole, never changed. */
+  corrections: [],
 };
 
 /** What a file can be used for. */
-export const USES = ["votes", "second-round", "voters", "candidates", "commission", "key", "corrections"];
+export const USES = ["votes", "second-round", "voters", "candidates", "commission", "key", "corrections", "expect"];
 const ONE_FILE = ["voters", "candidates", "commission", "corrections"];
 
 /** The options that add up. The command takes any other once. */
 const REPEATED = ["column", "only", "skip", "invalid", "same", "withdrawn", "lot", "ruling", "accept", "second-round", "expect"];
 export const FLAGS = ["strict", "provisional", "merge-small", "batch", "until-two"];
 
+export const CONTROL_FIGURES = ["ballots", "invalid", "stations"];
+
+/** What stands before and after the first `=` of a value. @param {string} value */
+export const sides = value => /^([^=]*)=(.*)$/s.exec(value)?.slice(1) ?? ["", value];
+
+/** @param {Choice} choice @param {string[]} names */
+export const gives = ({ options }, ...names) => options.some(([name]) => names.includes(name));
+
 /** @param {string} use */
 export const used = use => election.items.filter(item => item.use === use);
 
 export const storedElection = () => used("votes").find(item => holds(item, "election.toml"));
 
+/** Whether the election and its ballot paper are still to be said. */
+export const isNewCount = () => !storedElection();
+
 /** The fields that apply. Only these are shown, and only these reach the command, so that nothing unseen holds. */
 export function fieldNames() {
   const { kind, rule } = election.fields;
-  const [isNew, isOwn] = [!storedElection(), !storedElection() && kind === "custom"];
+  const [isNew, isOwn] = [isNewCount(), isNewCount() && kind === "custom"];
   const applies = {
     kind: isNew,
     date: isNew,
@@ -49,7 +62,7 @@ export function fieldNames() {
 export const lackingFields = () => fieldNames().filter(name => ["kind", "date", "rule", "second-date"].includes(name) && !election.fields[name]);
 
 /** A use that several files have, where only one would be read. */
-export const contestedUse = () => ONE_FILE.find(use => used(use).length > 1);
+export const contestedUse = () => ONE_FILE.find(use => allItems().filter(item => item.use === use).length > 1);
 
 /** @param {string} name */
 export const chosenValue = name => election.choices.flatMap(({ options }) => options).findLast(([other]) => other === name)?.[1];
@@ -61,15 +74,38 @@ export function withdraw(name) {
 
 /** What was answered about other files does not hold for these. @param {string[]} uses The uses whose files have changed. */
 export function forgetAnswers(uses) {
-  const isAcceptance = (/** @type {Choice} */ { options }) => options.some(([name]) => name === "accept");
-  const isDecision = (/** @type {Choice} */ { options }) => options.some(([name]) => name === "lot" || name === "ruling");
   const before = election.choices.length;
-  const changesFigures = uses.includes("corrections");
-  if (uses.includes("votes")) election.choices = [];
-  else if (uses.some(use => !["result", "key", "commission"].includes(use))) {
-    election.choices = election.choices.filter(choice => !isAcceptance(choice) && !(changesFigures && isDecision(choice)));
-  }
+  const forget = (/** @type {string[]} */ ...names) => { election.choices = election.choices.filter(choice => !gives(choice, ...names)); };
+  // Control figures are from the paper protocols, and often the reason why a file is added.
+  if (uses.includes("votes")) election.choices = election.choices.filter(choice => gives(choice, "expect"));
+  if (uses.some(use => !["result", "key", "commission"].includes(use))) forget("accept");
+  if (uses.includes("corrections")) forget("lot", "ruling");
+  if (uses.includes("candidates")) forget("candidates");
+  if (used("votes").length === 0) Object.assign(election, { choices: [], corrections: [] });
   return election.choices.length < before;
+}
+
+/** @type {WeakMap<Correction[], Blob>} */
+const writtenCorrections = new WeakMap();
+
+/** The corrections that were made on the page, as the table that the command takes. @returns {Member | undefined} */
+export function correctionsFile() {
+  const { corrections, items } = election;
+  if (corrections.length === 0) return undefined;
+  const rows = corrections.flatMap(({ date, author, reason, contest, station, constituency, changes }) => changes.map(change =>
+    [date, author, reason, contest, station, change.figure, change.old, change.new, constituency === "nation" ? "" : constituency]));
+  const lines = rows.map(row => `${row.map(cell => `"${`${cell}`.replace(/\p{Cc}/gu, " ").replaceAll('"', '""')}"`).join()}\n`);
+  const blob = writtenCorrections.get(corrections) ?? new Blob(["date,author,reason,contest,station,figure,old,new,constituency\n", ...lines]);
+  writtenCorrections.set(corrections, blob);
+  let name = "corrections.csv";
+  while (items.some(item => item.name === name)) name = `new-${name}`;
+  return { name, blob };
+}
+
+/** What a person gave, and what the page has written. @returns {Item[]} */
+export function allItems() {
+  const file = correctionsFile();
+  return file ? [...election.items, { name: file.name, isFolder: false, members: [file], use: "corrections" }] : election.items;
 }
 
 /** @type {WeakMap<Blob, number>} */
@@ -93,7 +129,7 @@ export const filesOf = members => new Map(members.map(member => [numberOf(member
 
 /** @returns {Command} */
 export function command() {
-  const attached = election.items.filter(({ use }) => use !== "votes" && use !== "result");
+  const attached = allItems().filter(({ use }) => use !== "votes" && use !== "result");
   /** @type {Setting[]} */
   const all = [
     ...fieldNames().filter(name => election.fields[name]).map(name => /** @type {Setting} */ ([name, election.fields[name]])),

@@ -1,8 +1,9 @@
 // The first step: the files with what each is for, the election and its day.
-import { button, fill, h, heading, menu } from "./dom.js";
+import { blankView } from "./blank.js";
+import { button, field, fill, h, heading, menu } from "./dom.js";
 import { holds, ofPicker } from "./dropped.js";
 import { USES, election, fieldNames, used } from "./election.js";
-import { EXAMPLES, addFiles, begin, setField, setUse, state } from "./state.js";
+import { EXAMPLES, addFiles, begin, hasUnsavedWork, setField, setUse, state } from "./state.js";
 import { labelOf, size, words } from "./words.js";
 
 /** The first lines of the tables that can be added. */
@@ -71,13 +72,14 @@ export function showFiles() {
           button(w.pickFolder, () => pick("votes", true), { id: "pick-folder" }))),
       !hasItems && h("p", { class: "row aside" }, h("span", {}, w.examples),
         Object.keys(EXAMPLES).map(kind => button(labelOf(w.kinds, kind), () => begin(kind), { id: `example-${kind}`, class: "quiet" }))),
+      !hasItems && blankView(),
       state.notices.map(notice => h("p", { class: "notice", role: "alert" }, notice())),
       hasItems && h("ul", { class: "items" }, election.items.map(itemRow)),
       hasItems && h("p", { class: "row aside" },
         !isVerifying && additions.map(use => button(`+ ${labelOf(w.uses, use)}`, () => pick(use), { id: `add-${use}`, class: "quiet" })),
-        button(w.startOver, () => begin(), { id: "start-over", class: "quiet last" })),
+        button(w.startOver, () => (!hasUnsavedWork() || confirm(w.unsaved)) && begin(), { id: "start-over", class: "quiet last" })),
       hasItems && !isVerifying && h("details", { id: "samples" }, h("summary", {}, w.samplesTitle), h("div", { class: "samples" },
         Object.entries(SHAPES).map(([use, rows]) => h("div", {}, h("h3", {}, labelOf(w.uses, use)), h("pre", {}, rows))))),
       hasItems && !isVerifying && h("div", { class: "fields" },
-        fieldNames().map(name => h("label", {}, h("span", {}, labelOf(w.fields, name)), control(name))))));
+        fieldNames().map(name => field(labelOf(w.fields, name), control(name))))));
 }

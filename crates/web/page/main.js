@@ -1,4 +1,6 @@
 // Starts the page, and keeps its parts in step with what it knows.
+import { told } from "./advice.js";
+import { blank } from "./blank.js";
 import { cancel } from "./counter.js";
 import { button, byId, fill, h } from "./dom.js";
 import { ofDrop } from "./dropped.js";
@@ -6,7 +8,7 @@ import { election, used } from "./election.js";
 import { showFiles } from "./files.js";
 import { showReading } from "./reading.js";
 import { showResult } from "./result.js";
-import { addDropped, changes, recount, state } from "./state.js";
+import { addDropped, changes, hasUnsavedWork, recount, state } from "./state.js";
 import { showVerification, verdictOf } from "./verification.js";
 import { WORDS, language, words } from "./words.js";
 
@@ -34,7 +36,7 @@ function spoken() {
   const { result, error, stop, verification } = state.reply ?? {};
   if (stop) return words().stops[stop.why];
   if (verification) return verdictOf(verification);
-  return (result?.headline ?? error?.questions[0]?.text ?? error?.text)?.[language()] ?? "";
+  return told((result?.headline ?? error?.questions[0]?.text ?? error?.input?.text ?? error?.text)?.[language()] ?? "");
 }
 
 function showReply() {
@@ -49,7 +51,7 @@ function showReply() {
 /** The former reading stays, dimmed, so that the page does not jump under a person who corrects it. */
 function showStale() {
   byId("steps").style.minHeight = `${byId("steps").offsetHeight}px`;
-  if (byId("reading").querySelector(".table") && used("votes").length > 0 && used("result").length === 0) byId("reading").setAttribute("aria-busy", "true");
+  if (byId("reading").querySelector(".table, .ballot") && used("votes").length > 0 && used("result").length === 0) byId("reading").setAttribute("aria-busy", "true");
   else showReading();
   showResult();
   showVerification();
@@ -72,6 +74,7 @@ changes.addEventListener("reply", showReply);
 changes.addEventListener("work", showWork);
 changes.addEventListener("progress", event => document.getElementById("progress")?.setAttribute("value", `${/** @type {CustomEvent<number>} */ (event).detail}`));
 
+addEventListener("beforeunload", event => (hasUnsavedWork() || !blank.isSaved) && event.preventDefault());
 addEventListener("hashchange", showAll);
 addEventListener("keydown", ({ key }) => key === "Escape" && state.work !== "starting" && cancel());
 addEventListener("dragover", event => {

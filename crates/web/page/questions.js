@@ -1,57 +1,79 @@
-// Questions and loose ends with their answers as buttons, what has been answered, and a form for any other option.
-import { button, form, h, menu } from "./dom.js";
-import { FLAGS, USES, chosenValue, election, typed } from "./election.js";
+// Questions and findings with their answers as buttons, and what has been answered.
+import { meaningOf, offeredBy, onThePage, told } from "./advice.js";
+import { leadView } from "./corrections.js";
+import { button, field, form, h, menu } from "./dom.js";
+import { USES, chosenValue, election, gives, typed, used } from "./election.js";
 import { pick } from "./files.js";
-import { choose, state } from "./state.js";
-import { roleGiven } from "./table.js";
+import { columnMenu } from "./options.js";
+import { fateLabel } from "./paper.js";
+import { choose, reread, state } from "./state.js";
+import { tablesOf } from "./tables.js";
 import { labelOf, language, words } from "./words.js";
 
 /** The end of a value that a person has to fill in. */
-const BLANK = /(^|[=,-])(N|NAME|FILE|DAY|TEXT|…)$/;
+const BLANK = /(^|[=,-])(N|NUMBER|NAME|FILE|DAY|TEXT|…)$/;
+
+const NO_WORDS = { kk: "", ru: "", en: "" };
+
+/** @type {Answer} */
+const RUNOFF = { options: [["second-round", "FILE"], ["second-date", "DAY"]], meaning: NO_WORDS, complete: false };
 
 /** While the count is out of date so are its questions, and a second click would draw the next lot too. @param {Choice[]} choices */
 const reply = choices => state.reply && choose(choices);
 
-/** The program begins its phrases in lower case. @param {string} text */
-const sentence = text => text.charAt(0).toUpperCase() + text.slice(1);
-
-/** @param {Setting} setting */
-function meaningOf([name, value]) {
-  const [w, given] = [words(), roleGiven({ options: [[name, value]] })];
-  const [, left, right] = /^([^=]*)=(.*)$/s.exec(value) ?? [];
-  if (given) return given.role === "none" ? w.ignoresColumn(given.columns) : w.givesRole(given.columns, labelOf(w.roles, given.role));
-  if (left && name === "skip") return w.skips(left, right);
-  if (left && name === "only") return w.keeps(left, right);
-  if (name === "provisional") return w.provisional;
-  return name in w.options ? `${labelOf(w.options, name)}: ${value}` : typed([name, value]);
+/** @param {Choice} choice */
+function labelOfChoice(choice) {
+  const { options, meaning, fate } = choice;
+  // The program's words for these two lead into a command, and make no button.
+  if (gives(choice, "accept")) return words().accepts;
+  if (gives(choice, "second-round")) return words().isRunoff;
+  if (fate) return `${fate.name} → ${fateLabel(fate.is)}`;
+  if (meaning?.[language()]) return told(meaning[language()].replace(/\bNAME\b/, "…"));
+  return options.map(([name, value]) => meaningOf([name, value.replace(BLANK, "$1")])).join("; ");
 }
 
-/** @param {Choice} choice */
-function labelOfChoice({ options, meaning }) {
-  // The program's words for this one lead into a command, and make no button.
-  if (options[0][0] === "accept") return words().accepts;
-  return meaning?.[language()] ? sentence(meaning[language()]) : options.map(meaningOf).join("; ");
+/** What an answer does, where its label is only a reply such as "yes". @param {Choice} choice */
+function effectOf({ options, meaning }) {
+  const said = options.filter(([name, value]) => !["accept", "lot", "ruling", "reading", "amends-constitution"].includes(name) && !BLANK.test(value) && !/^(.*)=\1$/.test(value));
+  return meaning?.[language()] && said.length > 0 && h("small", {}, said.map(meaningOf).join("; "));
 }
 
 /** @param {Choice} choice @param {() => unknown} [click] Without one it sends its form. */
 const answerButton = (choice, click) =>
-  h("button", { type: click ? "button" : "submit", class: "answer", click }, labelOfChoice(choice), h("code", {}, choice.options.map(typed).join(" ")));
+  h("button", { type: click ? "button" : "submit", class: "answer", click, "data-options": choice.options.map(typed).join(" ") }, labelOfChoice(choice), effectOf(choice));
 
-/** @param {Answer} answer */
-function answerView(answer) {
+/** @param {Choice} choice */
+export const choiceButton = choice => answerButton(choice, () => reply([choice]));
+
+/** The files of votes, with the one that the question is about chosen. @param {string} question */
+function fileMenu(question) {
+  const paths = used("votes").flatMap(({ name, isFolder, members }) => isFolder ? members.map(member => `${name}/${member.name}`) : [name]);
+  const about = question.match(/(?<=“).*?(?=”)/g)?.at(-1) ?? question.split(": ")[0];
+  const fitting = paths.filter(path => [path, path.replace(/\.\w+$/, "")].some(name => `/${name}`.endsWith(`/${about}`)));
+  return menu(["", ...paths].map(path => [path, path || words().choose]), fitting.length === 1 ? fitting[0] : "", () => {}, { required: "" });
+}
+
+/** The label and the control for what an answer leaves blank. @param {Setting} setting @param {string} question @returns {[string, HTMLInputElement | HTMLSelectElement] | undefined} */
+function blankOf([name, value], question) {
+  const [w, kind, tables] = [words(), BLANK.exec(value)?.[2], state.reply ? tablesOf(state.reply) : []];
+  if (!kind) return undefined;
+  if (name === "second-round") return [w.uses[name], fileMenu(question)];
+  if (name === "column" && value.endsWith("=N") && tables.length > 0) return [w.column, columnMenu(tables)];
+  // There is one reason for all that is accepted, so a second finding adds to the first one's.
+  const input = h("input", { type: kind === "DAY" ? "date" : "text", required: true, value: name === "reason" && chosenValue(name), list: kind === "NAME" && "known-names" });
+  return [name === "second-date" ? w.fields[name] : labelOf(w.blanks, kind === "NUMBER" ? "N" : kind), input];
+}
+
+/** @param {Answer} answer @param {string} question */
+function answerView(answer, question) {
   const { options, meaning, complete } = answer;
-  if (complete) return answerButton(answer, () => reply([answer]));
-  const file = options.find(([name, value]) => value === "FILE" && USES.includes(name));
+  if (complete) return choiceButton(answer);
+  const file = options.find(([name, value]) => value === "FILE" && USES.includes(name) && name !== "second-round");
   if (file) return answerButton(answer, () => pick(file[0]));
-  const inputs = options.map(([name, value]) => {
-    const blank = BLANK.exec(value)?.[2];
-    // There is one reason for all that is accepted, so a second finding adds to the first one's.
-    return blank ? h("input", { type: blank === "DAY" ? "date" : "text", required: true, value: name === "reason" && chosenValue(name), "data-blank": blank }) : undefined;
-  });
+  const blanks = options.map(setting => blankOf(setting, question));
   const filled = () => options.map(([name, value], at) =>
-    /** @type {Setting} */ ([name, inputs[at] ? value.replace(BLANK, (_, before) => before + inputs[at]?.value.trim()) : value]));
-  return form(() => reply([{ options: filled(), meaning }]),
-    inputs.map(input => input && h("label", {}, h("span", {}, labelOf(words().blanks, input.dataset.blank ?? "")), input)), answerButton(answer));
+    /** @type {Setting} */ ([name, value.replace(BLANK, (_, before) => before + blanks[at]?.[1].value.trim())]));
+  return form(() => reply([{ options: filled(), meaning }]), blanks.map(one => one && field(...one)), answerButton(answer));
 }
 
 /** Several are drawn at once, in the order in which they are ticked. @param {Question} question */
@@ -71,51 +93,40 @@ function severalView({ answers, choose: number }) {
 export function questionView(question) {
   const text = question.text[language()];
   // The question of a figure has itself for its answer.
-  const answers = question.answers.map(answer => answer.meaning[language()] === text ? { ...answer, meaning: { kk: "", ru: "", en: "" } } : answer);
-  return h("div", { class: "card question", role: "group", "aria-label": text }, h("p", {}, text),
-    answers.length > 0 && h("div", { class: "answers" }, question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(answerView)));
+  const answers = question.answers.map(answer => answer.meaning[language()] === text ? { ...answer, meaning: NO_WORDS } : answer);
+  // Two files with the same stations are often two rounds, which no reading of them says.
+  if (question.text.en.endsWith("[places-in-several-files]") && used("second-round").length === 0) answers.push(RUNOFF);
+  // A figure that the law asks for may stand in a column that was not recognised.
+  const role = answers.some(one => gives(one, "voters")) ? "on_list" : answers.some(one => gives(one, "present")) && "present";
+  if (role && state.reply?.error?.undecided && Object.keys(state.reply.reading?.rows ?? {}).length > 0) {
+    answers.push({ options: [["column", `${role}=N`]], meaning: NO_WORDS, complete: false });
+  }
+  const buttons = question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(one => answerView(one, question.text.en));
+  return h("div", { class: "card question", role: "group", "aria-label": told(text) }, h("p", {}, told(text)), answers.length > 0 && h("div", { class: "answers" }, buttons));
 }
 
-/** A finding names the options that settle it within its sentence. What stands in quotation marks is from the files. @param {Finding} finding @returns {Choice[]} */
-function offeredBy({ text }) {
-  const found = [...text.en.matchAll(/“[^”]*”|--(column|skip|only|same|invalid) ((?:'[^']*'|"[^"]*"|\\.|[\p{L}\p{N}=_-]|[.,](?=[\p{L}\p{N}]))+)/gu)];
-  const unquoted = (/** @type {string} */ word) => word.replace(/'([^']*)'|"([^"]*)"|\\(.)/g, "$1$2$3");
-  return found.filter(([, name]) => name).map(([, name, word]) => ({ options: [[name, unquoted(word)]] }));
-}
-
-/** @param {Finding} finding */
-export function findingView(finding) {
-  const [offered, help] = [offeredBy(finding), finding.help[language()]];
-  return h("div", { class: `card ${finding.blocking ? "bad" : finding.warning ? "warn" : ""}` },
-    h("p", {}, sentence(finding.text[language()])),
-    finding.place && h("small", {}, words().place(...finding.place)),
+/** @param {Finding} finding @param {Answer[]} acceptances They are folded away, since a figure is more often mistyped than wrong in the protocol. */
+export function findingView(finding, acceptances = []) {
+  const w = words();
+  const given = election.choices.flatMap(({ options }) => options.map(typed));
+  const [offered, lead] = [offeredBy(finding).filter(({ options }) => !given.includes(typed(options[0]))), leadView(finding)];
+  const { station, place } = finding;
+  const where = [station && `${w.roles.station} ${station}`, place && place[0] !== "election.toml" && w.place(...place)].filter(Boolean);
+  const help = finding.code in w.help ? labelOf(w.help, finding.code) : onThePage(finding.help[language()]);
+  return h("div", { class: `card ${finding.blocking ? "bad" : finding.warning ? "warn" : ""}`, "data-code": finding.code },
+    h("p", {}, told(finding.text[language()])),
+    where.length > 0 && h("small", {}, where.join(" · ")),
     help && offered.length === 0 && h("small", {}, help),
-    offered.length > 0 && h("div", { class: "answers" }, offered.map(choice => answerButton(choice, () => reply([choice])))));
+    (lead || offered.length > 0) && h("div", { class: "answers" }, lead, offered.map(choiceButton)),
+    acceptances.length > 0 && h("details", { class: "acceptance" }, h("summary", {}, w.acceptTitle), acceptances.map(one => answerView(one, ""))));
 }
 
 export function choicesView() {
   const w = words();
-  return election.choices.length > 0 && [h("h3", {}, w.choicesTitle), h("ul", { class: "items choices" }, election.choices.map(choice =>
+  /** @param {Choice} choice */
+  const undo = choice => (gives(choice, "column", "skip", "only", "same", "invalid") ? reread : choose)([], other => other === choice);
+  return election.choices.length > 0 && [h("h3", {}, w.choicesTitle), h("ul", { id: "choices", class: "items choices" }, election.choices.map(choice =>
     h("li", {},
-      h("span", {}, labelOfChoice(choice), h("code", {}, choice.options.map(typed).join(" "))),
-      button(w.undo, () => choose([], other => other === choice), { class: "quiet", "aria-label": `${w.undo}: ${labelOfChoice(choice)}` }))))];
-}
-
-/** What a value of each option looks like. The empty name stands for any option of the command. */
-const SAMPLES = {
-  skip: "status=cancelled", only: "status=cast", invalid: "torn", same: "Akhmetv=Akhmetov", withdrawn: "Valiev", sheet: "Sheet2", contest: "Mayor",
-  "votes-each": "2", encoding: "windows-1251", "decided-on": "1999-01-12", "decided-by": "", "": "--law 1998",
-};
-
-export function optionForm() {
-  const w = words();
-  const input = h("input", { id: "option-value", type: "text", required: true, placeholder: SAMPLES.skip, autocomplete: "off", autocapitalize: "off" });
-  const names = menu(Object.keys(SAMPLES).map(name => [name, name ? labelOf(w.options, name) : w.anyOption]), "skip",
-    name => { input.placeholder = labelOf(SAMPLES, name); }, { id: "option-name" });
-  const send = () => {
-    const [, name = "", value = ""] = names.value ? ["", names.value, input.value.trim()] : /^\s*-*([^\s=]*)[\s=]*(.*?)\s*$/.exec(input.value) ?? [];
-    choose([{ options: [[name, FLAGS.includes(name) ? value || "yes" : value.replace(/^(['"])(.*)\1$/, "$2")]] }]);
-  };
-  return h("details", { id: "more" }, h("summary", {}, w.moreTitle),
-    form(send, h("label", {}, h("span", {}, w.option), names), h("label", {}, h("span", {}, w.value), input), h("button", { id: "option-apply" }, w.apply)));
+      h("span", {}, labelOfChoice(choice), effectOf(choice)),
+      button(w.undo, () => undo(choice), { class: "quiet", "aria-label": `${w.undo}: ${labelOfChoice(choice)}` }))))];
 }

@@ -1,12 +1,9 @@
 // The third step: the report, the protocol, the downloads, and the command that gives the same.
-import { button, byId, fill, h, heading } from "./dom.js";
-import { command, commandLine, lackingFields, used } from "./election.js";
+import { button, byId, fill, h, heading, save } from "./dom.js";
+import { command, commandLine, correctionsFile, lackingFields, used } from "./election.js";
 import { messageView, stopView, warningsView } from "./reading.js";
-import { perform, state, unusedItems } from "./state.js";
+import { markSaved, perform, state, unusedItems } from "./state.js";
 import { labelOf, language, words } from "./words.js";
-
-/** The browser has begun to save a file long before so many milliseconds are over. */
-const SAVING = 60_000;
 
 /** Makes the report or the protocol a part of this page, with one choice of language and one scroll bar. @param {HTMLIFrameElement} frame */
 function adopt(frame) {
@@ -38,9 +35,8 @@ async function made(asked, again) {
 async function download(to, folder) {
   const archive = await made({ to, command: command(), folder }, () => download(to, folder));
   if (!archive) return;
-  const href = URL.createObjectURL(new Blob([archive.blob], { type: "application/zip" }));
-  h("a", { href, download: archive.name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), SAVING);
+  save(archive, "application/zip");
+  markSaved();
 }
 
 /** @param {"report" | "protocol"} name @param {boolean} prints */
@@ -64,13 +60,23 @@ export function unusedView() {
   return unused.length > 0 && h("div", { class: "card warn", id: "unused" }, h("p", {}, words().unused(unused.map(({ name }) => name).join(", "))));
 }
 
+/** What the result rests on, with the way to whatever is still open. @param {Finding} basis */
+function basisView({ text, values }) {
+  const w = words();
+  const isReconciled = Object.values(values?.ballots ?? {})[0] === "reconciled";
+  const lead = (/** @type {string} */ label, /** @type {string} */ id) => document.getElementById(id) && button(label, () => byId(id).focus(), { class: "quiet" });
+  return h("p", { class: "row basis" }, h("span", { id: "basis" }, text[language()]), lead(w.checkPaper, "confirm-paper"), !isReconciled && lead(w.enterControls, "expect-ballots"));
+}
+
 /** @param {Result} result @param {Reading | null | undefined} reading */
 function resultBody(result, reading) {
   const w = words();
+  const corrections = correctionsFile();
   const name = result.id.replace(/[^\p{L}\p{N}_-]+/gu, "-");
   return [
     h("div", {},
       h("p", { class: "headline", id: "headline" }, result.headline[language()].split("\n")[0]),
+      result.basis && basisView(result.basis),
       result.provisional && h("div", { class: "card warn" }, h("p", {}, w.isProvisional)),
       unusedView(),
       warningsView(result.warnings, reading?.looseEnds ?? []),
@@ -81,8 +87,9 @@ function resultBody(result, reading) {
       h("p", { class: "aside" }, w.savingAbout),
       reading?.namesVoters && h("div", { class: "card warn", id: "private" }, h("p", {}, w.namesVoters)),
       h("div", { id: "trouble", role: "alert", hidden: true }),
-      h("h3", {}, w.commandTitle),
-      h("pre", { id: "command" }, commandLine(command(), `${name}-result`).map((piece, at) => [at > 0 && " ", h("span", {}, piece)])),
+      h("details", { id: "as-command" }, h("summary", {}, w.commandTitle),
+        h("pre", { id: "command" }, commandLine(command(), `${name}-result`).map((piece, at) => [at > 0 && " ", h("span", {}, piece)])),
+        corrections && button(w.saveFile(corrections.name), () => save(corrections, "text/csv"), { id: "save-corrections", class: "quiet" })),
       h("p", { class: "aside" }, "SHA-256 record.json ", h("code", { id: "sha256" }, result.sha256))),
     h("div", { class: "viewer" },
       h("p", { class: "tabs" }, button(w.report, () => showSheet("report"), { id: "show-report" }), button(w.protocol, () => showSheet("protocol"), { id: "show-protocol" })),

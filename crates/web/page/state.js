@@ -1,7 +1,7 @@
 // What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
 import { ask, cancel, embedded } from "./counter.js";
 import { holds, itemsOf } from "./dropped.js";
-import { USES, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, lackingFields, numberOf, sent, sentFile, storedElection, used, withdraw } from "./election.js";
+import { USES, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, numberOf, sent, sentFile, storedElection, used, withdraw } from "./election.js";
 import { words } from "./words.js";
 
 /** @typedef {"starting" | "listing" | "counting" | "verifying" | "packing" | "unpacking"} Work */
@@ -15,6 +15,8 @@ export const state = {
   work: undefined,
   /** @type {(() => string)[]} What happened to the files, worded when it is shown. */
   notices: [],
+  /** The command whose result was downloaded last. */
+  saved: "",
 };
 
 /** Says which part of the page is out of date: `files`, `reply`, `stale` or `work`. A `progress` has its share. */
@@ -23,10 +25,18 @@ export const changes = new EventTarget();
 /** @param {string} type @param {number} [detail] */
 const tell = (type, detail) => changes.dispatchEvent(new CustomEvent(type, { detail }));
 
+export const showFilesAgain = () => tell("files");
+
+export function markSaved() {
+  state.saved = JSON.stringify(command());
+}
+
+export const hasUnsavedWork = () => used("votes").length > 0 && used("result").length === 0 && state.saved !== JSON.stringify(command());
+
 let turn = 0;
 
 /** The reply, unless a later request has taken the place of this one. @param {Work} work @param {Asked} asked @param {Member[]} members */
-export async function perform(work, asked, members = election.items.flatMap(item => item.members)) {
+export async function perform(work, asked, members = allItems().flatMap(item => item.members)) {
   const own = turn += 1;
   state.work = work;
   tell("work");
@@ -51,13 +61,16 @@ function nextRequest() {
 export async function recount() {
   state.reply = undefined;
   tell("stale");
+  // A file that is dropped during start-up takes the place of the first request.
+  if (!state.lists.version) {
+    const first = await perform("starting", { to: "list" });
+    if (!first) return;
+    state.lists = first.lists ?? state.lists;
+    tell("files");
+  }
   const reply = await perform(...nextRequest());
   if (!reply) return;
   state.reply = reply;
-  if (reply.lists && !state.lists.version) {
-    state.lists = reply.lists;
-    tell("files");
-  }
   tell("reply");
 }
 
@@ -139,24 +152,43 @@ export function setField(name, value) {
   recount();
 }
 
+/** A folder has one use, so it falls into its files when one of them gets another. @param {string} path */
+function takeOutOfFolder(path) {
+  election.items = election.items.flatMap(item => {
+    const files = item.members.map(member => ({ name: `${item.name}/${member.name}`, isFolder: false, members: [member], use: item.use }));
+    return item.isFolder && files.some(({ name }) => name === path) ? files.filter(({ name }) => !/\/(\.|~\$)/.test(name)) : [item];
+  });
+}
+
 /** @param {Choice[]} added @param {(choice: Choice) => boolean} isDropped */
 export function choose(added, isDropped = () => false) {
   election.choices = election.choices.filter(choice => !isDropped(choice));
-  for (const { options, meaning } of added) {
+  for (const { options, meaning, fate } of added) {
     // The law and a rule of one's own exclude each other.
     if (options.some(([name]) => name === "rule")) election.fields.kind = "custom";
     /** @type {Setting[]} */
     const rest = [];
     for (const [name, value] of options) {
       withdraw(name);
+      if (USES.includes(name)) takeOutOfFolder(value);
       if (USES.includes(name) && election.items.some(item => item.name === value)) {
         for (const item of election.items.filter(one => one.name === value)) item.use = name;
       } else if (fieldNames().includes(name)) election.fields[name] = value;
       else rest.push([name, value]);
     }
-    if (rest.length > 0) election.choices.push({ options: rest, meaning });
+    if (rest.length > 0) election.choices.push({ options: rest, meaning, fate });
   }
   tell("files");
+  return recount();
+}
+
+/** Answers that change the names or figures: what was confirmed or decided about the former ones lapses. @param {Choice[]} added @param {(choice: Choice) => boolean} isDropped */
+export const reread = (added, isDropped = () => false) => choose(added, choice => isDropped(choice) || gives(choice, "candidates", "accept", "lot", "ruling"));
+
+/** @param {Correction[]} corrections */
+export function setCorrections(corrections) {
+  election.corrections = corrections;
+  forgetAnswers(["corrections"]);
   return recount();
 }
 
@@ -173,7 +205,8 @@ export async function begin(kind) {
     const name = `${kind}/${file}.csv`;
     return { name, isFolder: false, members: [{ name, blob: new Blob([await embedded(name)]) }], use };
   }));
-  Object.assign(election, { items, fields: kind ? { kind, ...EXAMPLES[kind].fields } : {}, choices: [] });
+  Object.assign(election, { items, fields: kind ? { kind, ...EXAMPLES[kind].fields } : {}, choices: [], corrections: [] });
+  markSaved();
   state.notices = [];
   await filesChanged([]);
 }

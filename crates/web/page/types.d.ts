@@ -15,20 +15,34 @@ type Asked =
   | { to: "read" | "certify"; command: Command }
   | { to: "print"; command: Command; language: Language }
   | { to: "pack-result" | "pack-election"; command: Command; folder: string }
+  | { to: "pack-texts"; name: string; texts: [string, string][] }
   | { to: "unpack"; archive: SentFile }
   | { to: "verify"; result: SentFile[]; election: Sent | null };
 
 interface Lists { version: string; kinds: string[]; laws: string[]; rules: string[]; roles: string[] }
-interface FirstRows { file: string; headers: string[]; rows: string[][] }
-interface Column { file: string; position: number; header: string; role: string; cells: string[] }
-interface Paper { contest: string; title: Worded; place: Worded; votes: Worded<[string, number][]> }
-interface Finding { text: Worded; help: Worded; place: [string, number] | null; warning: boolean; blocking: boolean }
+interface FirstRows { file: string; headers: string[]; rows: string[][]; sheets: string[] }
+interface Column { file: string; position: number; header: string; role: string; guessed: boolean }
+interface Row { file: string; line: number; takenFor: string; station: string; cells: string[] }
+interface Rows { sheet: string | null; turned: boolean; more: number; rows: Row[] }
+interface Paper { contest: string; constituency: string; title: Worded; place: Worded; votes: Worded<[string, number][]> }
+interface Finding {
+  code: string; text: Worded; help: Worded; warning: boolean; blocking: boolean;
+  place: [string, number] | null; contest: string | null; station: string | null;
+  /** Each value under the name of its type. */
+  values: Record<string, Record<string, unknown>> | null;
+}
 interface Warnings { count: number; first: Finding[] }
-interface Reading { columns: Column[]; papers: Paper[]; looseEnds: Finding[]; lines: Worded; namesVoters: boolean }
+interface Reading { columns: Column[]; rows: Record<number, Rows | undefined>; papers: Paper[]; looseEnds: Finding[]; lines: Worded; namesVoters: boolean }
 interface Answer { options: Setting[]; meaning: Worded; complete: boolean }
 interface Question { text: Worded; choose: number; answers: Answer[] }
-interface Refusal { text: Worded; undecided: boolean; questions: Question[]; warnings: Warnings }
-interface Result { id: string; headline: Worded; sha256: string; provisional: boolean; warnings: Warnings }
+interface InputError { text: Worded; help: Worded; file: string; line: number | null; written: string | null; sheets: string[] }
+interface Refusal { text: Worded; input: InputError | null; undecided: boolean; questions: Question[]; warnings: Warnings }
+interface Result { id: string; headline: Worded; sha256: string; provisional: boolean; warnings: Warnings; basis: Finding | null }
+interface Station { id: string; constituency: string; votes: number[]; accounts: [string, number][] }
+interface Contest {
+  id: string; title: Worded; runoff: boolean; ranked: boolean; stations: Station[];
+  papers: { constituency: string; spoilt: number | null; options: { id: string; name: Worded; role: string }[] }[];
+}
 interface Verification { passed: boolean; provisional: boolean; sha256: string | null; text: Worded }
 
 /** A file with its path in a folder. */
@@ -41,6 +55,7 @@ interface Reply {
   lists?: Lists;
   tables?: FirstRows[];
   reading?: Reading | null;
+  contests?: Contest[] | null;
   result?: Result;
   verification?: Verification;
   error?: Refusal;
@@ -58,7 +73,24 @@ type FromWorker = { reply: Reply } | { progress: number };
 interface Item { name: string; isFolder: boolean; members: Member[]; use: string }
 
 /** What a person chose in the second step. `meaning` is the program's word for it, where it was the answer to a question. */
-interface Choice { options: Setting[]; meaning?: Worded }
+interface Choice { options: Setting[]; meaning?: Worded; fate?: Fate }
+
+/** What a name stands for: `candidate`, `spoilt`, `against-all`, `out`, or `=` and another name. */
+interface Fate { name: string; is: string }
 
 /** A table as it is shown. A column has no role while a question stands in the way of the reading. */
-interface Table { file: string; columns: { position: number; header: string; role: string; cells: string[] }[] }
+interface Table { number: number; title: string; columns: Column[]; rows: Row[]; areTotals: boolean; isTurned: boolean; isCut: boolean; isAlone: boolean }
+
+/** A cell of a table, or a whole row. */
+interface Spot { table: Table; row: Row; column?: Column }
+
+interface Protocol { contest: Contest; station: Station }
+
+/** A line of a protocol: its `value` as it is counted, and as it was `written` before the page corrected it. */
+interface Figure { id: string; name: string; isVote: boolean; value: number; written: number }
+
+/** The figures of one station that somebody corrected at once. */
+interface Correction {
+  date: string; author: string; reason: string; contest: string; constituency: string; station: string;
+  changes: { figure: string; name: string; old: number; new: number }[];
+}

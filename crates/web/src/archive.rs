@@ -35,6 +35,18 @@ pub(crate) fn pack(host: &dyn Host, folder: &str, files: &[(InputPath, String)],
     Ok(())
 }
 
+/// Makes a small archive in memory, so that each length stands before its file: some spreadsheets open no other.
+pub(crate) fn pack_texts(host: &dyn Host, name: &str, texts: &[(String, String)]) -> io::Result<()> {
+    let mut archive = ZipWriter::new(io::Cursor::new(Vec::new()));
+    for (name, text) in texts {
+        archive.start_file(name, SimpleFileOptions::default().compression_method(CompressionMethod::Deflated))?;
+        archive.write_all(text.as_bytes())?;
+    }
+    host.write(archive.finish()?.get_ref());
+    host.finish(name);
+    Ok(())
+}
+
 /// Makes the files of an archive that holds a result or an election. Any other is left as it is, to be counted.
 pub(crate) fn unpack(host: &dyn Host, path: &InputPath) -> io::Result<()> {
     let Ok(mut archive) = ZipArchive::new(BufReader::new(path.open()?)) else { return Ok(()) };

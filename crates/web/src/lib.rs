@@ -6,6 +6,7 @@
 mod archive;
 #[cfg(target_family = "wasm")]
 mod browser;
+mod figures;
 mod host;
 mod reply;
 mod request;

@@ -1,7 +1,8 @@
 //! What the page is told. Words come in all languages at once, so that a change of language counts nothing again.
 
-use saylau_inspect::{DraftKind, DraftRule, FirstRows, role_names};
+use saylau_inspect::{DraftKind, DraftRule, FirstRows, ShownRow, ShownRows, role_names};
 use saylau_job::{Answer, BallotPaper, Column, ElectionResult, Error, Finding, Question, Reading, Verification};
+use saylau_sheets::error::Error as InputError;
 use saylau_tally::law::Edition;
 use saylau_tally::text::Language;
 use serde_json::{Value, json};
@@ -9,7 +10,7 @@ use serde_json::{Value, json};
 /// So many findings are listed: a bad file may raise one in every row.
 const FINDINGS: usize = 30;
 
-fn worded<T: Into<Value>>(text: impl Fn(Language) -> T) -> Value {
+pub(crate) fn worded<T: Into<Value>>(text: impl Fn(Language) -> T) -> Value {
     Language::ALL.into_iter().map(|language| (language.code(), text(language))).collect()
 }
 
@@ -24,14 +25,17 @@ pub(crate) fn lists() -> Value {
 }
 
 pub(crate) fn tables(all: &[FirstRows]) -> Value {
-    all.iter().map(|one| json!({ "file": one.file, "headers": one.headers, "rows": one.rows })).collect()
+    all.iter()
+        .map(|one| json!({ "file": one.file, "headers": one.headers, "rows": one.rows, "sheets": one.sheets }))
+        .collect()
 }
 
 pub(crate) fn reading(reading: &Reading) -> Value {
-    let column = |one: &Column| json!({ "file": one.file(), "position": one.position(), "header": one.header(), "role": one.role(), "cells": one.first_cells() });
+    let column = |one: &Column| json!({ "file": one.file(), "position": one.position(), "header": one.header(), "role": one.role(), "guessed": one.is_guessed() });
     let paper = |one: &BallotPaper| {
         json!({
             "contest": one.contest(),
+            "constituency": one.constituency(),
             "title": worded(|language| one.title(language)),
             "place": worded(|language| one.place(language)),
             "votes": worded(|language| json!(one.votes(language))),
@@ -39,21 +43,28 @@ pub(crate) fn reading(reading: &Reading) -> Value {
     };
     json!({
         "columns": reading.columns().iter().map(column).collect::<Value>(),
+        "rows": reading.rows().iter().map(|(at, one)| (at.to_string(), rows(one))).collect::<Value>(),
         "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
         "looseEnds": reading.loose_ends().iter().map(finding).collect::<Value>(),
-        "lines": worded(|language| reading.lines(language).join("\n")),
+        "lines": worded(|language| reading.in_short().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
         "namesVoters": reading.names_voters(),
     })
 }
 
+fn rows(table: &ShownRows) -> Value {
+    let row = |one: &ShownRow| json!({ "file": one.file, "line": one.line, "takenFor": one.taken_for, "station": one.station, "cells": one.cells });
+    json!({ "sheet": table.sheet, "turned": table.is_turned, "more": table.more, "rows": table.rows.iter().map(row).collect::<Value>() })
+}
+
 pub(crate) fn result(result: &ElectionResult) -> Value {
-    let record = result.documents().record();
+    let (record, findings) = (result.documents().record(), result.findings());
     json!({
         "id": record.election.id.as_str(),
         "headline": worded(|language| result.headline(language)),
         "sha256": result.documents().record_sha256(),
         "provisional": record.provisional,
-        "warnings": warnings(&result.findings()),
+        "warnings": warnings(&findings),
+        "basis": findings.iter().find(|one| one.code() == "rests-on").map(finding),
     })
 }
 
@@ -62,9 +73,22 @@ pub(crate) fn error(error: &Error) -> Value {
     let question = |one: &Question| json!({ "text": worded(|language| one.text(language)), "choose": one.choose(), "answers": one.answers().iter().map(answer).collect::<Value>() });
     json!({
         "text": worded(|language| error.text(language)),
+        "input": error.cause().downcast_ref().map(input_error),
         "undecided": error.is_undecided(),
         "questions": error.questions().iter().map(question).collect::<Value>(),
         "warnings": warnings(error.findings()),
+    })
+}
+
+/// The parts of an error in a file, which its text lays out for a terminal.
+fn input_error(error: &InputError) -> Value {
+    json!({
+        "text": worded(|language| error.message_in(language)),
+        "help": worded(|language| error.help_in(language).unwrap_or_default()),
+        "file": error.file(),
+        "line": error.line(),
+        "written": error.text(),
+        "sheets": error.sheets_meant(),
     })
 }
 
@@ -86,7 +110,11 @@ fn finding(one: &Finding) -> Value {
     json!({
         "text": worded(|language| one.text(language)),
         "help": worded(|language| one.help(language)),
+        "code": one.code(),
         "place": one.place(),
+        "contest": one.of_count().map(|one| &one.contest),
+        "station": one.of_count().map(|one| &one.station),
+        "values": one.of_count().map(|one| &one.values),
         "warning": one.is_warning(),
         "blocking": one.is_blocking(),
     })

@@ -33,6 +33,11 @@ pub(crate) enum Request {
         command: Command,
         folder: String,
     },
+    /// Texts with their names as one ZIP file, which is what a workbook is.
+    PackTexts {
+        name: String,
+        texts: Vec<(String, String)>,
+    },
     Unpack {
         archive: File,
     },

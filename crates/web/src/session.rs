@@ -3,14 +3,14 @@
 use std::io;
 use std::sync::Arc;
 
-use saylau_job::{ElectionResult, Error, Files, verify, verify_with_inputs};
+use saylau_job::{Counted, ElectionResult, Error, Files, verify, verify_with_inputs};
 use saylau_sheets::folder::cannot_read;
 use saylau_sheets::input::{ReadAt, Store};
 use saylau_tally::message::Message;
 use serde_json::{Value, json};
 
 use crate::request::{self, Command, File, Given, Request};
-use crate::{Host, archive, reply};
+use crate::{Host, archive, figures, reply};
 
 /// What lives as long as a worker does.
 pub struct Session {
@@ -40,14 +40,7 @@ impl Session {
                 let read = command.election(&host).read().map(|reading| json!({ "reading": reply::reading(&reading) }));
                 return Ok(self.with_tables(&command, read));
             }
-            Request::Certify { command } => {
-                let certified = self.result(&command).map(|result| {
-                    host.write(result.documents().file("report.html").unwrap_or_default());
-                    host.finish("report.html");
-                    json!({ "reading": reply::reading(result.reading()), "result": reply::result(result) })
-                });
-                return Ok(self.with_tables(&command, certified));
-            }
+            Request::Certify { command } => return Ok(self.certify(&command)),
             Request::Verify { result, election } => return self.verify(&result, election.as_ref()),
             Request::Print { command, language } => {
                 host.write(&self.result(&command)?.documents().protocol_page(request::language(&language))?);
@@ -65,11 +58,34 @@ impl Session {
                 let (files, is_private) = (result.election_paths()?, result.reading().names_voters());
                 archive::pack(&*host, &folder, &files, is_private).map_err(unreadable(&folder))?;
             }
+            Request::PackTexts { name, texts } => {
+                archive::pack_texts(&*host, &name, &texts).map_err(unreadable(&name))?
+            }
             Request::Unpack { archive } => {
                 archive::unpack(&*host, &archive.path(&host)).map_err(unreadable(&archive.name))?;
             }
         }
         Ok(json!({}))
+    }
+
+    /// The figures come with a refusal too: that is when they need correcting.
+    fn certify(&mut self, command: &Command) -> Value {
+        self.latest = None;
+        let counted = command.election(&self.host).count();
+        let contests = match &counted {
+            Ok(counted) => Some(figures::contests(&counted.decided)),
+            Err(error) => error.undecidable().map(|(decided, _)| figures::contests(decided)),
+        };
+        let certified = counted.and_then(Counted::into_result).map(|result| {
+            self.host.write(result.documents().file("report.html").unwrap_or_default());
+            self.host.finish("report.html");
+            let reply = json!({ "reading": reply::reading(result.reading()), "result": reply::result(&result) });
+            self.latest = Some((command.clone(), result));
+            reply
+        });
+        let mut reply = self.with_tables(command, certified);
+        reply["contests"] = contests.into();
+        reply
     }
 
     fn result(&mut self, command: &Command) -> Result<&ElectionResult, Error> {

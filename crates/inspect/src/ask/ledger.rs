@@ -22,7 +22,8 @@ pub(crate) struct Ledger {
     questions: Vec<Question>,
     /// The questions about names that are not on the ballot paper, by name. All are asked at once.
     unlisted: Vec<(String, Question)>,
-    has_guessed_roles: bool,
+    /// The columns that got one role by a guess, with the header of the first.
+    guessed_roles: Vec<(Vec<usize>, String)>,
     warnings: Vec<Message>,
 
     lines: Vec<Message>,
@@ -100,7 +101,7 @@ impl Ledger {
     /// documented for that role.
     pub(crate) fn role(&mut self, columns: &[usize], header: &str, role: Role) {
         if documented(header) != Some(role) {
-            self.has_guessed_roles = true;
+            self.guessed_roles.push((columns.to_vec(), header.to_owned()));
             let (position, role) = (range(columns), role.option());
             self.guess(Answer::new(
                 [Argument::column(role, position)],
@@ -119,10 +120,20 @@ impl Ledger {
         &self.guesses
     }
 
+    /// Whether the role of the zero-based column `at` with this header was guessed.
+    pub(crate) fn has_guessed(&self, at: usize, header: &str) -> bool {
+        self.guessed_roles.iter().any(|(columns, first)| columns.contains(&at) && (columns[0] != at || first == header))
+    }
+
     /// What the result says of the reading, with the warnings so far.
     pub(crate) fn caveats(&self, is_paper_given: Option<bool>) -> Caveats {
         let warnings = self.warnings.clone();
-        Caveats { has_guessed_roles: Some(self.has_guessed_roles), is_paper_given, warnings, assumed: Vec::new() }
+        Caveats {
+            has_guessed_roles: Some(!self.guessed_roles.is_empty()),
+            is_paper_given,
+            warnings,
+            assumed: Vec::new(),
+        }
     }
 
     /// The notes to show with the reading. Warnings are not included: they appear among the count's findings.

@@ -104,7 +104,7 @@ impl BallotSet {
             let values = table.columns.get(at).filter(|_| role.is_some_and(|role| role != Role::Voter));
             let examples = values.iter().flat_map(|column| &column.values).take(EXAMPLES).cloned().collect();
             let (file, header) = (files.display_name.clone(), header.clone());
-            ShownColumn { file, position: at + 1, header, role, examples, first: Vec::new() }
+            ShownColumn { file, position: at + 1, header, role, examples, is_guessed: false }
         };
         let mut shown =
             Shown { lines, columns: files.headers.iter().enumerate().map(column).collect(), ..Shown::default() };

@@ -3,6 +3,7 @@
 
 pub(crate) mod ballots;
 pub(crate) mod evidence;
+pub(crate) mod rows;
 mod summary;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,11 +14,11 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use self::evidence::{describe_evidence, describe_grouping};
+use self::rows::ShownRows;
 use self::summary::ColumnSummary;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::open::export::{Export, Members};
-use crate::open::first_rows::PREVIEW_ROWS;
 use crate::open::register::Register;
 use crate::open::roles::{Roles, in_mapping};
 use crate::propose::totals::reading::TableReading;
@@ -37,6 +38,8 @@ pub struct Shown {
     pub lines: Vec<Message>,
     /// The columns of all files.
     pub columns: Vec<ShownColumn>,
+    /// The rows of each table of totals, keyed by the index of its first column.
+    pub rows: BTreeMap<usize, ShownRows>,
     /// Notes on input that the election does not use, other than questions and warnings.
     pub loose_ends: Vec<Message>,
     /// What `--strict` does not allow, each with the options that state it.
@@ -59,6 +62,7 @@ impl Shown {
         self.tables.extend(other.tables.into_iter().map(|(at, table)| (before + at, table)));
         self.details.extend(other.details.into_iter().map(|at| before + at));
         self.lines.extend(other.lines);
+        self.rows.extend(other.rows.into_iter().map(|(at, rows)| (self.columns.len() + at, rows)));
         self.columns.extend(other.columns);
         self.loose_ends.extend(other.loose_ends);
         self.unsettled.extend(other.unsettled);
@@ -70,6 +74,9 @@ impl Shown {
         self.loose_ends.extend(ledger.lines());
         self.unsettled.extend_from_slice(ledger.unsettled());
         self.noted_columns.extend_from_slice(&ledger.noted_columns);
+        for column in &mut self.columns {
+            column.is_guessed |= ledger.has_guessed(column.position - 1, &column.header);
+        }
     }
 }
 
@@ -86,8 +93,8 @@ pub struct ShownColumn {
     pub role: Option<Role>,
     /// Example values, omitted if they identify voters.
     pub examples: Vec<String>,
-    /// The column's first cells, for a table of totals, which may be read in a different shape than the file has.
-    pub first: Vec<String>,
+    /// Whether nothing states its role.
+    pub is_guessed: bool,
 }
 
 impl ShownColumn {
@@ -100,6 +107,7 @@ impl ShownColumn {
 /// Explains the reading by which a table is counted. `counted` is its count, if that includes no unrelated tables.
 pub(crate) fn explain_table(taken: &TableReading, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
     let mut shown = Shown::of_columns(layout_heading(taken), shown_columns(taken.open, Some(&taken.roles())));
+    shown.rows.insert(0, ShownRows::of(taken));
     let roles = |column: &ShownColumn| {
         let used = column.role.filter(|role| !matches!(role, Role::Beside | Role::Unknown | Role::Empty));
         used.map(|used| (used, role(used))).into_iter().collect()
@@ -186,7 +194,7 @@ pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize)
             header: column.header.clone(),
             role: Some(role),
             examples: Vec::new(),
-            first: Vec::new(),
+            is_guessed: false,
         }
     };
     let heading = say!("{file}: ballots ({}) with votes for {}{more}.", export.system.name(), names.join(", "));
@@ -206,7 +214,7 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
                 header: column.header.clone().unwrap_or_default(),
                 role: Some(role),
                 examples: Vec::new(),
-                first: Vec::new(),
+                is_guessed: false,
             },
         ))
     });
@@ -243,9 +251,7 @@ fn shown_columns(open: &OpenTable, roles: Option<&Roles>) -> Vec<ShownColumn> {
         header: header.clone(),
         role: roles.map(|roles| roles.columns[at].0),
         examples: open.table.columns[at].texts.iter().skip(1).take(EXAMPLES).map(ToString::to_string).collect(),
-        first: (0..open.table.rows().min(PREVIEW_ROWS))
-            .map(|row| open.table.columns[at].text(row).to_owned())
-            .collect(),
+        is_guessed: false,
     };
     open.headers.iter().enumerate().map(shown).collect()
 }

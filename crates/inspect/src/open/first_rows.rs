@@ -9,7 +9,7 @@ use crate::open;
 use crate::request::opening::InspectOptions;
 
 /// The number of rows in a preview.
-pub(crate) const PREVIEW_ROWS: usize = 5;
+const PREVIEW_ROWS: usize = 50;
 
 /// The most files opened per path: a folder may have one for each station of a country.
 const MAX_FILES: usize = 40;
@@ -22,6 +22,8 @@ pub struct FirstRows {
     pub headers: Vec<String>,
     /// The first rows below the header.
     pub rows: Vec<Vec<String>>,
+    /// The sheets of a workbook that has several.
+    pub sheets: Vec<String>,
 }
 
 /// Previews files and the files in folders, once for each distinct header. Skips files that are not tables, since the
@@ -32,7 +34,7 @@ pub fn first_rows(paths: &[InputPath], look: &InspectOptions) -> Vec<FirstRows> 
         let head = Head::open(path, &open::wanted(&file, look).ok()?).ok()??;
         let above = usize::try_from(head.above()).ok()?;
         let rows = head.first_rows(above + PREVIEW_ROWS).ok()?.into_iter().skip(above).collect();
-        Some(FirstRows { file, headers: head.headers, rows })
+        Some(FirstRows { file, sheets: open::sheets(path, &head.opening), headers: head.headers, rows })
     };
     let mut all: Vec<FirstRows> = Vec::new();
     let files = paths.chunks(1).flat_map(|path| files::expand(path).unwrap_or_default().into_iter().take(MAX_FILES));

@@ -1,0 +1,89 @@
+// The program advises in terms of its options. Here they become the names of the page's controls.
+import { CONTROL_FIGURES, FLAGS, sides } from "./election.js";
+import { state } from "./state.js";
+import { labelOf, words } from "./words.js";
+
+/** What stands in quotation marks is from the files, and stays as it is. */
+const QUOTED = /“[^”\n]*”|«[^»\n]*»/g;
+const OPTION = /“[^”\n]*”|«[^»\n]*»|`?(?<![\p{L}\p{N}-])--([a-z]+(?:-[a-z]+)*)(?: ((?:'[^']*'|"[^"]*"|\\.|[\p{L}\p{N}=_…-]|[.,](?=[\p{L}\p{N}…]))+))?`?/gu;
+
+/** Marks advice that only somebody with a terminal or a text editor can follow. */
+const FOR_THE_TERMINAL = /saylau [a-z]|election\.toml|docs\/|\[source|\b[a-z_]+ = |--(?:message-format|steps|json|out|reading)\b/;
+
+/** The program begins its phrases in lower case, but a file's name keeps its own. @param {string} text */
+export const sentence = text => /^\S+[./]\w/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+
+/** @param {string} word */
+const unquoted = word => word.replace(/'([^']*)'|"([^"]*)"|\\(.)/g, "$1$2$3");
+
+/** @param {string} value */
+const isPlaceholder = value => /^[A-Z=…-]*$/.test(value);
+
+/** The label of the control that stands for an option, without a remark such as "(optional)". @param {string} name */
+function controlName(name) {
+  const w = words();
+  return labelOf({ ...w.uses, ...w.fields, ...w.options, expect: w.controlsTitle, provisional: w.provisional }, name).replace(/ \(.*/, "");
+}
+
+/** @param {string} name @returns {Record<string, string>} */
+export function valuesOf(name) {
+  const w = words();
+  /** @type {Record<string, Record<string, string>>} */
+  const all = { kind: w.kinds, rule: w.rules, method: w.methods, ...w.values };
+  return all[name] ?? {};
+}
+
+/** The header of a column that is given by its position, where all tables agree on it. @param {string} column */
+function headerOf(column) {
+  const headers = new Set(state.reply?.reading?.columns.filter(({ position }) => `${position}` === column).map(({ header }) => header));
+  return (headers.size === 1 && [...headers][0]) || column;
+}
+
+/** What an option says, in the words of the page. @param {Setting} setting */
+export function meaningOf([name, value]) {
+  const [w, [left, right]] = [words(), sides(value)];
+  if (FLAGS.includes(name) || !value) return controlName(name);
+  if (left && name === "column") {
+    if (/^(N|N-N|…)?$/.test(right)) return `${w.options.column}: ${labelOf(w.roles, left)}`;
+    return left === "none" ? w.ignoresColumn(headerOf(right)) : w.givesRole(headerOf(right), labelOf(w.roles, left));
+  }
+  if (left && name === "skip") return w.skips(headerOf(left), right);
+  if (left && name === "only") return w.keeps(headerOf(left), right);
+  if (name === "expect" && CONTROL_FIGURES.includes(left)) return `${labelOf(w.controls, left)}: ${right}`;
+  if (name === "same" && left) return `${left} → ${right === "NAME" ? "…" : right}`;
+  if (name === "candidates") return w.paperConfirmed;
+  return `${controlName(name)}: ${labelOf(valuesOf(name), value)}`;
+}
+
+/** @param {string} text */
+const withControls = text => text.replace(OPTION, (all, /** @type {string | undefined} */ name, word = "") => {
+  if (!name || controlName(name) === name) return all;
+  const isValue = isPlaceholder(word) || /^['"]|[=\d]/.test(word) || all.endsWith("`") || Object.hasOwn(valuesOf(name), word);
+  return words().quoted(meaningOf([name, isValue && !isPlaceholder(word) ? unquoted(word) : ""])) + (isValue ? "" : ` ${word}`);
+});
+
+/** A sentence up to its first clause that is for the terminal. @param {string} text */
+function followable(text) {
+  const clauses = text.match(/(?:“[^”]*”|«[^»]*»|.)+?(?=; |, (?:or|или|либо) |$)/gu) ?? [];
+  const cut = clauses.findIndex(clause => FOR_THE_TERMINAL.test(clause.replace(QUOTED, "")));
+  return cut < 0 ? text : cut === 0 ? "" : `${clauses.slice(0, cut).join("")}. `;
+}
+
+/** Advice as far as it can be followed on the page. @param {string} text */
+export function onThePage(text) {
+  return text.split("\n").map(line => {
+    const sentences = line.match(/(?:“[^”]*”|«[^»]*»|.)+?(?:\. (?=\p{Lu}|saylau)|$)/gu) ?? [];
+    return withControls(sentences.map(followable).join("")).replace(/ \[[a-z-]+\]$/, "").trimEnd();
+  }).filter(Boolean).join("\n");
+}
+
+/** The same of a message, which must not vanish. @param {string} text */
+export const told = text => sentence(onThePage(text) || withControls(text));
+
+/** The answers that a finding names within its sentence. @param {Finding} finding @returns {Choice[]} */
+export function offeredBy({ text, help }) {
+  if (help.en.includes("with --merge-small")) return [{ options: [["merge-small", "yes"]] }];
+  const named = [...text.en.matchAll(OPTION)].map(([, name, word = ""]) => /** @type {Setting} */ ([name, unquoted(word)]));
+  const isAnswer = (/** @type {Setting} */ [name, value]) => ["column", "skip", "only", "same"].includes(name) && /=(?!(N|N-N|NAME|VALUE|…)$)/.test(value);
+  return named.filter(isAnswer).map(setting => ({ options: [setting] }));
+}

@@ -1,0 +1,156 @@
+// The ballot paper as it was found: what each name stands for, its confirmation, and the control figures beside it.
+import { button, field, form, h, menu } from "./dom.js";
+import { CONTROL_FIGURES, chosenValue, election, gives, isNewCount, sides, used } from "./election.js";
+import { choose, reread, state } from "./state.js";
+import { columnWord, isSameText } from "./tables.js";
+import { labelOf, language, whole, words } from "./words.js";
+
+/** So many ballot papers of a contest are shown until a person asks for all. */
+const PAPERS = 6;
+
+/** A name can be joined with one of so many: write-ins may run to thousands. */
+const NAMESAKES = 60;
+
+/** @param {Paper} paper */
+const countedPaper = ({ contest, constituency }) => state.reply?.contests?.find(({ id }) => id === contest)?.papers.find(paper => paper.constituency === constituency);
+
+/** @param {Paper} paper */
+const optionsOf = paper => countedPaper(paper)?.options ?? [];
+
+/** The name that an answer takes off the ballot paper, and its entry in the menu. @param {Choice} choice @returns {Fate | undefined} */
+function fateOf({ fate, options: [[option, value], ...more] }) {
+  if (fate || more.length > 0) return fate;
+  const [name, other] = sides(value);
+  if (option === "same" && name !== other) return { name, is: `=${other}` };
+  return option === "invalid" ? { name: value, is: "spoilt" } : undefined;
+}
+
+/** The options that leave out the column or the rows of a name. @param {string} name @param {Table[]} tables */
+function leavingOut(name, tables) {
+  const all = tables.flatMap(/** @returns {Setting[]} */ table => {
+    const withRole = (/** @type {string[]} */ ...roles) => table.columns.filter(({ role }) => roles.includes(role));
+    const exact = withRole("option", "invalid").filter(({ header }) => isSameText(header, name));
+    const near = withRole("option").filter(({ header }) => header.includes(name));
+    const own = exact.length > 0 || near.length > 1 ? exact : near;
+    if (own.length > 0) return own.map(column => ["column", `none=${columnWord(table, column)}`]);
+    const chosen = withRole("choice");
+    // A ballot with two votes would lose the other one too.
+    if (!table.areTotals && withRole("choice", "party").length > 1) return [];
+    const column = chosen.find(({ position }) => table.rows.some(({ cells }) => isSameText(cells[position - 1], name)))
+      ?? (chosen.length === 1 && table.isCut ? chosen[0] : undefined);
+    return column ? [["skip", `${columnWord(table, column)}=${name}`]] : [];
+  });
+  return [...new Map(all.map(setting => [setting.join(), setting])).values()];
+}
+
+/** @param {string} name @param {string} is @param {Table[]} tables */
+function giveFate(name, is, tables) {
+  const against = state.reply?.reading?.papers.flatMap(optionsOf).find(({ role }) => role === "against-all")?.name.en ?? words().headers.against;
+  // Its other spellings go where it goes.
+  const names = [name, ...election.choices.flatMap(choice => fateOf(choice) ?? []).filter(fate => fate.is === `=${name}`).map(fate => fate.name)];
+  /** @param {string} one @returns {Setting[]} */
+  const said = one => is === "candidate" ? [] : is === "spoilt" ? [["invalid", one]] : is === "out" ? leavingOut(one, tables)
+    : [["same", `${one}=${is === "against-all" ? against : is.slice(1)}`]];
+  reread(names.map(one => ({ options: said(one), fate: { name: one, is } })), choice => names.some(one => one === fateOf(choice)?.name));
+}
+
+/** @param {string} is */
+export const fateLabel = is => is.startsWith("=") ? words().sameAs(is.slice(1)) : labelOf(words().fates, is);
+
+/** @param {Fate} fate @param {string[]} others @param {Table[]} tables @param {string} id */
+function fateMenu({ name, is }, others, tables, id, isList = false) {
+  const out = leavingOut(name, tables).length > 0 ? ["out"] : [];
+  const all = new Set(["candidate", "spoilt", "against-all", ...out, ...others.filter(other => other !== name).slice(0, NAMESAKES).map(other => `=${other}`), is]);
+  const label = (/** @type {string} */ one) => isList && one === "candidate" ? words().aList : fateLabel(one);
+  return menu([...all].map(one => [one, label(one)]), is, one => giveFate(name, one, tables), { id, "data-name": name, "aria-label": words().fateOf(name) });
+}
+
+/** @param {string} id */
+export const constituencyName = id => /^\d+$/.test(id) ? words().constituency(id) : id;
+
+/** The spoilt ballots beside the votes, where every station states them. @param {Paper} paper */
+function spoiltView(paper) {
+  const spoilt = countedPaper(paper)?.spoilt;
+  return typeof spoilt === "number" && h("tfoot", {}, h("tr", {}, h("th", { scope: "row" }, words().fates.spoilt), h("td", { class: "votes" }, whole(spoilt)), isNewCount() && h("td")));
+}
+
+/** @param {Paper} paper @param {boolean} isNamed @param {Table[]} tables */
+function paperView(paper, isNamed, tables) {
+  const [rows, names, options] = [paper.votes[language()], paper.votes.en.map(([name]) => name), optionsOf(paper)];
+  const most = rows.reduce((highest, [, count]) => Math.max(highest, count), 1);
+  const { kind = "", rule } = election.fields;
+  const areLists = kind === "custom" ? rule === "party-list" : kind.endsWith("-list") || (kind === "majilis" && paper.constituency === "nation");
+  /** @param {number} at */
+  const fate = at => (options[at]?.role ?? "contender") === "contender"
+    ? fateMenu({ name: names[at], is: "candidate" }, names, tables, encodeURI(`fate-${paper.contest}-${paper.constituency}-${names[at]}`), areLists)
+    : options[at].role === "against-all" && h("small", {}, fateLabel("against-all"));
+  return h("table", { class: "paper" }, h("caption", { class: !isNamed && "unseen" }, constituencyName(paper.place[language()])), h("tbody", {}, rows.map(([name, count], at) =>
+    h("tr", {},
+      h("th", { scope: "row" }, name, h("i", { style: `width: ${100 * count / most}%` })),
+      h("td", { class: "votes" }, whole(count)),
+      isNewCount() && h("td", { class: "fate" }, fate(at))))), spoiltView(paper));
+}
+
+/** @param {Paper[]} papers @param {Table[]} tables */
+function contestsView(papers, tables) {
+  const contests = [...new Set(papers.map(({ contest }) => contest))].map(contest => papers.filter(paper => paper.contest === contest));
+  // A runoff may be held in only one of them.
+  const constituencies = new Set(contests.filter(own => own.length > 1).flat().map(({ place }) => place.en));
+  return contests.map((own, at) => {
+    const list = (/** @type {Paper[]} */ some) => h("div", { class: "papers" }, some.map(paper => paperView(paper, constituencies.has(paper.place.en), tables)));
+    const more = h("details", { id: `papers-${at}` }, h("summary", {}, words().allPapers(own.length)));
+    more.addEventListener("toggle", () => more.append(list(own.slice(PAPERS))), { once: true });
+    return [contests.length > 1 && h("h4", {}, own[0].title[language()]), list(own.slice(0, PAPERS)), own.length > PAPERS && more];
+  });
+}
+
+/** @param {string[]} names @param {Table[]} tables */
+function takenOffView(names, tables) {
+  const fates = election.choices.flatMap(choice => fateOf(choice) ?? []);
+  return fates.length > 0 && h("table", { class: "taken-off" }, h("caption", {}, words().takenOff), h("tbody", {}, fates.map((fate, at) =>
+    h("tr", {}, h("th", { scope: "row" }, fate.name), h("td", { class: "fate" }, fateMenu(fate, names, tables, `taken-off-${at}`))))));
+}
+
+/** @param {string} figure */
+const givenControl = figure => election.choices.flatMap(({ options }) => options).find(([name, value]) => name === "expect" && sides(value)[0] === figure)?.[1].split("=")[1];
+
+/** Takes the control figures as they are typed, with further answers. @param {Choice[]} more */
+function sendControls(...more) {
+  const typedIn = CONTROL_FIGURES.map(figure => [figure, /** @type {HTMLInputElement} */ (document.getElementById(`expect-${figure}`)).value.replace(/[\s,]/g, "")]);
+  const changed = typedIn.filter(([figure, number]) => number !== (givenControl(figure) ?? ""));
+  /** @type {Choice[]} */
+  const added = changed.filter(([, number]) => number).map(pair => ({ options: [["expect", pair.join("=")]] }));
+  choose([...more, ...added], choice => changed.some(([figure]) =>
+    choice.options.some(([name, value]) => name === "expect" ? sides(value)[0] === figure : name === "accept" && value === "control-figure-differs")));
+}
+
+function controlsView() {
+  const w = words();
+  const input = (/** @type {string} */ figure) => h("input", { id: `expect-${figure}`, value: givenControl(figure), inputmode: "numeric", pattern: "[\\d\\s,]*", autocomplete: "off", "data-kept": true });
+  return h("div", { class: "controls" }, h("h3", {}, w.controlsTitle), h("p", { class: "aside" }, w.controlsAbout),
+    form(() => sendControls(), CONTROL_FIGURES.map(figure => field(labelOf(w.controls, figure), input(figure))), h("button", { id: "expect-apply" }, w.compare)));
+}
+
+function confirmation() {
+  const w = words();
+  if (chosenValue("candidates") || used("candidates").length > 0) return h("p", { id: "confirmed", class: "verified" }, `✓ ${w.paperConfirmed}`);
+  const options = state.reply?.contests?.filter(({ runoff }) => !runoff).flatMap(({ papers }) => papers.flatMap(paper => paper.options)) ?? [];
+  const names = [...new Set(options.filter(({ role }) => role === "contender").map(({ name }) => name.en))];
+  // With a semicolon at its end, the list is never split at commas or taken for the name of a file.
+  const confirm = () => state.reply && sendControls({ options: [["candidates", `${names.join(";")};`]] });
+  return names.length > 0 && button(w.confirmPaper, confirm, { id: "confirm-paper", class: "main" });
+}
+
+/** @param {Paper[]} papers @param {Table[]} tables */
+export function ballotPaperView(papers, tables) {
+  const w = words();
+  const names = [...new Set(papers.flatMap(({ votes }) => votes.en.map(([name]) => name)))];
+  return (papers.length > 0 || election.choices.some(choice => gives(choice, "expect"))) && h("div", { class: "ballot" },
+    h("div", {},
+      h("h3", {}, w.paperTitle),
+      isNewCount() && h("p", { class: "aside" }, w.paperAbout),
+      contestsView(papers, tables),
+      takenOffView(names, tables),
+      isNewCount() && confirmation()),
+    controlsView());
+}

@@ -1,0 +1,110 @@
+// The tables of a reply, and the cells in them that findings and counted figures belong to.
+import { election, sides, used } from "./election.js";
+import { state } from "./state.js";
+import { labelOf, language, words } from "./words.js";
+
+/** @param {string} text */
+const folded = text => text.trim().replace(/\s+/g, " ").toLowerCase();
+
+/** @param {string | undefined} one @param {string} other */
+export const isSameText = (one, other) => folded(one ?? "") === folded(other);
+
+/** How an option names a column. It holds for every file, and in another one the column may stand elsewhere. @param {Table} table @param {Column} column */
+export function columnWord({ columns, isAlone }, { header, position }) {
+  if (!isAlone && /^[^=]*\p{L}[^=]*$/u.test(header) && columns.filter(other => other.header === header).length === 1) return header;
+  return columns.some(other => other.header === `${position}`) ? `${position}-${position}` : `${position}`;
+}
+
+/** @param {string} word @param {Column} column */
+export const namesColumn = (word, { position, header }) => [`${position}`, `${position}-${position}`, header].includes(word);
+
+/** The rows of ballots, or of a table without a reading. Only the answers say which of them are left out. @param {FirstRows | undefined} first @param {Column[]} columns @returns {Row[]} */
+function plainRows(first, columns) {
+  const options = election.choices.flatMap(choice => choice.options);
+  /** @param {string} option @param {Column} column */
+  const values = (option, column) => options.filter(([name, value]) => name === option && namesColumn(sides(value)[0], column)).map(([, value]) => sides(value)[1]);
+  const filters = columns.map(column => ({ at: column.position - 1, skip: values("skip", column), only: values("only", column) }));
+  const isOut = (/** @type {string[]} */ cells) => filters.some(({ at, skip, only }) =>
+    skip.some(value => isSameText(cells[at], value)) || (only.length > 0 && !only.some(value => isSameText(cells[at], value))));
+  return first?.rows.map(cells => ({ file: first.file, line: 0, takenFor: isOut(cells) ? "left-out" : "counted", station: "", cells })) ?? [];
+}
+
+/** @param {Reply} reply @returns {Table[]} */
+export function tablesOf({ reading, tables = [] }) {
+  const all = reading?.columns.length ? reading.columns
+    : tables.flatMap(({ file, headers }) => headers.map((header, at) => ({ file, position: at + 1, header, role: "", guessed: false })));
+  const starts = [...all.keys()].filter(at => all[at - 1]?.file !== all[at].file || all[at - 1].position >= all[at].position);
+  return starts.map((start, number) => {
+    const [columns, read, { file }] = [all.slice(start, starts[number + 1]), reading?.rows[start], all[start]];
+    // Several files are called by their range, and the export of a voting system without its folder.
+    const own = tables.filter(table => table.file === file || file.startsWith(`${table.file} … `) || table.file.endsWith(`/${file}`));
+    const first = own.find(({ headers }) => columns.every(({ position, header }) => headers[position - 1] === header)) ?? own[0];
+    const rows = read?.rows ?? plainRows(first, columns);
+    const files = read ? [...new Set([file, rows.at(-1)?.file ?? file])] : [file];
+    const title = [files.join(" … "), read?.sheet].filter(Boolean).join(" · ");
+    return { number, title, columns, rows, areTotals: !!read, isTurned: !!read?.turned, isCut: !read || read.more > 0, isAlone: starts.length === 1 };
+  });
+}
+
+/** @param {string | undefined} cell */
+const numberIn = cell => /^\d[\d\s,.']*$/.test(cell ?? "") ? Number(cell?.replace(/[.,]0{1,2}$|\D/g, "")) : undefined;
+
+/** @param {string} path */
+const baseName = path => path.slice(path.lastIndexOf("/") + 1);
+
+/** The rows that a finding is about, with the cells that it names. @param {Finding} finding @param {Table[]} tables @returns {Spot[]} */
+export function spotsOf({ place, station, values }, tables) {
+  const said = (/** @type {string} */ key) => Object.values(values?.[key] ?? {})[0];
+  const [name, cell, stated] = [said("option") ?? said("column"), said("cell"), said("stated")];
+  const fits = (/** @type {Row} */ row) => station ? row.station === station : stated === undefined || row.cells.some(one => numberIn(one) === stated);
+  const isThere = (/** @type {Row} */ row) => row.line === place?.[1] && baseName(row.file) === baseName(place[0]) && (fits(row) || !row.station);
+  // A table that is counted from a copy has its findings in that copy.
+  const placed = tables.filter(({ rows }) => rows.some(isThere));
+  return (placed.length > 0 ? placed : tables).flatMap(table => table.rows.filter(row => isThere(row) || (station && fits(row))).map(row => {
+    const column = table.columns.find(({ position }) => row.cells[position - 1] === cell)
+      ?? table.columns.find(({ header, role }) => typeof name === "string" && (isSameText(header, name) || role === name));
+    return { table, row, column };
+  }));
+}
+
+/** @param {Protocol} protocol @param {Correction} correction */
+export const isOfProtocol = ({ contest, station }, correction) =>
+  correction.contest === contest.id && correction.constituency === station.constituency && correction.station === station.id;
+
+/** The counted stations of this name, or all of them. A ranked count has no figures to correct. @param {string} [name] @returns {Protocol[]} */
+export const protocolsOf = name => (state.reply?.contests ?? []).filter(({ ranked }) => !ranked)
+  .flatMap(contest => contest.stations.filter(({ id }) => !name || isSameText(id, name)).map(station => ({ contest, station })));
+
+/** @param {Protocol} protocol @returns {Figure[]} */
+export function figuresOf(protocol) {
+  const { contest, station } = protocol;
+  const options = contest.papers.find(({ constituency }) => constituency === station.constituency)?.options ?? [];
+  const changes = election.corrections.filter(one => isOfProtocol(protocol, one)).flatMap(one => one.changes);
+  return [
+    ...station.accounts.map(([id, value]) => ({ id, name: labelOf(words().roles, id), value, isVote: false })),
+    ...options.map(({ id, name }, at) => ({ id, name: name[language()], value: station.votes[at], isVote: true })),
+  ].map(figure => ({ ...figure, written: changes.find(change => change.figure === figure.id)?.old ?? figure.value }));
+}
+
+/** The figure that a cell holds: it has the cell's number, and its name if several have. @param {Figure[]} figures @param {Row} row @param {Column} column */
+export function figureAt(figures, { cells }, { position, header, role }) {
+  const equal = figures.filter(({ id, written, isVote }) => written === numberIn(cells[position - 1]) && (role === "votes" || role === (isVote ? "option" : id)));
+  return equal.length === 1 ? equal[0] : equal.find(({ name }) => [header, ...cells].some(text => isSameText(text, name)));
+}
+
+/** The protocols that fit a row best: a station has one in each contest and round. @param {Table} table @param {Row} row */
+export function protocolsAt({ columns, areTotals }, row) {
+  if (!areTotals || row.takenFor !== "counted") return [];
+  const isAmong = (/** @type {string} */ use) => used(use).some(({ members }) => members.some(({ name }) => baseName(name) === baseName(row.file)));
+  const isOfRound = (/** @type {Protocol} */ { contest }) => used("second-round").length === 0 || isAmong(contest.runoff ? "second-round" : "votes");
+  const named = protocolsOf(row.station);
+  // A station may be known by its region or its file too.
+  const possible = named.length > 0 ? named : protocolsOf().filter(({ station }) => station.id.split("/").includes(row.station));
+  const scored = possible.filter(isOfRound).map(protocol => {
+    const figures = figuresOf(protocol);
+    const isPlace = (/** @type {Column} */ { role, position }) => ["constituency", "contest", "region"].includes(role) && row.cells[position - 1] === protocol.station.constituency;
+    return { protocol, score: columns.filter(column => figureAt(figures, row, column) || isPlace(column)).length };
+  });
+  const best = scored.reduce((most, { score }) => Math.max(most, score), 0);
+  return scored.filter(({ score }) => score === best).map(({ protocol }) => protocol);
+}
