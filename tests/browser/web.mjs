@@ -190,6 +190,7 @@ for (const [kind, expected] of [["majilis", "seats"], ["senate", "elected"]]) {
     run(`saylau example ${kind}`);
     await page.click(`#example-${kind}`);
     await clickOn("#confirm-paper");
+    assert.equal(await page.has(".fate [value=out]"), kind !== "majilis");
     const { outcomes } = await sameAsTheCommand();
     assert.ok([expected, "runoff"].every(wanted => outcomes.some(outcome => outcome.kind === wanted)));
   });
@@ -226,7 +227,7 @@ test("the menu above a column, and the answer to a loose end, count again", asyn
   assert.ok(await page.has(".choices li"));
   await page.set("#role-0-3", "station");
   const { command, written } = await sameAsTheCommand();
-  assert.match(command, /^saylau certify 'the box.csv' .* 1999-01-10 --column station=3 --out/);
+  assert.match(command, /^saylau certify 'the box.csv' .* 1999-01-10 --column station=batch --out/);
   assert.match(readFileSync(join(written, "results.csv"), "utf8"), /,b,/);
 });
 
@@ -303,6 +304,30 @@ test("“Yes, the runoff” takes the file that is there, and a cell is correcte
   assert.deepEqual((await sameAsTheCommand()).outcomes[1].elected, ["Ash"]);
 });
 
+test("what was said of the first round does not touch other columns of a runoff that is added later", async () => {
+  await page.add(file("first.csv", "station;Early, by post;Ash;Elm;Fir\n1;15;400;310;120\n2;12;20;190;85\n"));
+  await page.fill(PRESIDENT);
+  await page.set("#role-0-2", "none");
+  await page.idle();
+  await page.click(cell(0, 2, 3));
+  await correct(".meant", 200);
+  await clickOn("#confirm-paper");
+  await page.ask("Page.setInterceptFileChooserDialog", { enabled: true });
+  await page.ask("Runtime.evaluate", { expression: "document.querySelector('#add-second-round').click()", userGesture: true });
+  await page.choose("#picker", file("second.csv", "station;Ash;Elm\n1;420;380\n2;215;260\n"));
+  await page.fill({ "second-date": "1999-01-24" });
+  await sameAsTheCommand();
+  assert.deepEqual(await votes(), ["Ash 600", "Elm 500", "Fir 205", "Ash 635", "Elm 640"]);
+});
+
+test("“Yes, the runoff” finds its file of ballots", async () => {
+  await page.add(fixture("examples/president/second.csv", "second.csv"), fixture("examples/president/ballots.csv", "ballots.csv"));
+  await page.fill(PRESIDENT);
+  await page.set(".question input[type=date]", "1999-01-24");
+  await answer("--second-round");
+  assert.match((await sameAsTheCommand()).outcomes[1].elected[0], /berikova/i);
+});
+
 test("the table marks guesses, totals and rows left out, and grows with the screen", async () => {
   const names = ["Abdrakhmanov", "Baimukhanova", "Dzhaksybekov", "Yermekbayeva", "Zhumagaliyev", "Iskanderova", "Kaliakparov", "Mukhamedzhanova", "Nurmagambetov"];
   const row = (/** @type {number} */ step) => names.map((_, at) => 31 + (at + 2) ** 3 * step % 97);
@@ -354,7 +379,7 @@ for (const [language, kind, areas, figures, expected] of [
 test("electors that the law asks for are taken from a column, and a row that stands twice is left out", async () => {
   await page.add(file("senate.csv", "region,A1,candidate,votes\nAkmola,150,Ash,61\nAkmola,150,Elm,27\nAktobe,210,Oak,83\nAktobe,210,Fir,44\n"));
   await page.fill({ kind: "senate", date: "1999-09-17" });
-  await page.set(".question select", "2");
+  await page.set(".question select", "A1");
   await answer("--column on_list");
   assert.deepEqual((await sameAsTheCommand()).outcomes.flatMap(({ elected }) => elected), ["Ash", "Oak"]);
   await page.begin();
@@ -364,6 +389,49 @@ test("electors that the law asks for are taken from a column, and a row that sta
   await clickOn("#row-skip");
   await sameAsTheCommand();
   assert.deepEqual(await votes(), ["Ash 145", "Elm 93"]);
+});
+
+test("districts certify their parts, and their signed results add up", async () => {
+  const parts = { North: ["aigul", "1,900,5,400,200\n2,800,3,300,250"], South: ["bolat", "3,900,4,50,600\n4,700,6,20,250"] };
+  const published = readFileSync(join(ROOT, "fixtures/oddities/a-commission-of-seven/election.toml"), "utf8");
+  const lower = ["part,name,role,key"];
+  for (const [part, [key, rows]] of Object.entries(parts)) {
+    fixture(`oddities/a-commission-of-seven/keys/${key}`, key);
+    const member = `${key},chairperson,${new RegExp(`"${key}"[^]*?key = "(.*?)"`).exec(published)[1]}`;
+    lower.push(`${part},${member}`);
+    await page.begin();
+    await page.add(file("votes.csv", `station,registered,invalid,Ash,Elm\n${rows}\n`), file("members.csv", `name,role,key\n${member}\n`));
+    await page.set("#use-1", "commission");
+    await page.fill({ ...PRESIDENT, part });
+    cpSync((await sameAsTheCommand()).result.folder, join(work, part), { recursive: true });
+    assert.match(await page.text("#headline"), /only a part/);
+  }
+  run("saylau sign North --key aigul");
+  await page.begin();
+  await page.add(join(work, "North"));
+  assert.ok(await page.has("#verdict.consistent"));
+  await page.add(join(work, "South"));
+  assert.ok(await page.has("[data-options^='--lower-commissions']"));
+  assert.doesNotMatch(await cards(), FOR_THE_TERMINAL);
+  await page.add(file("lower.csv", `${lower.join("\n")}\n`));
+  assert.match(await page.text("#reading .bad"), /South/i);
+  assert.equal(await page.has("#save-result"), false);
+  run("saylau sign South --key bolat");
+  await page.add(join(work, "South"));
+  const { outcomes, result, election } = await sameAsTheCommand();
+  assert.deepEqual([await votes(), outcomes[0].elected], [["Ash 770", "Elm 1,300"], ["Elm"]]);
+  await page.begin();
+  await page.add(result.archive, election.archive);
+  assert.ok(await page.has("#verdict.verified"));
+
+  file("recount.csv", "date,author,reason,station,figure,old,new\n1999-01-12,Chair,Recount,4,Ash,20,25\n");
+  run("saylau certify votes-South-election --corrections recount.csv --key bolat --out again");
+  cpSync(election.folder, join(work, "nation"), { recursive: true });
+  await page.begin();
+  await page.add(join(work, "nation"), join(work, "again"));
+  await page.set("#use-1", "votes");
+  await sameAsTheCommand();
+  assert.deepEqual(await votes(), ["Ash 775", "Elm 1,300"]);
 });
 
 test("advice names the page's controls in every language", async () => {

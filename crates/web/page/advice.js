@@ -10,6 +10,8 @@ const OPTION = /“[^”\n]*”|«[^»\n]*»|`?(?<![\p{L}\p{N}-])--([a-z]+(?:-[a
 /** Marks advice that only somebody with a terminal or a text editor can follow. */
 const FOR_THE_TERMINAL = /saylau [a-z]|election\.toml|docs\/|\[source|\b[a-z_]+ = |--(?:message-format|steps|json|out|reading)\b/;
 
+const OWN_NUMBERS = "station=part,station";
+
 /** The program begins its phrases in lower case, but a file's name keeps its own. @param {string} text */
 export const sentence = text => /^\S+[./]\w/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -43,6 +45,7 @@ function headerOf(column) {
 export function meaningOf([name, value]) {
   const [w, [left, right]] = [words(), sides(value)];
   if (FLAGS.includes(name) || !value) return controlName(name);
+  if (value === OWN_NUMBERS) return w.ownNumbers;
   if (left && name === "column") {
     if (/^(N|N-N|…)?$/.test(right)) return `${w.options.column}: ${labelOf(w.roles, left)}`;
     return left === "none" ? w.ignoresColumn(headerOf(right)) : w.givesRole(headerOf(right), labelOf(w.roles, left));
@@ -72,7 +75,7 @@ function followable(text) {
 /** Advice as far as it can be followed on the page. @param {string} text */
 export function onThePage(text) {
   return text.split("\n").map(line => {
-    const sentences = line.match(/(?:“[^”]*”|«[^»]*»|.)+?(?:\. (?=\p{Lu}|saylau)|$)/gu) ?? [];
+    const sentences = line.match(/(?:“[^”]*”|«[^»]*»|.)+?(?:\. (?=\p{Lu}|`?saylau)|$)/gu) ?? [];
     return withControls(sentences.map(followable).join("")).replace(/ \[[a-z-]+\]$/, "").trimEnd();
   }).filter(Boolean).join("\n");
 }
@@ -81,7 +84,8 @@ export function onThePage(text) {
 export const told = text => sentence(onThePage(text) || withControls(text));
 
 /** The answers that a finding names within its sentence. @param {Finding} finding @returns {Choice[]} */
-export function offeredBy({ text, help }) {
+export function offeredBy({ code, text, help }) {
+  if (code === "station-in-two-parts") return [{ options: [["column", OWN_NUMBERS]] }];
   if (help.en.includes("with --merge-small")) return [{ options: [["merge-small", "yes"]] }];
   const named = [...text.en.matchAll(OPTION)].map(([, name, word = ""]) => /** @type {Setting} */ ([name, unquoted(word)]));
   const isAnswer = (/** @type {Setting} */ [name, value]) => ["column", "skip", "only", "same"].includes(name) && /=(?!(N|N-N|NAME|VALUE|…)$)/.test(value);

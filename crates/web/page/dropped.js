@@ -47,10 +47,13 @@ export const holds = (item, name) => item.isFolder && item.members.some(member =
 
 /** @param {Member[]} members @param {string} use @returns {Item[]} */
 export function itemsOf(members, use) {
-  const marked = members.flatMap(({ name }) => {
+  const found = members.flatMap(({ name }) => {
     const [, folder, mark] = /^(.*\/)?(record\.json|audit\.json|election\.toml)$/.exec(name) ?? [];
     return mark ? [{ folder: folder ?? "", isResult: mark !== "election.toml" }] : [];
   }).sort((one, other) => other.folder.length - one.folder.length);
+  // The results of lower commissions lie deeper in an election's folder than its own, and are among its inputs.
+  const isInput = (/** @type {string} */ folder) => found.some(other => !other.isResult && folder.startsWith(other.folder) && /\/./.test(folder.slice(other.folder.length)));
+  const marked = found.filter(({ folder, isResult }) => !(isResult && isInput(folder)));
   /** @type {Map<string, Item>} */
   const folders = new Map();
   /** @type {Item[]} */
@@ -70,4 +73,10 @@ export function itemsOf(members, use) {
     folders.set(folder, item);
   }
   return [...folders.values(), ...files];
+}
+
+/** The part of an election that a result says it is of. The program checks that, and reports a damaged record. @param {Item} item */
+export async function partOf(item) {
+  const record = await item.members.find(({ name }) => name === "record.json")?.blob.text().then(JSON.parse).catch(() => undefined);
+  return typeof record?.election?.part?.en === "string" ? `${record.election.part.en}` : undefined;
 }

@@ -13,11 +13,11 @@ export const election = {
 };
 
 /** What a file can be used for. */
-export const USES = ["votes", "second-round", "voters", "candidates", "commission", "key", "corrections", "expect"];
-const ONE_FILE = ["voters", "candidates", "commission", "corrections"];
+export const USES = ["votes", "second-round", "voters", "candidates", "commission", "key", "corrections", "expect", "lower-commissions", "lists"];
+const ONE_FILE = ["voters", "candidates", "commission", "corrections", "lists"];
 
 /** The options that add up. The command takes any other once. */
-const REPEATED = ["column", "only", "skip", "invalid", "same", "withdrawn", "lot", "ruling", "accept", "second-round", "expect"];
+const REPEATED = ["column", "only", "skip", "invalid", "same", "withdrawn", "lot", "ruling", "accept", "second-round", "expect", "lower-commissions"];
 export const FLAGS = ["strict", "provisional", "merge-small", "batch", "until-two"];
 
 export const CONTROL_FIGURES = ["ballots", "invalid", "stations"];
@@ -33,8 +33,11 @@ export const used = use => election.items.filter(item => item.use === use);
 
 export const storedElection = () => used("votes").find(item => holds(item, "election.toml"));
 
+/** Whether the votes are the results of lower commissions. These say themselves what is elected, and when. */
+export const addsUp = () => election.items.some(({ part, use }) => part && use !== "result");
+
 /** Whether the election and its ballot paper are still to be said. */
-export const isNewCount = () => !storedElection();
+export const isNewCount = () => !storedElection() && !addsUp();
 
 /** The fields that apply. Only these are shown, and only these reach the command, so that nothing unseen holds. */
 export function fieldNames() {
@@ -49,10 +52,11 @@ export function fieldNames() {
     threshold: isOwn && ["party-list", "majority", "question"].includes(rule),
     quorum: isOwn,
     method: isOwn && ["party-list", "stv"].includes(rule),
-    "second-date": used("second-round").length > 0,
+    "second-date": used("second-round").some(({ part }) => !part),
     voters: used("voters").length === 0,
     present: kind === "senate" && used("voters").length === 0,
     title: isNew,
+    part: !storedElection(),
     "commission-name": used("commission").length > 0,
   };
   return Object.entries(applies).filter(([, does]) => does).map(([name]) => name);

@@ -2,7 +2,7 @@
 import { blankView } from "./blank.js";
 import { button, field, fill, h, heading, menu } from "./dom.js";
 import { holds, ofPicker } from "./dropped.js";
-import { USES, election, fieldNames, used } from "./election.js";
+import { USES, addsUp, election, fieldNames, used } from "./election.js";
 import { EXAMPLES, addFiles, begin, hasUnsavedWork, setField, setUse, state } from "./state.js";
 import { labelOf, size, words } from "./words.js";
 
@@ -11,6 +11,8 @@ const SHAPES = {
   voters: "station,voters\n101,1900\n102,1750",
   candidates: "name\nAkhmetov\nBerikova",
   commission: "name,role\nA. Abenova,chairperson\nD. Dosanova,secretary\nE. Ermekov,member",
+  "lower-commissions": "part,name,role,key\nBurabay,B. Bekov,chairperson,ssh-ed25519 AAAA…",
+  lists: "party,position,name\nUnity,1,Abenov\nUnity,2,Bekova",
 };
 
 /** Opens the browser's dialog. @param {string} use @param {boolean} isFolder */
@@ -27,11 +29,13 @@ export function pick(use, isFolder = false) {
 function itemRow(item, at) {
   const w = words();
   const bytes = size(item.members.reduce((sum, { blob }) => sum + blob.size, 0));
-  const fixed = item.use === "result" ? w.aResult : holds(item, "election.toml") && w.anElection;
+  /** @type {[string, string][]} */
+  const uses = item.part ? [["result", w.aResult], ["votes", w.aPart], ["second-round", w.uses["second-round"]]] : USES.map(use => [use, labelOf(w.uses, use)]);
+  const fixed = item.use === "result" && !item.part ? w.aResult : holds(item, "election.toml") && w.anElection;
   return h("li", {},
-    h("span", {}, h("b", {}, item.name), h("small", {}, item.isFolder ? `${w.files(item.members.length)} · ${bytes}` : bytes)),
+    h("span", {}, h("b", {}, item.name), h("small", {}, item.part && `${item.part} · `, item.isFolder ? `${w.files(item.members.length)} · ${bytes}` : bytes)),
     fixed ? h("span", { class: "fixed" }, fixed)
-      : menu(USES.map(use => [use, labelOf(w.uses, use)]), item.use, use => setUse(item, use), { id: `use-${at}`, "aria-label": w.useOf(item.name) }),
+      : menu(uses, item.use, use => setUse(item, use), { id: `use-${at}`, "aria-label": w.useOf(item.name) }),
     button("×", () => setUse(item), { id: `remove-${at}`, class: "remove", "aria-label": w.remove(item.name), title: w.remove(item.name) }));
 }
 
@@ -61,7 +65,7 @@ function control(name) {
 export function showFiles() {
   const w = words();
   const [hasItems, isVerifying] = [election.items.length > 0, used("result").length > 0];
-  const additions = ["second-round", "voters", "candidates", "commission"].filter(use => use === "second-round" || used(use).length === 0);
+  const additions = ["second-round", ...addsUp() ? ["lower-commissions"] : ["voters", "candidates"], "commission"].filter(use => use === "second-round" || used(use).length === 0);
   fill("files",
     heading("files", "1", w.filesTitle, w.filesAbout),
     h("div", {},

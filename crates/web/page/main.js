@@ -74,7 +74,7 @@ changes.addEventListener("reply", showReply);
 changes.addEventListener("work", showWork);
 changes.addEventListener("progress", event => document.getElementById("progress")?.setAttribute("value", `${/** @type {CustomEvent<number>} */ (event).detail}`));
 
-addEventListener("beforeunload", event => (hasUnsavedWork() || !blank.isSaved) && event.preventDefault());
+addEventListener("beforeunload", event => (hasUnsavedWork() || (!blank.isSaved && election.items.length === 0)) && event.preventDefault());
 addEventListener("hashchange", showAll);
 addEventListener("keydown", ({ key }) => key === "Escape" && state.work !== "starting" && cancel());
 addEventListener("dragover", event => {

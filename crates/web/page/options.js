@@ -10,7 +10,7 @@ import { labelOf, words } from "./words.js";
 const OF_READING = ["skip", "only", "invalid", "same", "sheet", "contest", "keep", "encoding"];
 
 /** The empty name stands for any option of the command. */
-const SETTINGS = [...OF_READING, "withdrawn", "round", "votes-each", "base", "decided-on", "decided-by", ""];
+const SETTINGS = [...OF_READING, "withdrawn", "round", "amends-constitution", "votes-each", "base", "decided-on", "decided-by", ""];
 
 /** The names on the ballot papers, and the texts of the tables. @param {Table[]} tables */
 export function knownNames(tables) {

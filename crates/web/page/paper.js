@@ -1,6 +1,6 @@
 // The ballot paper as it was found: what each name stands for, its confirmation, and the control figures beside it.
 import { button, field, form, h, menu } from "./dom.js";
-import { CONTROL_FIGURES, chosenValue, election, gives, isNewCount, sides, used } from "./election.js";
+import { CONTROL_FIGURES, chosenValue, election, gives, isNewCount, sides, storedElection, used } from "./election.js";
 import { choose, reread, state } from "./state.js";
 import { columnWord, isSameText } from "./tables.js";
 import { labelOf, language, whole, words } from "./words.js";
@@ -27,6 +27,8 @@ function fateOf({ fate, options: [[option, value], ...more] }) {
 
 /** The options that leave out the column or the rows of a name. @param {string} name @param {Table[]} tables */
 function leavingOut(name, tables) {
+  // A ballot with two votes would lose the other one too.
+  if (tables.some(({ areTotals, columns }) => !areTotals && columns.filter(({ role }) => role === "choice").length > 1)) return [];
   const all = tables.flatMap(/** @returns {Setting[]} */ table => {
     const withRole = (/** @type {string[]} */ ...roles) => table.columns.filter(({ role }) => roles.includes(role));
     const exact = withRole("option", "invalid").filter(({ header }) => isSameText(header, name));
@@ -34,8 +36,6 @@ function leavingOut(name, tables) {
     const own = exact.length > 0 || near.length > 1 ? exact : near;
     if (own.length > 0) return own.map(column => ["column", `none=${columnWord(table, column)}`]);
     const chosen = withRole("choice");
-    // A ballot with two votes would lose the other one too.
-    if (!table.areTotals && withRole("choice", "party").length > 1) return [];
     const column = chosen.find(({ position }) => table.rows.some(({ cells }) => isSameText(cells[position - 1], name)))
       ?? (chosen.length === 1 && table.isCut ? chosen[0] : undefined);
     return column ? [["skip", `${columnWord(table, column)}=${name}`]] : [];
@@ -126,8 +126,10 @@ function sendControls(...more) {
 
 function controlsView() {
   const w = words();
+  const hasRunoff = state.reply?.contests?.some(({ runoff }) => runoff);
+  const round = storedElection() && used("second-round").length > 0 ? w.ofRunoff : w.ofFirstRound;
   const input = (/** @type {string} */ figure) => h("input", { id: `expect-${figure}`, value: givenControl(figure), inputmode: "numeric", pattern: "[\\d\\s,]*", autocomplete: "off", "data-kept": true });
-  return h("div", { class: "controls" }, h("h3", {}, w.controlsTitle), h("p", { class: "aside" }, w.controlsAbout),
+  return h("div", { class: "controls" }, h("h3", {}, w.controlsTitle), h("p", { class: "aside" }, w.controlsAbout, hasRunoff && ` ${round}`),
     form(() => sendControls(), CONTROL_FIGURES.map(figure => field(labelOf(w.controls, figure), input(figure))), h("button", { id: "expect-apply" }, w.compare)));
 }
 
@@ -136,8 +138,14 @@ function confirmation() {
   if (chosenValue("candidates") || used("candidates").length > 0) return h("p", { id: "confirmed", class: "verified" }, `✓ ${w.paperConfirmed}`);
   const options = state.reply?.contests?.filter(({ runoff }) => !runoff).flatMap(({ papers }) => papers.flatMap(paper => paper.options)) ?? [];
   const names = [...new Set(options.filter(({ role }) => role === "contender").map(({ name }) => name.en))];
-  // With a semicolon at its end, the list is never split at commas or taken for the name of a file.
-  const confirm = () => state.reply && sendControls({ options: [["candidates", `${names.join(";")};`]] });
+  const confirm = () => {
+    // Nobody confirms papers that are still folded away.
+    const unseen = [...document.querySelectorAll(".ballot details:not([open])")];
+    for (const papers of unseen) papers.setAttribute("open", "");
+    unseen[0]?.querySelector("summary")?.focus();
+    // With a semicolon at its end, the list is never split at commas or taken for the name of a file.
+    if (state.reply && unseen.length === 0) sendControls({ options: [["candidates", `${names.join(";")};`]] });
+  };
   return names.length > 0 && button(w.confirmPaper, confirm, { id: "confirm-paper", class: "main" });
 }
 

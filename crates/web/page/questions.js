@@ -91,7 +91,7 @@ function severalView({ answers, choose: number }) {
 
 /** @param {Question} question */
 export function questionView(question) {
-  const text = question.text[language()];
+  const text = question.answers.some(one => gives(one, "lower-commissions")) ? words().whoSigns : question.text[language()];
   // The question of a figure has itself for its answer.
   const answers = question.answers.map(answer => answer.meaning[language()] === text ? { ...answer, meaning: NO_WORDS } : answer);
   // Two files with the same stations are often two rounds, which no reading of them says.
@@ -116,7 +116,7 @@ export function findingView(finding, acceptances = []) {
   return h("div", { class: `card ${finding.blocking ? "bad" : finding.warning ? "warn" : ""}`, "data-code": finding.code },
     h("p", {}, told(finding.text[language()])),
     where.length > 0 && h("small", {}, where.join(" · ")),
-    help && offered.length === 0 && h("small", {}, help),
+    help && (offered.length === 0 || finding.blocking) && h("small", {}, help),
     (lead || offered.length > 0) && h("div", { class: "answers" }, lead, offered.map(choiceButton)),
     acceptances.length > 0 && h("details", { class: "acceptance" }, h("summary", {}, w.acceptTitle), acceptances.map(one => answerView(one, ""))));
 }

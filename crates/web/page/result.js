@@ -71,8 +71,9 @@ function basisView({ text, values }) {
 /** @param {Result} result @param {Reading | null | undefined} reading */
 function resultBody(result, reading) {
   const w = words();
+  const part = command().options.find(([option]) => option === "part")?.[1];
   const corrections = correctionsFile();
-  const name = result.id.replace(/[^\p{L}\p{N}_-]+/gu, "-");
+  const name = [result.id, part].join(" ").replace(/[^\p{L}\p{N}_]+/gu, " ").trim().replaceAll(" ", "-") || "saylau";
   return [
     h("div", {},
       h("p", { class: "headline", id: "headline" }, result.headline[language()].split("\n")[0]),
@@ -85,6 +86,7 @@ function resultBody(result, reading) {
         button(w.saveElection, () => download("pack-election", `${name}-election`), { id: "save-election" }),
         button(w.printProtocol, () => showSheet("protocol", true), { id: "print" })),
       h("p", { class: "aside" }, w.savingAbout),
+      part && h("p", { class: "notice", id: "to-sign" }, w.signPart),
       reading?.namesVoters && h("div", { class: "card warn", id: "private" }, h("p", {}, w.namesVoters)),
       h("div", { id: "trouble", role: "alert", hidden: true }),
       h("details", { id: "as-command" }, h("summary", {}, w.commandTitle),

@@ -1,7 +1,7 @@
 // What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
 import { ask, cancel, embedded } from "./counter.js";
-import { holds, itemsOf } from "./dropped.js";
-import { USES, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, numberOf, sent, sentFile, storedElection, used, withdraw } from "./election.js";
+import { holds, itemsOf, partOf } from "./dropped.js";
+import { USES, addsUp, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, numberOf, sent, sentFile, storedElection, used, withdraw } from "./election.js";
 import { words } from "./words.js";
 
 /** @typedef {"starting" | "listing" | "counting" | "verifying" | "packing" | "unpacking"} Work */
@@ -96,17 +96,29 @@ async function unpacked(item) {
   return [];
 }
 
+/** One result is verified. Those of several parts are added up, and a table beside them lists their commissions. @param {Item[]} added @param {string} use */
+function useParts(added, use) {
+  const all = [...election.items, ...added];
+  const hasSeveral = new Set(all.flatMap(({ part }) => part ?? [])).size > 1;
+  if (!hasSeveral && !addsUp() && used("lower-commissions").length === 0 && use !== "second-round") return;
+  for (const item of all.filter(one => one.part && one.use === "result")) item.use = use === "second-round" && added.includes(item) ? use : "votes";
+  const tables = added.filter(one => one.use === "votes" && !one.part && !holds(one, "election.toml"));
+  for (const item of tables) item.use = election.items.find(old => old.name === item.name)?.use ?? "lower-commissions";
+}
+
 /** @param {Member[]} members @param {string} use */
 export async function addFiles(members, use) {
   state.notices = members.length === 0 ? [() => words().nothingDropped] : [];
   /** @type {Item[]} */
   const added = [];
   for (const item of itemsOf(members, use)) added.push(...await unpacked(item));
+  for (const item of added) item.part = await partOf(item);
+  useParts(added, use);
   // A file that is dropped again keeps its use, unless it may be the first round beside a runoff of the same name.
   for (const item of added.filter(one => one.use === "votes" && used("votes").length > 0)) {
-    item.use = election.items.find(old => old.name === item.name)?.use ?? item.use;
+    item.use = election.items.find(old => old.name === item.name && old.part === item.part)?.use ?? item.use;
   }
-  const isReplaced = (/** @type {Item} */ old) => added.some(item => item.use === old.use && (item.name === old.name || item.use === "result"));
+  const isReplaced = (/** @type {Item} */ old) => added.some(item => item.use === old.use && ((item.name === old.name && item.part === old.part) || item.use === "result"));
   for (const { name } of election.items.filter(isReplaced)) state.notices.push(() => words().replaced(name));
   election.items = election.items.filter(old => !isReplaced(old));
   for (const item of added) {

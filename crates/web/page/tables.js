@@ -1,5 +1,5 @@
 // The tables of a reply, and the cells in them that findings and counted figures belong to.
-import { election, sides, used } from "./election.js";
+import { addsUp, election, sides, used } from "./election.js";
 import { state } from "./state.js";
 import { labelOf, language, words } from "./words.js";
 
@@ -9,9 +9,10 @@ const folded = text => text.trim().replace(/\s+/g, " ").toLowerCase();
 /** @param {string | undefined} one @param {string} other */
 export const isSameText = (one, other) => folded(one ?? "") === folded(other);
 
-/** How an option names a column. It holds for every file, and in another one the column may stand elsewhere. @param {Table} table @param {Column} column */
-export function columnWord({ columns, isAlone }, { header, position }) {
-  if (!isAlone && /^[^=]*\p{L}[^=]*$/u.test(header) && columns.filter(other => other.header === header).length === 1) return header;
+/** How an option names a column. It holds for a runoff that is added later too, where the column may stand elsewhere. @param {Table} table @param {Column} column */
+export function columnWord({ columns, isAlone }, { header, position, role }) {
+  // Until there is a reading, the header is only what the first rows suggest.
+  if ((role || !isAlone) && /^[^=]*\p{L}[^=]*$/u.test(header) && columns.filter(other => other.header === header).length === 1) return header;
   return columns.some(other => other.header === `${position}`) ? `${position}-${position}` : `${position}`;
 }
 
@@ -71,8 +72,8 @@ export function spotsOf({ place, station, values }, tables) {
 export const isOfProtocol = ({ contest, station }, correction) =>
   correction.contest === contest.id && correction.constituency === station.constituency && correction.station === station.id;
 
-/** The counted stations of this name, or all of them. A ranked count has no figures to correct. @param {string} [name] @returns {Protocol[]} */
-export const protocolsOf = name => (state.reply?.contests ?? []).filter(({ ranked }) => !ranked)
+/** The counted stations of this name, or all of them. A ranked count has no figures to correct, and a lower commission corrects its own. @param {string} [name] @returns {Protocol[]} */
+export const protocolsOf = name => (state.reply?.contests ?? []).filter(({ ranked }) => !ranked && !addsUp())
   .flatMap(contest => contest.stations.filter(({ id }) => !name || isSameText(id, name)).map(station => ({ contest, station })));
 
 /** @param {Protocol} protocol @returns {Figure[]} */

@@ -69,8 +69,8 @@ interface Reply {
 interface ToWorker { module: WebAssembly.Module; asked: Asked; files: Map<number, Member> }
 type FromWorker = { reply: Reply } | { progress: number };
 
-/** A file or a folder that a person gave. `use` is the option that names it, or `votes`, `key` or `result`. */
-interface Item { name: string; isFolder: boolean; members: Member[]; use: string }
+/** A file or a folder that a person gave. `use` is the option that names it, or `votes`, `key` or `result`. The result of a lower commission has its `part`. */
+interface Item { name: string; isFolder: boolean; members: Member[]; use: string; part?: string }
 
 /** What a person chose in the second step. `meaning` is the program's word for it, where it was the answer to a question. */
 interface Choice { options: Setting[]; meaning?: Worded; fate?: Fate }

@@ -59,7 +59,7 @@ impl Session {
                 archive::pack(&*host, &folder, &files, is_private).map_err(unreadable(&folder))?;
             }
             Request::PackTexts { name, texts } => {
-                archive::pack_texts(&*host, &name, &texts).map_err(unreadable(&name))?
+                archive::pack_texts(&*host, &name, &texts).map_err(unreadable(&name))?;
             }
             Request::Unpack { archive } => {
                 archive::unpack(&*host, &archive.path(&host)).map_err(unreadable(&archive.name))?;

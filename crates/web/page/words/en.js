@@ -23,6 +23,7 @@ export const en = {
   startOver: "Start over",
   files: (/** @type {number} */ number) => english(number, "file", "files"),
   aResult: "A result to verify",
+  aPart: "A result to add up",
   anElection: "An election’s folder",
   useOf: (/** @type {string} */ name) => `What ${name} holds`,
   remove: (/** @type {string} */ name) => `Remove ${name}`,
@@ -32,6 +33,7 @@ export const en = {
   notListed: "Nothing was added: the browser could not read the folder. Try “Choose a folder”.",
   notUnpacked: (/** @type {string} */ name) => `${name} was not added, because it could not be unpacked. Unpack it yourself and add the folder.`,
   uses: {
+    "lower-commissions": "Lower commissions", lists: "Candidates of the lists",
     votes: "Ballots or totals", "second-round": "Runoff", voters: "Voters", candidates: "Candidates", commission: "Commission",
     key: "A member’s public key", expect: "Control figures", corrections: "Corrections",
   },
@@ -41,6 +43,7 @@ export const en = {
     law: "Edition of the law", quorum: "Quorum, % (optional)",
     kind: "Election", date: "Day of voting", rule: "Rule", seats: "Seats", threshold: "Threshold, % (optional)", method: "Method",
     "second-date": "Day of the runoff", voters: "Registered voters (optional)", present: "Electors present (optional)", title: "Title (optional)",
+    part: "District or region (if you count only a part)",
     "commission-name": "Name of the commission (optional)",
   },
   kinds: {
@@ -121,7 +124,9 @@ export const en = {
   paperConfirmed: "The ballot paper is confirmed",
   checkPaper: "Check the ballot paper",
   controlsTitle: "Control figures",
-  controlsAbout: "Take them from the paper protocol, to see whether anything is missing. Of two rounds, give the first.",
+  controlsAbout: "Take them from the paper protocol, to see whether anything is missing.",
+  ofFirstRound: "Give those of the first round.",
+  ofRunoff: "Give those of the runoff.",
   controls: { ballots: "Ballots cast", invalid: "Spoilt ballots", stations: "Stations" },
   enterControls: "Enter the control figures",
   compare: "Compare",
@@ -141,6 +146,8 @@ export const en = {
   accepts: "The commission accepts all findings of this kind",
   quoted: (/** @type {string} */ name) => `“${name}”`,
   acceptTitle: "If it has to stand as it is",
+  ownNumbers: "Each part numbers its own stations",
+  whoSigns: "To check who signed these results, add the table of the lower commissions.",
   isRunoff: "Yes, the runoff",
   help: {
     "choice-unknown": "Say whose name it is under “Correct something else”.",
@@ -158,7 +165,7 @@ export const en = {
   value: "Value",
   apply: "Apply",
   options: {
-    "merge-small": "Merge small stations",
+    "amends-constitution": "The question amends the Constitution", "merge-small": "Merge small stations",
     column: "Role of a column", keep: "Which of a voter’s ballots counts", base: "Shares are of", round: "Round", reason: "Reason",
     skip: "Leave out rows", only: "Count only these rows", invalid: "Word for a spoilt ballot", same: "Two spellings of a name", withdrawn: "Withdrew before the runoff",
     sheet: "Sheet of the workbook", contest: "Only this contest", "votes-each": "Votes per voter", encoding: "Text encoding",
@@ -168,7 +175,7 @@ export const en = {
   asWritten: "As it is written",
   values: {
     keep: { first: "The first", last: "The last", every: "All of them" }, base: { ballots: "All ballots", valid: "Valid ballots" },
-    round: { 2: "A runoff without its first round" },
+    "amends-constitution": { yes: "Yes", no: "No" }, round: { 2: "A runoff without its first round" },
   },
   anyOption: "Another option, for experts",
 
@@ -183,6 +190,7 @@ export const en = {
   saveElection: "Download the election’s folder",
   printProtocol: "Print the protocol",
   savingAbout: "The election’s folder holds your files and answers. Keep it: you need it to rebuild the result, or to add a runoff later.",
+  signPart: "The commission above counts only a signed result. Add your commission with its public keys before you download it. The page cannot sign: the members do that with saylau sign.",
   namesVoters: "The election’s folder says who voted how, so do not publish it. The result names no voter.",
   saveFile: (/** @type {string} */ name) => `Download ${name} for this command`,
   commandTitle: "The command that gives the same result",
