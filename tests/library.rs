@@ -1,5 +1,6 @@
 //! The library gives what the command gives, from bytes and without a file system.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
@@ -369,10 +370,18 @@ fn the_library_alone_builds_no_command_line() {
 #[test]
 fn every_answer_about_a_fixture_is_taken_and_settles_its_question() {
     let (mut followed, mut faults) = (0, Vec::new());
-    for (name, bytes) in files_in(&fixtures().join("inputs"))
-        .iter()
-        .filter(|(name, _)| Path::new(name).extension() == Some("csv".as_ref()))
+    let mut seen = BTreeSet::new();
+    for (name, bytes) in
+        files_in(&fixtures()).iter().filter(|(name, _)| Path::new(name).extension() == Some("csv".as_ref()))
     {
+        // Elsewhere, files with one header differ only in their figures.
+        if name.starts_with("released")
+            || name.starts_with("fuzz")
+            || !(name.starts_with("inputs")
+                || seen.insert(bytes.split(|byte| *byte == b'\n').next().map(<[u8]>::to_vec)))
+        {
+            continue;
+        }
         let election = || president().ballots(Input::bytes("a.csv", bytes.to_vec()));
         let Some(error) = election().certify().err().filter(|error| !error.is_undecided()) else { continue };
         for question in error.questions() {

@@ -6,7 +6,9 @@ mod law;
 mod literal;
 mod paper;
 mod proposed;
+mod protocols;
 mod stated;
+mod strict;
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -59,6 +59,8 @@ pub(crate) struct ElectionFormat {
     #[serde(default)]
     pub warning: Vec<AssumptionFormat>,
     #[serde(default)]
+    pub notice: Vec<AssumptionFormat>,
+    #[serde(default)]
     pub law: LawFormat,
     #[serde(default)]
     pub reading: Vec<ReadingFormat>,

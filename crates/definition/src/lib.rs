@@ -167,6 +167,7 @@ pub enum Constituencies {
 pub struct ElectionFile {
     text: TomlText,
     warnings: OnceLock<Vec<Text>>,
+    notices: OnceLock<Vec<Text>>,
     originals: OnceLock<Vec<Original>>,
     settles_totals: OnceLock<bool>,
     unstated: OnceLock<Vec<Unstated>>,
@@ -192,6 +193,7 @@ impl ElectionFile {
         TomlText::new(name, content).map(|text| Self {
             text,
             warnings: OnceLock::new(),
+            notices: OnceLock::new(),
             originals: OnceLock::new(),
             settles_totals: OnceLock::new(),
             unstated: OnceLock::new(),
@@ -203,6 +205,12 @@ impl ElectionFile {
     #[doc(hidden)]
     pub fn warnings(&self) -> &[Text] {
         self.warnings.get().map_or(&[], Vec::as_slice)
+    }
+
+    /// The facts that the result tells right below its outcome, once the settings are read.
+    #[doc(hidden)]
+    pub fn notices(&self) -> &[Text] {
+        self.notices.get().map_or(&[], Vec::as_slice)
     }
 
     /// Its `[[original]]` tables, once its settings have been read.
@@ -268,6 +276,8 @@ impl ElectionFile {
         let warnings = format.warning.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
         self.warnings.get_or_init(|| warnings);
         self.settles_totals.get_or_init(|| format.corrections.as_ref().is_some_and(|table| table.settle_totals));
+        let notices = format.notice.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
+        self.notices.get_or_init(|| notices);
         self.originals.get_or_init(|| format.original);
         let date = format.date.span();
         let calendar = format.calendar.map(|format| calendar::read(self, format, date)).transpose()?;

@@ -3,10 +3,10 @@
 use saylau_definition::ElectionFile;
 use saylau_sheets::error::Error;
 use saylau_tally::election::{Contest, DroppedOut, Election, Round};
-use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::finding::Finding;
 use saylau_tally::message::{Message, say};
 
-use crate::doubts::assumed::{in_each_language, message_finding};
+use crate::doubts::assumed::{in_each_language, notice};
 
 /// Enters each withdrawal in its runoff, and warns of those that have none yet.
 pub(crate) fn carry_over(file: &ElectionFile, election: &mut Election) -> Result<Vec<Finding>, Error> {
@@ -24,7 +24,7 @@ pub(crate) fn carry_over(file: &ElectionFile, election: &mut Election) -> Result
                 dropped_out.extend((!dropped_out.contains(out)).then(|| out.clone()));
             } else {
                 let warning = say!("{who} withdrew after the vote, and cannot stand in a runoff.");
-                findings.push(message_finding(&warning, Severity::Warning).about(&first));
+                findings.push(notice(&warning).about(&first));
             }
         }
     }

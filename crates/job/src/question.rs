@@ -1,7 +1,7 @@
 //! What only a person can say, and the options that say it.
 
 use saylau_inspect::{DraftError, ask};
-use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 /// Something that neither the files nor the law settle.

@@ -36,7 +36,7 @@ fn part(shape: usize, part: usize, votes: &[[usize; 4]]) -> Vec<String> {
 }
 
 /// An OpenDocument workbook with a sheet for each part.
-fn workbook(parts: &[Vec<String>]) -> Vec<u8> {
+pub(super) fn workbook(parts: &[Vec<String>], names: &[&str]) -> Vec<u8> {
     let cell =
         |cell| format!(r#"<table:table-cell office:value-type="string"><text:p>{cell}</text:p></table:table-cell>"#);
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
@@ -48,7 +48,7 @@ fn workbook(parts: &[Vec<String>]) -> Vec<u8> {
         zip.start_file(name, zip::write::SimpleFileOptions::default()).unwrap();
         zip.write_all(text.as_bytes()).unwrap();
     }
-    for (lines, name) in parts.iter().zip(["North", "South", "East", "West"]) {
+    for (lines, name) in parts.iter().zip(names) {
         write!(zip, r#"<table:table table:name="{name}">"#).unwrap();
         for line in lines {
             write!(zip, "<table:table-row>{}</table:table-row>", line.split(',').map(cell).collect::<String>())
@@ -64,7 +64,7 @@ fn workbook(parts: &[Vec<String>]) -> Vec<u8> {
 fn certified(parts: &[Vec<String>], as_sheets: bool, sums: [usize; 4]) -> Result<Vec<u64>, saylau::Error> {
     let file = |(lines, name): (&Vec<String>, char)| Input::bytes(&format!("{name}.csv"), lines.join("\n") + "\n");
     let inputs = if as_sheets {
-        vec![Input::bytes("all.ods", workbook(parts))]
+        vec![Input::bytes("all.ods", workbook(parts, &["North", "South", "East", "West"]))]
     } else {
         parts.iter().zip('a'..).map(file).collect()
     };

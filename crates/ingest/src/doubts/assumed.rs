@@ -20,6 +20,7 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
     let assumptions = scope.settings.assumptions.iter().map(|text| text_finding(text, Severity::Note));
     let warnings = scope.file.warnings().iter().map(|text| text_finding(text, Severity::Warning));
     let mut findings: Vec<Finding> = assumptions.chain(warnings).collect();
+    findings.extend(scope.file.notices().iter().map(|text| notice(&in_each_language(text))));
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
         let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
         let is_stated = || expected.iter().any(|of| of.contest == contest.id && of.stations.is_some());
@@ -69,6 +70,11 @@ pub(crate) fn message_finding(sentence: &Message, severity: Severity) -> Finding
         finding.with(language.code(), Value::Text(sentence.get(language).to_owned()))
     };
     Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, severity), with)
+}
+
+/// A warning that tells a fact about the outcome, and assumes nothing.
+pub(crate) fn notice(sentence: &Message) -> Finding {
+    message_finding(sentence, Severity::Warning).with("kind", Value::Text("notice".to_owned()))
 }
 
 /// Reports that the Law on Elections in force on election day was not available in full. For a maslikhat this is a

@@ -7,12 +7,12 @@ use saylau_definition::Settings;
 use saylau_parliament::calendar::{Fact, Facts, Matter, answer};
 use saylau_tally::correction::Correction;
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::finding::Finding;
 use saylau_tally::message::say;
 use saylau_tally::outcome::QuestionKind;
 use saylau_tally::text::Id;
 
-use super::assumed::message_finding;
+use super::assumed::notice;
 
 pub(crate) fn findings(settings: &Settings, corrections: &[Correction]) -> Vec<Finding> {
     let election = &settings.election;
@@ -41,10 +41,10 @@ fn too_late(runoff: &Contest, first: Date, day: Date) -> Option<Finding> {
     let term = answer(matter, &Facts::of([(Fact::VotingDay, first)])).ok()?;
     let (last, article) = (term.allowed?.last_day()?, term.citation.article.to_string());
     let warning = say!("The runoff is dated {day}, and its term ended on {last} (Law on Elections, Art. {article}).");
-    (day > last).then(|| message_finding(&warning, Severity::Warning).about(&runoff.id))
+    (day > last).then(|| notice(&warning).about(&runoff.id))
 }
 
 fn too_early(day: Date, voting: Date) -> Option<Finding> {
     let warning = say!("A decision or correction is dated {day}, before the vote of {voting}.");
-    (day < voting).then(|| message_finding(&warning, Severity::Warning))
+    (day < voting).then(|| notice(&warning))
 }

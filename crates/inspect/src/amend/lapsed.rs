@@ -17,7 +17,7 @@ use super::text::{ElectionText, name, tables, text_of};
 use crate::ask::error::TallyError;
 use crate::request::Request;
 
-/// The `[[warning]]` of `election.toml` that takes the place of a decision whose question is no longer asked.
+/// The `[[notice]]` of `election.toml` that takes the place of a decision whose question is no longer asked.
 pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {
     let contest = election.contest(&decision.contest);
     let paper = contest.and_then(|contest| contest.constituency(&decision.constituency));
@@ -36,14 +36,17 @@ pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {
             say!("The ruling of {day} for {chosen} no longer holds: the corrected figures do not raise its question.")
         }
     };
-    warning(&match paper.filter(|paper| paper.id != Id::nation()) {
-        Some(paper) => say!("Constituency {}. {ended}", paper.id),
-        None => ended,
-    })
+    entry(
+        "notice",
+        &match paper.filter(|paper| paper.id != Id::nation()) {
+            Some(paper) => say!("Constituency {}. {ended}", paper.id),
+            None => ended,
+        },
+    )
 }
 
-fn warning(text: &Message) -> String {
-    format!("\n[[warning]]\ntext = {}\n", name(|language| text.get(language).to_owned()))
+fn entry(table: &str, text: &Message) -> String {
+    format!("\n[[{table}]]\ntext = {}\n", name(|language| text.get(language).to_owned()))
 }
 
 impl Election<'_> {
@@ -99,9 +102,10 @@ impl Plan {
             } else {
                 let about = ["code", "station"].into_iter().filter_map(|key| text_of(&acceptance, key));
                 let about = about.collect::<Vec<_>>().join(", ");
-                warnings += &warning(&say!(
-                    "The corrected figures no longer have a fault that the commission had accepted ({about})."
-                ));
+                warnings += &entry(
+                    "warning",
+                    &say!("The corrected figures no longer have a fault that the commission had accepted ({about})."),
+                );
             }
         }
         text.append(&warnings).ok().map(|()| text.to_string())

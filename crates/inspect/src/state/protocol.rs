@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::table::Table;
-use saylau_reading::words::{self, Header};
-use saylau_statement::{Meaning, Role, Shape, Statement};
+use saylau_reading::words::{self, Header, Word};
+use saylau_statement::{Meaning, Role, Shape, Statement, documented};
 use saylau_tally::count::Account;
 
 use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line};
@@ -38,15 +38,25 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
         names().partition(|name| statement.meaning(name) == Some(Meaning::Listed));
     let has_answers = others.iter().any(|name| answer(name) == Some(true));
     let lines: Vec<&str> =
-        others.into_iter().filter(|name| is_protocol_line(name) || (!has_answers && is_no_vote(name))).collect();
+        others.iter().copied().filter(|name| is_protocol_line(name) || (!has_answers && is_no_vote(name))).collect();
     let has_sentences = lines.iter().any(|line| words::account(line).is_none() && !is_no_vote(line));
-    let are_votes = figures.header == Some(Header::Votes);
+    let are_votes = figures.header == Some(Header::Votes) || words::speaks_of_votes(&figures.name);
     let signs = lines.len() + usize::from(are_votes) + usize::from(listed.len() > 1);
     let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
     if signs < 2 || lines.len() == labels.distinct || (is_plain && !has_sentences) {
         return None;
     }
-    statement.propose_protocol(accounts(&lines)?);
+    // The head of a protocol may have the station and the day as such lines too, and a subheading has no figure.
+    let is_heading = |row: &usize| {
+        let label = labels.name_of(*row);
+        others.contains(&label)
+            && (documented(label).is_some_and(|role| role.is_place() || role == Role::Time)
+                || Word::Poll.heads(label)
+                || Word::Constituency.heads(label)
+                || (figures.text(*row).is_empty() && label.ends_with(':') && words::speaks_of_votes(label)))
+    };
+    let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
+    statement.propose_protocol(accounts(&lines)?.into_iter().chain(headings).collect());
     statement.propose(labels.at, Role::Choice);
     statement.propose(figures.at, Role::Votes);
     beside.iter().for_each(|column| statement.propose(column.at, Role::Beside));
@@ -69,10 +79,13 @@ fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
         let mut account = match headers::read(line) {
             Some(Says::Part(_)) => return None,
             _ if is_no_vote(line) => Some(Account::Blank),
-            _ if has(line, "of-which") || has(line, "way") => None,
+
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),
         };
+        let is_part = has(line, "of-which") || has(line, "way");
         match all.values_mut().find(|other| **other == account) {
+            None if matches!(account, Some(Account::Invalid | Account::Valid | Account::Blank)) => {}
+            _ if is_part => account = None,
             Some(other @ Some(Account::InBoxes)) => *other = None,
             None | Some(Some(Account::Invalid | Account::Blank)) => {}
             Some(_) => account = None,

@@ -20,6 +20,8 @@ pub(crate) const AGAINST_ALL: &str = "Against all";
 
 /// Headers longer than this make poor identifiers.
 const LONGEST_ID: usize = 40;
+/// A cell with more bytes is no line of a protocol, and is not searched for its words.
+const LONGEST_LINE: usize = 600;
 
 /// The special role that an option's name implies: `write-in`, `against-all`, `yes` or `no`.
 pub(crate) fn role(name: &str) -> Option<&'static str> {
@@ -30,7 +32,7 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
     };
     // `Number of votes cast against`.
     let counts_answer = || {
-        let said = Some(words::norm(name)).filter(|said| {
+        let said = (name.len() <= LONGEST_LINE).then(|| words::norm(name)).filter(|said| {
             said.contains(' ') && said.split(' ').any(|word| Word::Yes.has(word) || Word::No.has(word))
         })?;
         let is_filler = |word: &&str| has(word, "of-lines") || Word::Number.has(word);
@@ -97,7 +99,7 @@ pub(crate) fn is_account_name(name: &str) -> bool {
 
 /// Whether a line of totals has a word that ballots have in place of a vote, and that no protocol has for more.
 pub(crate) fn is_no_vote(name: &str) -> bool {
-    !name.is_empty()
+    (1..=LONGEST_LINE).contains(&name.len())
         && words::account(name).is_none()
         && (Spoilt::from_cell(name) == Some(Spoilt::Blank) || is_abstention(name))
         && role(name).is_none()
@@ -126,13 +128,15 @@ pub(crate) fn is_protocol_line(label: &str) -> bool {
     let label = label.trim_start_matches(|sign: char| !sign.is_alphabetic());
     let is_sentence = || {
         label.split_once(' ').is_some_and(|(first, rest)| {
-            let begins_so =
-                counts(words::account(first)) || words::hints_at_account(label) || Word::Remark.begins(label);
+            let begins_so = counts(words::account(first))
+                || is_mostly_known(label)
+                || words::hints_at_account(label)
+                || Word::Remark.begins(label);
             !rest.contains(char::is_uppercase)
                 && !rest.contains(['»', '"', '”'])
                 && (counts(words::header_account(label))
                     || (begins_so && is_account(label) && !words::names_choice(label)))
         })
     };
-    role(label).is_none() && (counts(words::account(label)) || is_sentence())
+    label.len() <= LONGEST_LINE && role(label).is_none() && (counts(words::account(label)) || is_sentence())
 }

@@ -317,6 +317,19 @@ impl<'g> RowClassifier<'g> {
                 && (head.iter().any(|&header| same(header))
                     || (head.is_empty() && !numeric.is_empty() && heads_votes()))
         };
+        // A single cell above a repeated header is the title of that table, however narrow the table is.
+        let is_above_head = |row: usize| {
+            self.filled[row] == 1
+                && !head.is_empty()
+                && head[0] > 0
+                && (row + 1..grid.rows()).find(|next| self.filled[*next] > 0).is_some_and(is_head)
+        };
+        let short = self.others.extract_if(.., |(line, class)| {
+            *class == Class::SetAside(Aside::Cells) && is_above_head(grid.row_in(*line))
+        });
+        for row in short.map(|(line, _)| grid.row_in(line)) {
+            body.insert(body.partition_point(|other| *other < row), row);
+        }
         let notes = self.others.iter().filter(|(_, class)| *class == Class::Note);
         let mut title = notes
             .fold(String::new(), |above, (line, _)| titled(&above, &first_cell(grid, grid.row_in(*line), self.width)));
@@ -326,7 +339,7 @@ impl<'g> RowClassifier<'g> {
         // A sheet may have empty columns as a margin.
         let first = grid.stores.iter().position(|store| store.texts.len() > 1).unwrap_or(0);
         let is_title = |row: usize| {
-            self.filled[row] == 1 && (self.width > 2 || headed || introduces_lines(grid.stores[first].text(row))) && (grid.stores[first].code(row) > 0 || introduces_lines(&first_cell(grid, row, self.width)) || numeric.is_empty())
+            self.filled[row] == 1 && (self.width > 2 || headed || is_above_head(row) || introduces_lines(grid.stores[first].text(row))) && (grid.stores[first].code(row) > 0 || introduces_lines(&first_cell(grid, row, self.width)) || numeric.is_empty())
     // A lone mark is a ballot.
     && !is_mark(&first_cell(grid, row, self.width))
     // A lone number is a station without figures.

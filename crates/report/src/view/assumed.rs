@@ -24,13 +24,10 @@ const CONDITIONS: [&str; 2] = ["This outcome holds if ", "These outcomes hold if
 /// What the English text says where invalid ballots are not stated.
 const NO_INVALID: &str = "no invalid ballots, so none are counted";
 
-/// Parts of the English text of a warning that tells a fact about the outcome, and assumes nothing.
-const FACTS: [&str; 4] =
-    [" no longer holds: ", " withdrew after the vote", ", and its term ended on ", ", before the vote of "];
-
+/// Whether a warning tells a fact about the outcome, and assumes nothing.
 fn is_fact(finding: &Finding) -> bool {
-    let Some(Value::Text(text)) = finding.values.get(Language::English.code()) else { return false };
-    finding.code == Code::ReadingAssumed && FACTS.iter().any(|part| text.contains(part))
+    finding.code == Code::ReadingAssumed
+        && matches!(finding.values.get("kind"), Some(Value::Text(kind)) if kind == "notice")
 }
 
 /// Whether a finding of this code is told in full wherever a result is shown, and needs no place in a list of findings.

@@ -60,8 +60,9 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
     if let Some([one, other]) =
         disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies)
     {
+        let what = if contest.in_constituencies { say!("What tells them apart?") } else { say!("What is elected?") };
         let question = say!(
-            "some stations choose among {one}, others among {other}, so these are different ballot papers. What tells them apart?"
+            "some stations choose among {one}, others among {other}, so these are different ballot papers. {what}"
         );
         return Err(asking.ask(question, offered()));
     }

@@ -69,6 +69,8 @@ pub(crate) struct Names<'n> {
     pub is_about_one: bool,
     /// Whether each name is a single cell, so that `--same` can refer to it.
     pub are_cells: bool,
+    /// Whether lines of a protocol stand among the names.
+    pub is_protocol: bool,
 }
 
 /// Why a name is suspect, and which may be meant.
@@ -107,6 +109,7 @@ impl<'n> Names<'n> {
             coded: BTreeSet::new(),
             is_about_one: false,
             are_cells: true,
+            is_protocol: false,
         }
     }
 
@@ -169,7 +172,11 @@ impl<'n> Names<'n> {
                 "Under --rule plurality, votes against all stop nobody. If they should, use --rule majority."
             )));
         }
-        let at = if is_account_name(name) && !abbreviates(name, "spoilt") { 0 } else { ways.len() };
+        let at = if (is_account_name(name) || (self.is_protocol && may_stand)) && !abbreviates(name, "spoilt") {
+            0
+        } else {
+            ways.len()
+        };
         ways.splice(at..at, self.rows.leave_out(name));
         let question = match self.origin {
             Origin::Totals => say!("What is “{name}”? It has {} {0|vote|votes}, and {why}.", self.total(name)),

@@ -1,7 +1,7 @@
 //! Finds names that may be nobody's: by their words, or because they are unlike the others.
 
 use saylau_columns::cell::is_spreadsheet_error;
-use saylau_columns::words::Word;
+use saylau_columns::words::{Word, account, has_total, hints_at_account};
 use saylau_tally::message::{Message, say};
 
 use super::{Doubt, Names, Origin};
@@ -34,7 +34,7 @@ impl Names<'_> {
             Some("yes" | "no") if is_barred || (elects() && wins()) => {
                 (say!("it is an answer, and no name"), is_lenient)
             }
-            _ if Word::Rest.is(name) && (is_barred || wins()) => {
+            _ if choices.decides() && Word::Rest.is(name) && (is_barred || wins()) => {
                 (say!("it stands for several, and none of them is named"), !is_barred && !in_totals)
             }
             Some(_) => return None,
@@ -52,10 +52,26 @@ impl Names<'_> {
             None if in_totals && is_account_name(name) => {
                 (say!("it sounds like a line of the protocol"), !choices.decides() || !self.depends_on_figures_of(name))
             }
+            None if self.is_protocol && self.is_sentence(name) && self.depends_on_figures_of(name) => {
+                (say!("it sounds like a line of the protocol"), false)
+            }
             None if in_totals => return None,
             None => (self.unlike_the_others(name)?, is_lenient),
         };
         Some(Doubt { name, why, meant: None, is_slight })
+    }
+
+    /// Whether a label has words for voters or for a total, or is written unlike the names of people beside it.
+    fn is_sentence(&self, label: &str) -> bool {
+        let has_capitals = |name: &str| {
+            name.split(' ')
+                .filter(|word| word.chars().count() > "van".len())
+                .all(|word| !word.starts_with(char::is_lowercase))
+        };
+        hints_at_account(label)
+            || has_total(label)
+            || account(label).is_some()
+            || (!self.law.are_lists && !has_capitals(label) && self.rivals(label).any(has_capitals))
     }
 
     fn rivals(&self, name: &str) -> impl Iterator<Item = &str> {

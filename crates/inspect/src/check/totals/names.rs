@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_reading::words::{self, Header};
 use saylau_sheets::alike::fold;
+use saylau_statement::Statement;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
@@ -17,7 +18,7 @@ use crate::request::{Purpose, Request};
 use crate::state::columns::column_word;
 use crate::state::headers::sole_candidate;
 use crate::words::answer;
-use crate::words::choices::is_account_name;
+use crate::words::choices::{abstains, is_account_name};
 use crate::words::near::{folded_words, may_be_same_name, near_names};
 
 impl Rows for Paper<'_> {
@@ -52,6 +53,7 @@ impl Paper<'_> {
         let (mut names, first) =
             (Names::new(self.file(), vec![figures], Origin::Totals, self, self.law), self.places[0].taken);
         names.is_about_one = first.is_wide() && sole_candidate(first.table).is_some();
+        names.is_protocol = first.open.statement.as_ref().is_some_and(Statement::is_protocol);
         names.are_cells = self.has_plain_names();
         names
     }
@@ -75,21 +77,24 @@ pub(super) fn check(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     check_other_files(papers, request, ledger);
 }
 
-/// Asks which of two unknown words is the yes, where a question is to be decided.
+/// Asks which of two words is the yes, where a question is to be decided.
 fn check_answers(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let [one, other] = paper.names[..] else { return };
     let is_unknown = |name: &str| answer(name).is_none() && !request.hints.explains(name);
     if request.choices.answers()
         && matches!(request.purpose, Purpose::Outcome | Purpose::Result)
-        && is_unknown(one)
-        && is_unknown(other)
+        && (is_unknown(one) || is_unknown(other))
+        && ![one, other].into_iter().any(abstains)
     {
-        let ways = [(one, other), (other, one)].map(|(yes, no)| {
-            Answer::new(
-                [Argument::same(yes, "Yes"), Argument::same(no, "No")],
-                say!("“{yes}” is for, and “{no}” against"),
-            )
-        });
+        let ways = [(one, other), (other, one)]
+            .into_iter()
+            .filter(|(yes, no)| answer(yes) != Some(false) && answer(no) != Some(true))
+            .map(|(yes, no)| {
+                Answer::new(
+                    [Argument::same(yes, "Yes"), Argument::same(no, "No")],
+                    say!("“{yes}” is for, and “{no}” against"),
+                )
+            });
         ledger.ask(&paper.file(), say!("Which answer means yes?"), ways);
     }
 }

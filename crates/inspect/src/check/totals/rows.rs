@@ -188,7 +188,9 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
         let (file, line) = table.place(table.lines[row]);
         format!("{}:{line}", open.files[file].name)
     });
-    ledger.remark(sanitized(&say!("{one} is counted, and not {other}, which has other figures for the same place")));
+    ledger.remark(sanitized(&say!(
+        "the row in {one} is counted, and not {other}, which has other figures for the same place"
+    )));
     for (row, place) in [(first, one), (second, other)] {
         let is_own = |column: &&Column| {
             !is_address(column.text(row))

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::{Aside, Class};
-use saylau_reading::{Reading, Table};
+use saylau_reading::{Reading, Table, words};
 use saylau_statement::compile::RowMarkers;
 use saylau_tally::count::Account;
 
@@ -66,7 +66,14 @@ pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_ta
             table.is_blank(&roles.votes, row) && !table.is_blank(&roles.choices, row)
         }
     };
-    let stays = |row: usize| counted[row] || aside[row] || lacks(row);
+    let is_heading = |row: usize| {
+        let facts = &reading.facts;
+        facts
+            .list
+            .binary_search_by_key(&row, |fact| fact.row as usize)
+            .is_ok_and(|at| facts.choices[facts.list[at].choice as usize].account == Some(words::Account::Other))
+    };
+    let stays = |row: usize| counted[row] || aside[row] || (lacks(row) && !is_heading(row));
     let mut cells = skip_markers(table, reading, |row| !stays(row) && !totals[row], stays)?;
     let headers = table.others.iter().filter(|(_, class)| *class == Class::Header).count();
     if let [head] = &table.head[..]

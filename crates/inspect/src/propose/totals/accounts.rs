@@ -350,6 +350,9 @@ pub(crate) fn unchecked_warning(accounts: &[Account]) -> Message {
 pub(crate) fn adds_up(table: &Table, reading: &Reading, accounts: &Accounts) -> bool {
     let of = |account| accounts.get(&account).map(|columns| table.at(columns));
     let parts = [table.at(&reading.roles.choices), of(Account::Invalid).unwrap_or_default()].concat();
-    let ballots = of(Account::InBoxes).or_else(|| of(Account::Issued)).filter(|_| reading.roles.votes.is_empty());
+    let ballots = [Account::InBoxes, Account::Issued, Account::Present]
+        .into_iter()
+        .find_map(of)
+        .filter(|_| reading.roles.votes.is_empty());
     ballots.is_some_and(|ballots| (0..table.rows()).all(|row| parts.sum_in(row) == ballots.sum_in(row)))
 }

@@ -68,7 +68,7 @@ impl<'t> Stated<'t> {
                     Some(Class::SetAside(Aside::Again)) => {}
                     // Its names stay on the ballot paper, or the engine would not look at their cells.
                     Some(_) => facts.list.push(Fact { figure: 0, ..fact }),
-                    None if !is_empty => facts.list.push(fact),
+                    None if !is_empty || self.is_heading(&facts.choices[choice as usize]) => facts.list.push(fact),
                     None if facts.choices[choice as usize].text.is_empty() => {}
                     None => missing = (missing.0 + 1, missing.1.or(Some((table.lines[row], columns[0].at)))),
                 }
@@ -135,6 +135,11 @@ impl<'t> Stated<'t> {
         (choices, cells)
     }
 
+    /// Whether a line of a protocol has no figure that the count uses.
+    fn is_heading(&self, name: &Name) -> bool {
+        self.statement.is_protocol() && self.statement.meaning(&name.text) == Some(Meaning::Line(None))
+    }
+
     /// The totals and the damaged rows, by row.
     fn classes(&self, roles: &Roles, rows: &Rows, keys: &Keys, choices: &[Name]) -> BTreeMap<usize, Class> {
         let (table, is_wide) = (self.table, roles.votes.is_empty());
@@ -154,6 +159,7 @@ impl<'t> Stated<'t> {
                 && 2 * own != in_report[reports.of[row] as usize]
         };
         let damage = |row: usize| match votes.iter().find(|column| is_damaged(column, row)) {
+            _ if self.is_heading(&choices[keys.names.of[row] as usize]) => None,
             Some(column) => Some(Aside::NoNumber(column.at)),
             None if !is_wide && is_nameless(row) => Some(Aside::Number(roles.choices[0])),
             None if !rows.repeated.contains(&row) => None,

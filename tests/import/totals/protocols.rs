@@ -1,0 +1,159 @@
+//! Protocols and summary tables as commissions write them.
+
+use std::fs;
+
+use super::controls::workbook;
+use super::paper::ballots;
+use super::{DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT, SENATE};
+
+const SIGNED: &str = "\nПредседатель комиссии;Жуков А.А.\nСекретарь;Ли В.П.\n";
+
+impl Election {
+    fn of_sheets(kind: &[&str], sheets: &[(&str, &str)]) -> Self {
+        let mut election = Self::of(kind, "");
+        let (names, parts): (Vec<&str>, Vec<Vec<String>>) =
+            sheets.iter().map(|(name, text)| (*name, text.lines().map(str::to_owned).collect())).unzip();
+        fs::write(election.folder.path().join("a.ods"), workbook(&parts, &names)).unwrap();
+        "a.ods".clone_into(election.arguments.last_mut().unwrap());
+        election
+    }
+
+    #[track_caller]
+    fn ends_in(&self, more: &[&str], outcome: &str, votes: &str) {
+        let result = self.certify(more);
+        assert!(
+            result.run.code == Some(0) && result.run.said().contains(outcome) && result.votes == votes,
+            "{}\n{}",
+            result.votes,
+            result.run.said()
+        );
+    }
+}
+
+#[test]
+fn the_lines_of_a_protocol_are_no_candidates_and_its_invalid_ballots_count() {
+    for head in [
+        "Показатель;Число\nОбщее число выборщиков;180\nЧисло недействительных бюллетеней;6\nЧисло голосов, поданных за каждого кандидата:;\n",
+        "Число выборщиков;180\nОбнаружено в урне;106\nиз них недействительных;6\n",
+        "Хаттама\nСайлау учаскесі;486\nСайлаушылардың жалпы саны;180\nДауыс беруге қатысқан сайлаушылар саны;106\nЖарамсыз деп танылған бюллетеньдер саны;6\n",
+        "Electors entitled to vote:;180\nSpoilt papers;6\n",
+    ] {
+        // 52 of 106 ballots are no majority.
+        Election::of(&SENATE, &format!("{head}Ash;52\nElm;30\nOak;18\n{SIGNED}")).ends_in(
+            &[],
+            "go to a runoff",
+            "Ash 52, Elm 30, Oak 18",
+        );
+    }
+}
+
+#[test]
+fn an_unknown_line_of_a_protocol_is_asked_about() {
+    let election = Election::of(
+        &MAJORITY,
+        "Line,Figure\nMembers in good standing,300\nBallots cast,106\nInvalid ballots,6\nAsh,70\nElm,30\n",
+    );
+    election.asks(&[], "--skip 'Line=Members in good standing'");
+    election.ends_in(&["--skip=Line=Members in good standing"], "Ash is elected", "Ash 70, Elm 30");
+}
+
+#[test]
+fn a_word_for_no_vote_means_the_same_in_every_shape() {
+    for word in ["blank", "none", "abstain", "no vote", "пустой", "без отметки", "бос"] {
+        for table in [
+            ballots(&[("Ash", 52), ("Elm", 30), ("Oak", 18), (word, 6)]),
+            format!("station,candidate,votes\n1,Ash,52\n1,Elm,30\n1,Oak,18\n1,{word},6\n"),
+            format!("station,Ash,Elm,Oak,{word}\n1,22,20,8,4\n2,30,10,10,2\n"),
+        ] {
+            Election::of(&PRESIDENT, &table).ends_in(&[], "go to a runoff", "Ash 52, Elm 30, Oak 18");
+        }
+    }
+    for table in
+        [&ballots(&[("Ash", 52), ("Elm", 30), ("NA", 6)]), "station,candidate,votes\n1,Ash,52\n1,Elm,30\n1,NA,6\n"]
+    {
+        let result = Election::of(&PRESIDENT, table).certify(&[]);
+        assert!(
+            result.votes == "Ash 52, Elm 30" || result.run.stderr.contains("--invalid NA"),
+            "{}",
+            result.run.said()
+        );
+    }
+}
+
+#[test]
+fn votes_for_and_against_one_candidate_are_both_counted() {
+    let table = "station,candidate,votes_for,votes_against,invalid\n1,Ash,300,190,10\n2,Ash,150,340,10\n";
+    Election::of(&MAJORITY, table).ends_in(&[], "Nobody is elected", "Against all 530, Ash 450");
+}
+
+#[test]
+fn the_rule_says_whether_a_doubt_decides() {
+    // 70 of 100 meet two thirds, and 40 of 65 do not.
+    let table = ballots(&[("Ash,cast", 40), ("Elm,cast", 25), ("Ash,held", 30), ("Elm,held", 5)])
+        .replace("choice", "choice,status");
+    Election::of(&MAJORITY, &table).finds(&[], "although “status” has");
+    Election::of(&MAJORITY, &table).asks(&["--threshold=2/3"], "the outcome depends on it");
+}
+
+#[test]
+fn merged_cells_and_stacked_tables_keep_their_constituencies() {
+    let block =
+        |number: u8, rows: &str| format!("Избирательный округ № {number};;\n№;Ф.И.О.;Подано голосов\n{rows};;\n");
+    for table in [
+        "Округ;Кандидат;Голоса\n17;Ash;60\n;Elm;30\n;Oak;5\n18;Fir;20\n;Yew;45\n".to_owned(),
+        block(17, "1;Ash;60\n2;Elm;30\n3;Oak;5\n") + &block(18, "1;Fir;20\n2;Yew;45\n") + SIGNED,
+    ] {
+        Election::of(&DEPUTIES, &table).ends_in(&[], "2 of 2", "Ash 60, Elm 30, Fir 20, Oak 5, Yew 45");
+    }
+}
+
+#[test]
+fn subtotals_may_all_have_one_label() {
+    let table = "Район;№ участка;Ash;Elm\nАксу;1;40;30\n;2;35;31\nИтого по району;;75;61\nМай;3;20;45\n;4;30;33\nИтого по району;;50;78\nВсего;;125;139\n";
+    Election::of(&PRESIDENT, table).ends_in(&[], "Elm is elected", "Ash 125, Elm 139");
+}
+
+#[test]
+fn the_number_of_a_list_does_not_hide_the_invalid_ballots() {
+    let table = "Region,List no.,Party list,Votes received\nNorth,1,Ash,300\nNorth,2,Elm,160\nNorth,3,Oak,36\nNorth,,Invalid ballots,20\nSouth,1,Ash,290\nSouth,2,Elm,179\nSouth,3,Oak,35\nSouth,,Invalid ballots,21\n";
+    // 71 of 1,041 ballots are under 7%.
+    Election::of(&LISTS, table).ends_in(&[], "Ballots 1,041", "Ash 590, Elm 339, Oak 71");
+}
+
+#[test]
+fn sheets_that_are_named_as_rounds_are_rounds() {
+    let election = Election::of_sheets(
+        &MAJORITY,
+        &[("1-тур", "candidate,votes\nAsh,48\nElm,40\nOak,12"), ("2-тур", "candidate,votes\nAsh,47\nElm,51")],
+    );
+    election.asks(&[], "--second-date");
+    election.ends_in(&["--second-date=1999-01-24"], "Elm is elected", "Ash 95, Elm 91, Oak 12");
+}
+
+#[test]
+fn a_sheet_a_file_or_either_report_of_a_station_can_be_left_out() {
+    let election = Election::of_sheets(
+        &PRESIDENT,
+        &[
+            ("North", "candidate,votes\nAsh,50\nElm,40"),
+            ("South", "candidate,votes\nAsh,30\nElm,60"),
+            ("Summary", "candidate,votes\nAsh,110\nElm,70"),
+        ],
+    );
+    election.asks(&[], "--skip sheet=Summary");
+    election.ends_in(&["--skip=sheet=Summary"], "leaves out this sheet", "Ash 80, Elm 100");
+
+    let protocol = |station: u8, ash: u8, elm: u8| {
+        format!("Polling station no. {station}\ncandidate,votes\nAsh,{ash}\nElm,{elm}\n")
+    };
+    let election = Election::of(&PRESIDENT, &protocol(1, 50, 40))
+        .and("b.csv", &protocol(2, 60, 30))
+        .and("c.csv", &protocol(2, 30, 60));
+    election.asks(&[], "--skip file=b");
+    election.ends_in(&["--skip=file=b"], "Elm is elected", "Ash 80, Elm 100");
+
+    let election = Election::of(&PRESIDENT, "station,Ash,Elm\n1,50,40\n2,60,30\n2,30,60\n");
+    election.stops(&[], "--skip Elm=30 leaves out a.csv:3");
+    election.ends_in(&["--skip=Elm=30"], "Elm is elected", "Ash 80, Elm 100");
+    election.finds(&["--accept=figure-repeated", "--reason=twice"], "a.csv:3 is counted, and not a.csv:4");
+}
