@@ -133,7 +133,7 @@ fn in_regions(
         leads.truncate(usize::try_from(needed).ok()?);
         let (steps, yes) = (Steps::on_paper(ballot, determination)?, ballot.with_role(Role::Yes).next()?);
         let comparison = |(_, vote): (i128, &RegionVote)| {
-            let comparison = steps.at_bar(&referendum::RESULT, yes, Bar::MAJORITY, adopted)?;
+            let comparison = steps.lines.in_full(&steps.at_bar(&referendum::RESULT, yes, Bar::MAJORITY, adopted)?)?;
             Some((vote.region.clone(), Decisive { change: Change::Regions, ..comparison }))
         };
         leads.into_iter().map(comparison).collect::<Option<Vec<_>>>()

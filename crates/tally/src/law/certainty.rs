@@ -135,8 +135,11 @@ fn of_constituency(
     let borne = match held_up(&ballot, determination, least_seats(case.contest, edition)) {
         None => Some(0),
         Some(held_up) => {
-            let numbers = held_up.comparisons.iter().map(|comparison| comparison.bears(&held_up.counts));
-            numbers.collect::<Result<Vec<_>, _>>().ok()?.into_iter().flatten().min()
+            let numbers = held_up.comparisons.iter().map(|comparison| {
+                let (short, counts) = held_up.lines.in_short(comparison)?;
+                short.bears(&counts).ok()
+            });
+            numbers.collect::<Option<Vec<_>>>()?.into_iter().flatten().min()
         }
     };
     let is_open = matches!(determination.outcome, Outcome::Unresolved { .. });
@@ -173,8 +176,9 @@ fn lists(ballot: &Ballot, steps: &Steps, rule: &SeatRule, voters: u64) -> Option
         };
         admitted.insert(list, standing);
     }
+    let ranges = rule.ranges(ballot, &admitted, voters);
     let of = |list: usize| {
-        let seats = Some(rule.range(ballot, &admitted, list, voters));
+        let seats = Some(ranges[&list]);
         OptionStanding { option: ballot.id(list), standing: admitted[&list], seats }
     };
     Some(lists.into_iter().map(of).collect())
@@ -183,7 +187,8 @@ fn lists(ballot: &Ballot, steps: &Steps, rule: &SeatRule, voters: u64) -> Option
 /// Whether an option surely clears a bar, or surely does not.
 fn surely(steps: &Steps, option: usize, bar: Bar, met: bool, voters: u64) -> Option<bool> {
     let citation = super::Citation::custom();
-    steps.at_bar(&citation, option, bar, met)?.holds_with(&steps.counts, voters).ok()
+    let (short, counts) = steps.lines.in_short(&steps.at_bar(&citation, option, bar, met)?)?;
+    short.holds_with(&counts, voters).ok()
 }
 
 /// Who is surely elected, who goes on, and who cannot.
@@ -191,7 +196,9 @@ fn persons(ballot: &Ballot, steps: &Steps, further: u64, of: &Determination) -> 
     let majority = steps.step("majority-reached").or_else(|| steps.step("majority-missed"));
     let bar = majority.and_then(|step| step.comparison).map(|comparison| comparison.bar);
     let nobody_yet = of.steps.iter().any(|step| step.key == "nobody-took-part");
-    let race = Race { ballot, steps, contenders: ballot.contenders(), further };
+    let mut contenders = ballot.contenders();
+    contenders.sort_by_key(|one| std::cmp::Reverse(ballot.votes_of(*one)));
+    let race = Race { ballot, steps, contenders, further };
     let standing = |one: usize| match bar {
         _ if nobody_yet => Some(Standing::Open),
         None => Some(race.by_most_votes(one)),
@@ -199,13 +206,14 @@ fn persons(ballot: &Ballot, steps: &Steps, further: u64, of: &Determination) -> 
     };
     let of =
         |option: &usize| Some(OptionStanding { option: ballot.id(*option), standing: standing(*option)?, seats: None });
-    race.contenders.iter().map(of).collect()
+    ballot.contenders().iter().map(of).collect()
 }
 
 /// Candidates whose votes are known, and how many further ballots may come.
 struct Race<'a> {
     ballot: &'a Ballot<'a>,
     steps: &'a Steps<'a>,
+    /// By their votes, the most first.
     contenders: Vec<usize>,
     further: u64,
 }
@@ -236,8 +244,8 @@ impl Race<'_> {
             return Some(if is_out { Standing::OutOfReach } else { Standing::Open });
         }
         let mut others = self.contenders.iter().filter(|other| **other != one);
-        let no_other = others.try_fold(true, |all, other| Some(all && surely(*other, false)?))?;
-        Some(if self.is_sure_of(one, 2) && no_other {
+        let mut no_other = || others.try_fold(true, |all, other| Some(all && surely(*other, false)?));
+        Some(if self.is_sure_of(one, 2) && no_other()? {
             Standing::GoesOn
         } else if self.is_out_of(one, 2) {
             Standing::OutOfReach
@@ -251,16 +259,14 @@ impl Race<'_> {
         let places = usize::try_from(places).unwrap_or(usize::MAX);
         let own = self.ballot.votes_of(one);
         let rivals = self.contenders.iter().filter(|other| **other != one);
-        let mut leads: Vec<u64> = rivals.map(|other| own.saturating_sub(self.ballot.votes_of(*other))).collect();
-        leads.sort_unstable();
-        leads.len() < places
-            || leads.iter().take(places).fold(0_u64, |sum, lead| sum.saturating_add(*lead)) > self.further
+        let leads = rivals.take(places).map(|other| own.saturating_sub(self.ballot.votes_of(*other)));
+        self.contenders.len() <= places || leads.fold(0, u64::saturating_add) > self.further
     }
 
     /// Out of all of so many places: as many have more votes than it can still reach.
     fn is_out_of(&self, one: usize, places: u64) -> bool {
         let most = self.ballot.votes_of(one).saturating_add(self.further);
-        let ahead = self.contenders.iter().filter(|other| self.ballot.votes_of(**other) > most).count();
+        let ahead = self.contenders.partition_point(|other| self.ballot.votes_of(*other) > most);
         u64::try_from(ahead).is_ok_and(|ahead| ahead >= places)
     }
 }

@@ -103,7 +103,7 @@ fn of_constituency(case: &Case, determination: &Determination, edition: &Edition
         in_constituency(&held_up, &ballot, &determination.outcome, &again)?
     };
     margins.truncate(TOLD);
-    let ballots = held_up.counts.iter().try_fold(0_u64, |sum, count| sum.checked_add(*count))?;
+    let ballots = held_up.lines.counts.iter().try_fold(0_u64, |sum, count| sum.checked_add(*count))?;
     Some(Closeness { contest: case.contest.id.clone(), constituency: constituency.id.clone(), ballots, margins })
 }
 
@@ -118,17 +118,18 @@ pub(super) fn least_seats(contest: &Contest, edition: &Edition) -> u64 {
 /// The changes of an outcome that one list of comparisons holds up. Of several changes by which one option loses a place, or clears the
 /// bar, only the closest is told.
 fn in_constituency(held_up: &HeldUp, ballot: &Ballot, was: &Outcome, again: &Again) -> Option<Vec<Margin>> {
-    let counts = &held_up.counts;
+    let counts = &held_up.lines.counts;
     let mut broken = Vec::new();
     for comparison in &held_up.comparisons {
-        if let Some(fewest) = comparison.fewest(counts).ok()? {
-            broken.push((fewest, comparison.reach(counts).ok()?, comparison));
+        let (short, counts) = held_up.lines.in_short(comparison)?;
+        if let Some(fewest) = short.fewest(&counts).ok()? {
+            broken.push((fewest.ballots, short.reach(&counts).ok()?, comparison));
         }
     }
-    broken.sort_by(|(a, of_a, _), (b, of_b, _)| a.ballots.cmp(&b.ballots).then_with(|| nearer(*of_a, *of_b)));
+    broken.sort_by(|(a, of_a, _), (b, of_b, _)| a.cmp(b).then_with(|| nearer(*of_a, *of_b)));
     let mut told = BTreeSet::new();
     let mut margins = Vec::new();
-    for (fewest, _, comparison) in broken {
+    for (.., comparison) in broken {
         let subject = match &comparison.change {
             Change::Place { from: option, .. } | Change::BelowBar { option } => (Some(option), None),
             Change::OverBar { option } => (None, Some(option)),
@@ -138,6 +139,7 @@ fn in_constituency(held_up: &HeldUp, ballot: &Ballot, was: &Outcome, again: &Aga
         if margins.len() == TOLD || !told.insert(subject) {
             continue;
         }
+        let fewest = held_up.lines.in_full(comparison)?.fewest(counts).ok()??;
         let votes = fewest.counts[..ballot.votes().len()].to_vec();
         let invalid = (counts.last().copied().unwrap_or(0), fewest.counts.last().copied().unwrap_or(0));
         let outcome = again.decided(&moved(&ballot.count, &votes, invalid), None)?;

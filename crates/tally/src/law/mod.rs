@@ -32,6 +32,7 @@ mod seat_range;
 mod senate;
 #[cfg(test)]
 mod vectors;
+mod weights;
 
 pub use assertions::{Assertion, NoAssertions, assertions};
 pub use certainty::{Certainty, OptionStanding, Standing, certainty};

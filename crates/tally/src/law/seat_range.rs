@@ -1,6 +1,7 @@
 //! Between how many seats a list surely has while ballots are missing. Never too narrow; by a quota at either end up to one seat wider than it
 //! need be, and more only where it is open who is admitted.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -26,6 +27,28 @@ const OPEN: usize = 10;
 /// The most seats for which the cheapest claims of others are looked for; beyond them nothing is said to be kept.
 const SEATS: u64 = 1000;
 
+const NONE: SeatRange = SeatRange { from: 0, to: 0 };
+
+/// Lists that may be admitted together.
+struct Together {
+    /// By their votes, the most first.
+    lists: Vec<usize>,
+    votes: i128,
+    /// The seats of those that have some so far, under largest remainders.
+    by_quota: Option<BTreeMap<usize, u64>>,
+}
+
+impl Together {
+    fn new(ballot: &Ballot, mut lists: Vec<usize>, rule: &SeatRule) -> Self {
+        let order: Vec<Option<u64>> = (0..ballot.votes().len()).map(|place| u64::try_from(place).ok()).collect();
+        let by_quota = largest_remainders(ballot.votes(), &lists, rule.seats, &order).ok().map(|given| {
+            given.lists.iter().map(|one| (one.list, one.seats())).filter(|(_, seats)| *seats > 0).collect()
+        });
+        lists.sort_by_key(|list| Reverse(ballot.votes_of(*list)));
+        Self { votes: lists.iter().map(|list| i128::from(ballot.votes_of(*list))).sum(), lists, by_quota }
+    }
+}
+
 /// How seats are given to lists.
 pub(super) struct SeatRule {
     pub(super) seats: u64,
@@ -38,68 +61,53 @@ pub(super) struct SeatRule {
 }
 
 impl SeatRule {
-    /// The seats of `list` with up to `further` ballots more.
-    pub(super) fn range(
+    /// The seats of each list with up to `further` ballots more.
+    pub(super) fn ranges(
         &self,
         ballot: &Ballot,
         admitted: &BTreeMap<usize, Standing>,
-        list: usize,
         further: u64,
-    ) -> SeatRange {
+    ) -> BTreeMap<usize, SeatRange> {
         let all = SeatRange { from: 0, to: self.seats };
         let sure: Vec<usize> =
             admitted.iter().filter(|(_, one)| **one == Standing::Certain).map(|(list, _)| *list).collect();
         let open: Vec<usize> =
             admitted.iter().filter(|(_, one)| **one == Standing::Open).map(|(list, _)| *list).collect();
-        if self.next_list && sure.len() < 2 && sure.len() + open.len() > 0 {
-            // One list alone may clear the bar, and which list is the next is open as well.
-            return all;
+        // One list alone may clear the bar, and which list is the next is open as well.
+        let may_be_next = self.next_list && sure.len() < 2 && sure.len() + open.len() > 0;
+        if may_be_next || open.len() > OPEN {
+            let range = |standing| if may_be_next || standing != Standing::OutOfReach { all } else { NONE };
+            return admitted.iter().map(|(list, standing)| (*list, range(*standing))).collect();
         }
-        if admitted[&list] == Standing::OutOfReach {
-            return SeatRange { from: 0, to: 0 };
-        }
-        if open.len() > OPEN {
-            return all;
-        }
-        let mut range: Option<SeatRange> = None;
+        let unsure = admitted.iter().filter(|(_, one)| **one != Standing::Certain);
+        let mut ranges: BTreeMap<usize, SeatRange> = unsure.map(|(list, _)| (*list, NONE)).collect();
         for chosen in 0..(1_usize << open.len()) {
             let of_open = open.iter().enumerate().filter(|(place, _)| chosen >> place & 1 == 1).map(|(_, list)| *list);
-            let together: Vec<usize> = sure.iter().copied().chain(of_open).collect();
-            let here = if together.contains(&list) {
-                self.among(ballot, &together, list, further).unwrap_or(all)
-            } else {
-                SeatRange { from: 0, to: 0 }
-            };
-            let before = range.unwrap_or(here);
-            range = Some(SeatRange { from: before.from.min(here.from), to: before.to.max(here.to) });
+            let together = Together::new(ballot, sure.iter().copied().chain(of_open).collect(), self);
+            for list in &together.lists {
+                let here = self.among(ballot, &together, *list, further).unwrap_or(all);
+                let range = ranges.entry(*list).or_insert(here);
+                *range = SeatRange { from: range.from.min(here.from), to: range.to.max(here.to) };
+            }
         }
-        range.unwrap_or(all)
+        ranges
     }
 
-    /// The same where it is known who is admitted; nothing where the numbers are too large.
-    fn among(&self, ballot: &Ballot, admitted: &[usize], list: usize, further: u64) -> Option<SeatRange> {
-        let votes: i128 = admitted.iter().map(|list| i128::from(ballot.votes_of(*list))).sum();
-        if votes == 0 {
+    /// The seats of `list` where it is known who is admitted; nothing where the numbers are too large.
+    fn among(&self, ballot: &Ballot, admitted: &Together, list: usize, further: u64) -> Option<SeatRange> {
+        if admitted.votes == 0 {
             return Some(SeatRange { from: 0, to: self.seats });
         }
         match self.method {
-            Method::LargestRemainders => self.by_quota(ballot, admitted, votes, list, further),
+            Method::LargestRemainders => self.by_quota(ballot, admitted, list, further),
             Method::DHondt => self.by_averages(ballot, admitted, Divisors::Natural, list, further),
             Method::SainteLague => self.by_averages(ballot, admitted, Divisors::Odd, list, further),
         }
     }
 
-    fn by_quota(
-        &self,
-        ballot: &Ballot,
-        admitted: &[usize],
-        votes: i128,
-        list: usize,
-        further: u64,
-    ) -> Option<SeatRange> {
-        let order: Vec<Option<u64>> = (0..ballot.votes().len()).map(|place| u64::try_from(place).ok()).collect();
-        let given = largest_remainders(ballot.votes(), admitted, self.seats, &order).ok()?;
-        let given: BTreeMap<usize, u64> = given.lists.iter().map(|one| (one.list, one.seats())).collect();
+    fn by_quota(&self, ballot: &Ballot, admitted: &Together, list: usize, further: u64) -> Option<SeatRange> {
+        let (seated, votes) = (admitted.by_quota.as_ref()?, admitted.votes);
+        let given = |list: usize| seated.get(&list).copied().unwrap_or(0);
         let (seats, more) = (i128::from(self.seats), i128::from(further));
         let of = |list: usize| i128::from(ballot.votes_of(list));
         let registered = |list: usize| ballot.constituency.options[list].registered;
@@ -113,17 +121,17 @@ impl SeatRule {
             let low = [0, -lead, seats - lead, -seats - lead].into_iter().min()?;
             Some(slack > 0 && slack.checked_add(more.checked_mul(low)?)? > 0)
         };
-        let others = || admitted.iter().copied().filter(|other| *other != list);
+        let others = || admitted.lists.iter().copied().filter(|other| *other != list);
         let all = |mut rivals: Vec<Option<bool>>| rivals.drain(..).try_fold(true, |all, one| Some(all && one?));
-        let own = given[&list];
+        let own = given(list);
         let mut keeps = own;
-        while keeps > 0 && !all(others().map(|other| sure((list, keeps), (other, given[&other] + 1))).collect())? {
+        while keeps > 0 && !all(others().map(|other| sure((list, keeps), (other, given(other) + 1))).collect())? {
             keeps -= 1;
         }
-        let winners = || others().filter(|other| given[other] > 0);
+        let winners = || seated.keys().copied().filter(|other| *other != list);
         let mut reaches = own;
         while reaches < self.seats
-            && !all(winners().map(|other| sure((other, given[&other]), (list, reaches + 1))).collect())?
+            && !all(winners().map(|other| sure((other, given(other)), (list, reaches + 1))).collect())?
         {
             reaches += 1;
         }
@@ -136,7 +144,7 @@ impl SeatRule {
     fn by_averages(
         &self,
         ballot: &Ballot,
-        admitted: &[usize],
+        admitted: &Together,
         divisors: Divisors,
         list: usize,
         further: u64,
@@ -148,8 +156,9 @@ impl SeatRule {
         if self.seats > SEATS {
             return None;
         }
-        let others: Vec<u128> =
-            admitted.iter().filter(|other| **other != list).map(|other| u128::from(ballot.votes_of(*other))).collect();
+        // The claims that compete for the seats are those of as many of the largest lists at the most.
+        let others = admitted.lists.iter().filter(|other| **other != list).take(usize::try_from(self.seats).ok()?);
+        let others: Vec<u128> = others.map(|other| u128::from(ballot.votes_of(*other))).collect();
         let (own, more) = (u128::from(ballot.votes_of(list)), u128::from(further));
         // With all further ballots: its claim to a seat must be beaten by too few of the others'.
         let is_reached = |seat: u64| {

@@ -172,14 +172,21 @@ fn numbers_of(rule: &Value, votes: &[u64], expected: &Value) -> Option<(Option<u
     let outcome = &determination.outcome;
     assert!(name(outcome).contains(&expected[0].as_str().unwrap()), "{rule} {votes:?} {expected} {outcome:?}");
     let least = rule["next"].as_array().map_or(0, |next| next[2].as_u64().unwrap());
-    let HeldUp { counts, comparisons } = held_up(&ballot, &determination, least)?;
-    assert_eq!(counts, votes);
+    let HeldUp { lines, comparisons } = held_up(&ballot, &determination, least)?;
+    assert_eq!(lines.counts, votes);
+    let (mut fewest, mut borne) = (Vec::new(), Vec::new());
     for comparison in &comparisons {
-        assert!(comparison.slack(&counts).unwrap() > 0, "{rule} {votes:?} {comparison:?}");
+        let both = [lines.in_short(comparison).unwrap(), (lines.in_full(comparison).unwrap(), votes.to_vec())];
+        let [short, full] = both.map(|(comparison, counts)| {
+            assert!(comparison.slack(&counts).unwrap() > 0, "{rule} {votes:?} {comparison:?}");
+            let fewest = comparison.fewest(&counts).unwrap().map(|fewest| fewest.ballots);
+            (fewest, comparison.bears(&counts).unwrap(), comparison.reach(&counts).unwrap())
+        });
+        assert_eq!(short, full, "{rule} {votes:?} {comparison:?}");
+        fewest.extend(short.0);
+        borne.extend(short.1);
     }
-    let fewest = comparisons.iter().filter_map(|comparison| comparison.fewest(&counts).unwrap());
-    let fewest = fewest.map(|fewest| fewest.ballots).min();
-    Some((fewest, comparisons.iter().filter_map(|comparison| comparison.bears(&counts).unwrap()).min()))
+    Some((fewest.into_iter().min(), borne.into_iter().min()))
 }
 
 #[test]
