@@ -13,6 +13,7 @@ mod going_on;
 mod law_cases;
 mod levels;
 mod made_up;
+mod many_lists;
 mod observers;
 mod plain_words;
 mod protocol;

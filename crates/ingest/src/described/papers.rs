@@ -112,7 +112,7 @@ fn papers(
 ) -> BTreeMap<Id, Vec<BallotOption>> {
     let of_nation = settings.contests[contest].constituencies == Constituencies::Nation;
     let mut papers: BTreeMap<Id, Vec<BallotOption>> = BTreeMap::new();
-    let mut seen = HashSet::new();
+    let (mut seen, mut listed) = (HashSet::new(), HashSet::new());
     for (usage, named) in own.iter().map(|&(at, place)| (uses[at].usage, &uses[at].found.named[place])) {
         let source = &settings.sources[inputs.usages[usage].source];
         let Layout::Described(description) = &source.layout else { continue };
@@ -130,8 +130,8 @@ fn papers(
         let (Ok(place), Ok(option), None) = (place, Id::new(called), Account::from_name(called)) else {
             continue;
         };
-        let paper = papers.entry(place).or_default();
-        if paper.iter().all(|other| other.id != option) {
+        if listed.insert((place.clone(), option.clone())) {
+            let paper = papers.entry(place).or_default();
             let several = description.choice.len() > 1 && called == written;
             let name = if several { called.replace('/', " ") } else { called.to_owned() };
             let (name, role) = (Text::same(name), Role::Contender);

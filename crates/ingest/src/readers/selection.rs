@@ -89,9 +89,11 @@ pub(crate) fn rows_read(uses: &[(u64, Option<&Vec<bool>>)]) -> u64 {
     let whole = uses.iter().filter(|(_, selected)| selected.is_none()).map(|(rows, _)| *rows).max();
     whole.unwrap_or_else(|| {
         let parts = || uses.iter().filter_map(|(_, selected)| *selected);
-        let rows = parts().map(Vec::len).max().unwrap_or(0);
-        let read = (0..rows).filter(|row| parts().any(|part| part.get(*row).copied().unwrap_or(false)));
-        u64::try_from(read.count()).unwrap_or(u64::MAX)
+        let mut read = vec![false; parts().map(Vec::len).max().unwrap_or(0)];
+        for part in parts() {
+            read.iter_mut().zip(part).for_each(|(read, is_own)| *read |= is_own);
+        }
+        u64::try_from(read.iter().filter(|read| **read).count()).unwrap_or(u64::MAX)
     })
 }
 

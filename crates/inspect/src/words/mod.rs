@@ -2,9 +2,11 @@
 
 pub(crate) mod choices;
 pub(crate) mod near;
+pub(crate) mod neighbours;
 pub(crate) mod times;
 pub(crate) mod wording;
 
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use rustc_hash::FxHashMap;
@@ -83,6 +85,12 @@ pub(crate) fn phrase_index(text: &str, meaning: &str) -> Option<usize> {
 pub(crate) fn abbreviates(text: &str, meaning: &str) -> bool {
     let short = text.split_once('.').map(|(short, _)| short.to_lowercase()).filter(|short| short.chars().count() > 2);
     short.is_some_and(|short| lines_of(meaning).flat_map(|line| &line.phrases).any(|phrase| phrase.starts_with(&short)))
+}
+
+/// The texts that come more than once.
+pub(crate) fn repeated<'t>(texts: impl Iterator<Item = &'t str>) -> BTreeSet<&'t str> {
+    let mut seen = BTreeSet::new();
+    texts.filter(|text| !seen.insert(*text)).collect()
 }
 
 /// The role that a header suggests for a column of ballots.

@@ -1,40 +1,11 @@
 //! Compares the spellings of names.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
 
 use crate::words::has_digit;
-
-/// The most pairs of neighbouring letters that two typos destroy.
-const MAX_LOST_PAIRS: u32 = 4;
-
-/// The pairs of neighbouring letters in a name, as sets of bits, and its digits.
-struct Sketch {
-    within_words: u128,
-    all: u128,
-    digits: String,
-}
-
-impl Sketch {
-    fn new(name: &str) -> Self {
-        let pairs = |text: &str| {
-            let letters: Vec<u32> = fold(text).chars().map(u32::from).collect();
-            letters.windows(2).fold(0, |set, pair| set | 1 << ((pair[0] * 37 + pair[1]) % 127))
-        };
-        let within_words = name.split(|letter: char| !letter.is_alphanumeric()).fold(0, |set, word| set | pairs(word));
-        Self { within_words, all: within_words | pairs(name), digits: fold(name).matches(char::is_numeric).collect() }
-    }
-
-    /// Whether one name may be a part of the other, in any order of words, or differ from it by two typos. Other
-    /// numbers tell two names apart.
-    fn may_be(&self, other: &Self) -> bool {
-        let lost = |one: &Self, other: &Self| (one.within_words & !other.all).count_ones();
-        lost(self, other).min(lost(other, self)) <= MAX_LOST_PAIRS
-            && (self.digits.is_empty() || other.digits.is_empty() || self.digits == other.digits)
-    }
-}
 
 pub(crate) fn folded_words(name: &str) -> BTreeSet<String> {
     name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
@@ -103,27 +74,4 @@ pub(crate) fn is_cut(name: &str, other: &str) -> bool {
 /// Splits `Name (text)` into the name and the text in brackets.
 pub(crate) fn in_brackets(name: &str) -> Option<(&str, &str)> {
     name.strip_suffix(')')?.rsplit_once('(').map(|(bare, inside)| (bare.trim_end(), inside))
-}
-
-/// For each name, the others that may be spellings of it.
-pub(crate) fn near_names<'n>(names: impl Iterator<Item = &'n str>) -> BTreeMap<&'n str, Vec<&'n str>> {
-    let all: Vec<(&str, Sketch)> = names.map(|name| (name, Sketch::new(name))).collect();
-    let near = |(name, own): &(&'n str, Sketch)| {
-        (*name, all.iter().filter(|(other, its)| own.may_be(its) && other != name).map(|(other, _)| *other).collect())
-    };
-    all.iter().map(near).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn no_spelling_of_a_name_is_ruled_out() {
-        let name = Sketch::new("Irina Belova");
-        for other in ["Belova Irina", "Belova I.", "Irina Belova (2)", "Irina Bel", "Iryna Belowa", "IrinaBelova"] {
-            assert!(name.may_be(&Sketch::new(other)), "{other}");
-        }
-        assert!(!name.may_be(&Sketch::new("Nurlan Dosanuly")));
-    }
 }

@@ -21,9 +21,8 @@ pub(super) enum Expected {
 /// Rows that are looked at to choose what a column follows from.
 const SAMPLE: usize = 1024;
 
-/// Figures that are expected for one choice at the most: of a table with very many columns fewer rows are looked at, so that each column
-/// takes the same time.
-const TRIALS: usize = 1 << 18;
+/// A column may follow from so many of the first columns, which hold the accounts, and from as many just before it.
+const TRIED: usize = 32;
 
 /// Numbers up to which a product of two is exact in a browser.
 const EXACT: i64 = 1 << 26;
@@ -58,10 +57,11 @@ impl Columns {
 
     /// The way that leaves the fewest bits to write, and of several the first.
     fn cheapest(&self, figures: &[i64], small: bool) -> Expected {
-        let columns = 0..self.0.len();
+        let first = self.0.len().min(TRIED);
+        let columns = (0..first).chain(self.0.len().saturating_sub(TRIED).max(first)..self.0.len());
         let like = columns.clone().filter(|of| small && self.0[*of].small).map(Expected::Like);
         let ways = columns.map(Expected::Rest).chain(like);
-        let rows = figures.len().min(SAMPLE).min(TRIALS / (2 * self.0.len() + 1));
+        let rows = figures.len().min(SAMPLE);
         let (mut least, mut cheapest) = (u64::MAX, Expected::Step);
         for way in std::iter::once(Expected::Step).chain(ways) {
             let mut bits = 0;

@@ -145,8 +145,8 @@ impl<'a> Steps<'a> {
     fn ahead(&self, citation: &'a Citation, places: &[Id]) -> Option<Vec<Weighed<'a>>> {
         let contenders = self.ballot.contenders();
         let places: Vec<usize> = places.iter().filter_map(|id| self.places.get(id).copied()).collect();
-        let placed: BTreeSet<&usize> = places.iter().collect();
-        let others = || contenders.iter().filter(|option| !placed.contains(option));
+        let holders: BTreeSet<&usize> = places.iter().collect();
+        let others = || contenders.iter().filter(|option| !holders.contains(option));
         let pairs = places.iter().flat_map(|from| others().map(move |to| (*from, *to)));
         pairs
             .map(|(from, to)| {

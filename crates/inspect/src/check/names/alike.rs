@@ -1,6 +1,6 @@
 //! Finds names that may be spellings of another.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::distance;
@@ -12,7 +12,7 @@ use crate::words::choices::role;
 use crate::words::near::{
     differ_by_initials, differ_by_label, folded_words, in_brackets, is_cut, is_one_slip, may_be_same_name,
 };
-use crate::words::{has_digit, match_key};
+use crate::words::{answer, has_digit, match_key};
 
 /// Names of up to this many characters are too short for one edit, or a missing word, to suggest a typo.
 const SHORT_NAME: usize = 3;
@@ -30,10 +30,24 @@ const STRAY_RARITY: u64 = 3;
 const LONE_RARITY: u64 = 10;
 
 impl Names<'_> {
+    /// The names that end in brackets, by the key of what stands before those.
+    pub(super) fn bracketed(&self) -> BTreeMap<String, Vec<&str>> {
+        let mut all: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (name, (bare, _)) in self.votes.keys().filter_map(|name| Some((*name, in_brackets(name)?))) {
+            all.entry(match_key(bare)).or_default().push(name);
+        }
+        all
+    }
+
     /// On ranked ballots, suspects `name` of being a variant of another: it resembles a first
     /// preference but occurs only at later ranks, or the other adds something in brackets. Counted separately, one
     /// would miss the other's transfers.
-    pub(super) fn variant<'d>(&'d self, name: &'d str, near: &[&'d str]) -> Option<Doubt<'d>> {
+    pub(super) fn variant<'d>(
+        &'d self,
+        name: &'d str,
+        near: &[&'d str],
+        bracketed: &BTreeMap<String, Vec<&'d str>>,
+    ) -> Option<Doubt<'d>> {
         let (firsts, own) = (self.firsts.as_ref()?, folded_words(name));
         let is_like = |other: &&str| {
             let theirs = folded_words(other);
@@ -46,15 +60,8 @@ impl Names<'_> {
         };
         let is_later = !firsts.contains(name) && self.total(name) > 1;
         let later = near.iter().copied().filter(|_| is_later).find(is_like);
-        let is_bracketed =
-            |other: &&str| in_brackets(other).is_some_and(|(bare, _)| match_key(bare) == match_key(name));
-        let meant = self
-            .votes
-            .keys()
-            .copied()
-            .filter(is_bracketed)
-            .chain(later)
-            .find(|other| self.stand_together(name, other))?;
+        let longer = bracketed.get(&match_key(name)).into_iter().flatten().copied();
+        let meant = longer.chain(later).find(|other| self.stand_together(name, other))?;
         Some(Doubt { name, why: say!("it is nearly “{meant}”"), meant: Some(meant), is_slight: false })
     }
 
@@ -158,8 +165,12 @@ impl Names<'_> {
                             || (!self.law.are_lists && differ_by_initials(name, meant)))
                         && !differ_by_label(name, meant)
                 };
-                let tips_the_scale =
-                    || paper.names.iter().filter(|other| votes(other) >= contending).any(|other| decides(&other));
+                let tips_the_scale = || {
+                    // The law treats rivals with equal votes alike.
+                    let mut tried = BTreeSet::new();
+                    let mut rivals = paper.names.iter().filter(|other| votes(other) >= contending);
+                    rivals.any(|other| tried.insert((votes(other), role(other), answer(other))) && decides(&other))
+                };
                 if let Some(meant) = near[name].iter().filter(is_slip).find(decides) {
                     ledger.warn(counted_apart(name, &say!("it is nearly “{meant}”")));
                 } else if votes(name) == 1 && role(name).is_none() && *one_decides.get_or_insert_with(tips_the_scale) {

@@ -14,7 +14,8 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{AGAINST_ALL, is_account_name, role};
-use crate::words::near::{meant_by, near_names};
+use crate::words::near::meant_by;
+use crate::words::neighbours::near_names;
 use crate::words::wording::{joined, sanitized};
 use crate::words::{abbreviates, answer};
 
@@ -119,8 +120,9 @@ impl<'n> Names<'n> {
         let open = near.iter().filter(|(name, _)| {
             !self.is_confirmed(name) && (self.origin != Origin::Form || role(name) != Some("write-in"))
         });
+        let (usual, bracketed) = (self.usual(), self.bracketed());
         let doubts = open.filter_map(|(name, near)| {
-            self.variant(name, near).or_else(|| self.typo(name, near)).or_else(|| self.oddity(name))
+            self.variant(name, near, &bracketed).or_else(|| self.typo(name, near)).or_else(|| self.oddity(name, &usual))
         });
         let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| doubt.is_slight);
         slight.sort_by_key(|doubt| doubt.meant.is_none());

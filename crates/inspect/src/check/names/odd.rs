@@ -13,8 +13,44 @@ use crate::words::{self, abbreviates};
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.
 const WIDESPREAD_ONE_IN: usize = 4;
 
+/// How many names have a trait, and their votes.
+#[derive(Clone, Copy)]
+struct Having {
+    names: usize,
+    votes: u64,
+}
+
+/// What the names of a contest are like. A name is compared with them only for a trait that it lacks.
+pub(super) struct Usual {
+    capitals: Having,
+    one_constituency: Having,
+    most_have_letters: bool,
+    single_words: usize,
+}
+
+fn has_capital(name: &str) -> bool {
+    name.contains(char::is_uppercase)
+}
+
+fn has_letters(name: &str) -> bool {
+    name.contains(char::is_alphabetic)
+}
+
+fn is_one_word(name: &str) -> bool {
+    name.split_whitespace().count() == 1
+}
+
 impl Names<'_> {
-    pub(super) fn oddity<'d>(&self, name: &'d str) -> Option<Doubt<'d>> {
+    pub(super) fn usual(&self) -> Usual {
+        Usual {
+            capitals: self.having(has_capital),
+            one_constituency: self.having(|name| self.votes[name].len() == 1),
+            most_have_letters: self.having(has_letters).votes > sum(self.votes.keys().map(|name| self.total(name))) / 2,
+            single_words: self.having(is_one_word).names,
+        }
+    }
+
+    pub(super) fn oddity<'d>(&self, name: &'d str, usual: &Usual) -> Option<Doubt<'d>> {
         let (choices, in_totals) = (self.choices(), self.origin == Origin::Totals);
         let (is_by_law, is_lenient) = (choices.kind != DraftKind::Custom, self.is_lenient());
         // The law has no such line on a ballot, but a table may sum up small candidates under one.
@@ -45,7 +81,7 @@ impl Names<'_> {
             }
             None if name == "NA"
                 && !self.law.are_lists
-                && self.most_are(name, &|other| other.contains(char::is_lowercase)) =>
+                && self.most_are(name, self.having(|other| other.contains(char::is_lowercase))) =>
             {
                 (say!("programs write it for an empty cell"), is_lenient || !choices.decides())
             }
@@ -56,7 +92,7 @@ impl Names<'_> {
                 (say!("it sounds like a line of the protocol"), false)
             }
             None if in_totals => return None,
-            None => (self.unlike_the_others(name)?, is_lenient),
+            None => (self.unlike_the_others(name, usual)?, is_lenient),
         };
         Some(Doubt { name, why, meant: None, is_slight })
     }
@@ -71,44 +107,38 @@ impl Names<'_> {
         hints_at_account(label)
             || has_total(label)
             || account(label).is_some()
-            || (!self.law.are_lists && !has_capitals(label) && self.rivals(label).any(has_capitals))
+            || (!self.law.are_lists && !has_capitals(label) && self.people.iter().copied().any(has_capitals))
     }
 
-    fn rivals(&self, name: &str) -> impl Iterator<Item = &str> {
-        self.people.iter().copied().filter(move |other| *other != name)
+    fn having(&self, fits: impl Fn(&str) -> bool) -> Having {
+        let votes: Vec<u64> = self.people.iter().filter(|name| fits(name)).map(|name| self.total(name)).collect();
+        Having { names: votes.len(), votes: sum(votes) }
     }
 
-    /// Whether most rivals of a name fit, and together have more votes than it.
-    fn most_are(&self, name: &str, fits: &dyn Fn(&str) -> bool) -> bool {
-        let (fitting, others): (Vec<_>, Vec<_>) = self.rivals(name).partition(|other| fits(other));
-        fitting.len() > others.len() && sum(fitting.iter().map(|other| self.total(other))) > self.total(name)
+    /// Whether these are most of the rivals of a name, and together have more votes than it.
+    fn most_are(&self, name: &str, rivals: Having) -> bool {
+        2 * rivals.names >= self.people.len() && rivals.votes > self.total(name)
     }
 
-    fn unlike_the_others(&self, name: &str) -> Option<Message> {
+    fn unlike_the_others(&self, name: &str, usual: &Usual) -> Option<Message> {
         let is_by_law = self.choices().kind != DraftKind::Custom;
-        let has_capital = |name: &str| name.contains(char::is_uppercase);
-        let has_letters = |name: &&str| name.contains(char::is_alphabetic);
-        let is_one_word = |name: &str| name.split_whitespace().count() == 1;
         let (places, all) = (self.votes[name].len(), self.papers.len());
         let is_everywhere = places > 2.max(all / WIDESPREAD_ONE_IN) || (places == all && all > 1);
-        let most_have_letters = || {
-            let votes = sum(self.rivals(name).filter(has_letters).map(|other| self.total(other)));
-            votes > 0 && votes > sum(self.votes.keys().map(|other| self.total(other))) / 2
-        };
-        Some(if name.chars().all(|letter| letter == 'X') && self.most_are(name, &|other| other.chars().count() > 2) {
+        let long = || self.having(|other| other != name && other.chars().count() > 2);
+        Some(if name.chars().all(|letter| letter == 'X') && self.most_are(name, long()) {
             say!("it looks like a cell that is blacked out")
-        } else if !has_letters(&name) && most_have_letters() {
+        } else if !has_letters(name) && usual.most_have_letters {
             say!("it has no letters, unlike the other names")
-        } else if name.contains(char::is_lowercase) && !has_capital(name) && self.most_are(name, &has_capital) {
+        } else if name.contains(char::is_lowercase) && !has_capital(name) && self.most_are(name, usual.capitals) {
             say!("it has no capital letter, unlike the other names")
-        } else if is_by_law && is_everywhere && self.most_are(name, &|other| self.votes[other].len() == 1) {
+        } else if is_by_law && is_everywhere && self.most_are(name, usual.one_constituency) {
             say!("it is found in several constituencies, unlike the other names")
         } else if is_by_law
             && !self.law.are_lists
             && !self.coded.contains(name)
             && is_one_word(name)
             && self.people.len() > 2
-            && !self.rivals(name).any(is_one_word)
+            && usual.single_words == 1
         {
             say!("it is a single word, unlike the other names")
         } else {

@@ -19,7 +19,8 @@ use crate::state::columns::column_word;
 use crate::state::headers::sole_candidate;
 use crate::words::answer;
 use crate::words::choices::{abstains, is_account_name};
-use crate::words::near::{folded_words, may_be_same_name, near_names};
+use crate::words::near::{folded_words, may_be_same_name};
+use crate::words::neighbours::near_names;
 
 impl Rows for Paper<'_> {
     fn never_meet(&self, one: &str, other: &str) -> bool {

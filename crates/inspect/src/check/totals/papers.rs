@@ -54,6 +54,12 @@ impl<'p> Paper<'p> {
             let district = taken.district().filter(|_| choices.kind.in_constituencies());
             let district = district.map(|position| &taken.table.columns[position - 1]);
             let contests: FxHashMap<u32, _> = taken.contests().map(|contest| (contest.number, contest)).collect();
+            let options: FxHashMap<_, _> = taken
+                .contests()
+                .flat_map(|contest| {
+                    contest.options.iter().map(move |(choice, name, _)| ((contest.number, *choice), name))
+                })
+                .collect();
             let (mut papers, mut places, mut names) =
                 (FxHashMap::default(), FxHashMap::default(), FxHashMap::default());
             for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
@@ -77,7 +83,7 @@ impl<'p> Paper<'p> {
                 });
                 for fact in run {
                     let name = *names.entry((at, fact.choice)).or_insert_with(|| {
-                        let (_, name, _) = contest.options.iter().find(|(choice, ..)| *choice == fact.choice)?;
+                        let name = *options.get(&(contest.number, fact.choice))?;
                         Some(
                             *by_name
                                 .entry((at, if is_one { words::key(name) } else { name.clone() }))

@@ -317,16 +317,18 @@ fn columns_of_choices(table: &Table, reading: &Reading) -> Option<ChoiceColumns>
     let names: Vec<&str> =
         standing.iter().map(|choice| reading.facts.choices[*choice as usize].text.as_str()).collect();
     let (mut ids, mut options) = (BTreeMap::new(), Vec::new());
-    for (name, option) in names.iter().zip(from_headers(&names)) {
-        let columns = table.at(&reading.roles.choices).into_iter();
+    let mut columns: BTreeMap<&str, Vec<usize>> = names.iter().map(|name| (*name, Vec::new())).collect();
+    for column in table.at(&reading.roles.choices) {
         // Namesakes are told apart by their positions.
-        let has_name = |column: &&saylau_reading::column::Column| {
-            let numbered = format!("{} ({})", column.name, column.at + 1);
-            *name == if names.contains(&numbered.as_str()) { &numbered } else { &column.name }
-        };
-        let columns: Vec<usize> = columns.filter(has_name).map(|column| column.at + 1).collect();
+        let numbered = format!("{} ({})", column.name, column.at + 1);
+        let name = if columns.contains_key(numbered.as_str()) { &numbered } else { &column.name };
+        if let Some(own) = columns.get_mut(name.as_str()) {
+            own.push(column.at + 1);
+        }
+    }
+    for (name, option) in names.iter().zip(from_headers(&names)) {
         ids.insert((*name).to_owned(), option.id.clone());
-        options.push((option.id, Some(columns).filter(|columns| !columns.is_empty())?));
+        options.push((option.id, columns.get(name).filter(|columns| !columns.is_empty())?.clone()));
     }
     Some((ids, options))
 }
@@ -416,6 +418,7 @@ pub(crate) fn headers(open: &OpenTable) -> BTreeMap<usize, String> {
             && !name.starts_with(|first: char| first.is_ascii_digit() || first == '-')
             && written.as_ref().is_none_or(|(_, row)| row.cells.get(at - 1).is_some_and(|cell| cell == name))
     };
-    let once = |name: &str| head.iter().filter(|other| *other == name).count() == 1;
+    let twice = crate::words::repeated(head.iter().map(String::as_str));
+    let once = |name: &str| !twice.contains(name);
     (1..).zip(head).filter(|(at, name)| plain(*at, name) && once(name)).map(|(at, name)| (at, name.clone())).collect()
 }

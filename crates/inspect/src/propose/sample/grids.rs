@@ -162,7 +162,9 @@ impl Grid {
     /// last rank is always allowed, since some sites give it to all unranked candidates.
     pub(super) fn ranked_percent(&self) -> usize {
         let is_ranked = |row: &&Vec<u64>| {
-            let better = |rank: u64| row.iter().filter(|other| (1..rank).contains(*other)).count() as u64;
+            let mut ranks: Vec<u64> = row.iter().copied().filter(|rank| *rank > 0).collect();
+            ranks.sort_unstable();
+            let better = |rank: u64| ranks.partition_point(|other| *other < rank) as u64;
             row.contains(&1) && row.iter().all(|rank| *rank <= better(*rank) + 1 || *rank == self.width)
         };
         let marked = || self.rows.iter().filter(|row| row.iter().any(|rank| *rank > 0));
@@ -219,18 +221,22 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
     question.from_zero = question.holds == Holds::Ranks
         && hints.same.iter().all(|(spelling, _)| spelling != "0")
         && 100 * marked().filter(|row| times(row, "0") == 1).count() >= FROM_ZERO_PERCENT * marked().count().max(1);
-    for (column, &cell) in columns.iter().flat_map(|column| column.values.keys().map(move |cell| (column, cell))) {
+    let cells = || columns.iter().flat_map(|column| column.values.keys().map(move |cell| (column, *cell)));
+    let distinct: BTreeSet<&str> = cells().map(|(_, cell)| cell).collect();
+    let is_spoilt =
+        |cell: &str| hints.invalid.iter().any(|word| word == cell) || Spoilt::from_cell(cell) == Some(Spoilt::Invalid);
+    let spoilt: BTreeSet<&str> = distinct.iter().copied().filter(|cell| is_spoilt(cell)).collect();
+    let no_ranks: BTreeSet<&str> = distinct.into_iter().filter(|cell| is_no_rank(cell)).collect();
+    for (column, cell) in cells() {
         let said = hints.same.iter().find(|(spelling, _)| spelling == cell).map_or(cell, |(_, meant)| meant);
         match Cell::parse(said, column.candidate()) {
             _ if cell == "0" && said == cell => {}
-            _ if hints.invalid.iter().any(|word| word == cell) || Spoilt::from_cell(cell) == Some(Spoilt::Invalid) => {
-                invalid.extend([cell]);
-            }
+            _ if spoilt.contains(cell) => invalid.extend([cell]),
             Some(Cell::Nothing) => blank.extend([cell]),
             // Among points, `-1` may be a point against the candidate.
             None if question.holds == Holds::Scores && is_negative(said) => {}
             None if question.holds != Holds::Marks && is_placeholder(said) => blank.extend([cell]),
-            None | Some(Cell::Mark) if said == cell && is_no_rank(cell) => blank.extend([cell]),
+            None | Some(Cell::Mark) if said == cell && no_ranks.contains(cell) => blank.extend([cell]),
             Some(said) if said.number().to_string() != cell => {
                 question.same.extend([(cell.to_owned(), said.number().to_string())]);
             }

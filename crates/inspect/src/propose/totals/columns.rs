@@ -1,6 +1,6 @@
 //! Gives roles to the columns that a statement leaves open, and says which columns make a place and a contest.
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
@@ -14,7 +14,7 @@ use saylau_tally::count::Account;
 
 use super::Stated;
 use crate::state::statement::may_split_figures;
-use crate::words::suggested_role;
+use crate::words::{repeated, suggested_role};
 
 /// Numbers that count up or repeat may be codes if they have this many digits, and [`CODE_FACTOR`] times all votes.
 const MIN_CODE_DIGITS: usize = 5;
@@ -77,8 +77,8 @@ impl<'t> Stated<'t> {
         }
         let is_place = |at: &usize| self.statement.role(*at).is_some_and(Role::is_place);
         let place = self.open_columns().last().and_then(|last| (0..last.at).rfind(is_place));
-        let is_once =
-            |column: &Column| self.table.columns.iter().filter(|other| other.name == column.name).count() == 1;
+        let twice = repeated(self.table.columns.iter().map(|column| column.name.as_str()));
+        let is_once = |column: &Column| !twice.contains(column.name.as_str());
         let fits =
             |column: &&Column| Some(column.at) > place && is_name(column) && is_once(column) && holds_counts(column);
         let named: Vec<&Column> = self.open_columns().filter(fits).collect();
@@ -98,8 +98,12 @@ impl<'t> Stated<'t> {
     pub(super) fn has_open_columns(&self) -> bool {
         let named = self.named_columns();
         let votes = self.table.at(&[&named[..], &self.statement.columns(Role::Option)].concat());
-        let is_doubtful = |column: &&Column| !self.is_election || self.may_be_total(column, &votes);
-        self.open_columns().any(|column| column.kind != Kind::Empty && !named.contains(&column.at))
+        // Only the largest figure of a row can hold all the others.
+        let first = |column: &&Column| (self.table.rows() > 0).then(|| column.number(0));
+        let largest = votes.iter().filter_map(first).max();
+        let is_doubtful =
+            |column: &&Column| !self.is_election || (first(column) == largest && self.may_be_total(column, &votes));
+        self.open_columns().any(|column| column.kind != Kind::Empty && named.binary_search(&column.at).is_err())
             || (self.table.at(&named).iter().any(is_doubtful) && !self.are_confirmed(&votes))
     }
 
@@ -198,8 +202,9 @@ impl<'t> Stated<'t> {
     fn candidates(&self, guess: Option<&Reading>) -> Vec<usize> {
         let mut named = self.named_columns();
         let Some(guess) = guess.filter(|_| self.has_open_columns()) else { return named };
-        let options = || guess.contests.iter().flat_map(|contest| &contest.options);
-        let is_counted = |column: &&Column| column.whole() == 0 || options().any(|(_, name, _)| *name == column.name);
+        let options = guess.contests.iter().flat_map(|contest| &contest.options);
+        let names: FxHashSet<&String> = options.map(|(_, name, _)| name).collect();
+        let is_counted = |column: &&Column| column.whole() == 0 || names.contains(&column.name);
         let counted = self
             .table
             .at(&guess.roles.choices)

@@ -1,0 +1,25 @@
+//! A ballot paper far longer than any under the law. Work that grows with the cube of its length would take minutes.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use crate::program::saylau;
+
+#[test]
+fn a_column_for_each_of_1500_lists_gives_the_seats_and_the_closest_change() {
+    let scratch = tempfile::tempdir().unwrap();
+    let row = |cell: &dyn Fn(u64) -> String| (3..=1500).map(cell).collect::<Vec<_>>().join(",");
+    let [one, other] = [7, 11].map(|kinds| row(&|list| (list % kinds).to_string()));
+    let names = row(&|list| format!("Union {list}"));
+    let file = scratch.path().join("totals.csv");
+    fs::write(&file, format!("station,Ash,Elm,{names}\nA,600,250,{one}\nB,400,350,{other}\n")).unwrap();
+    let rule = "--rule=party-list --method=d-hondt --seats=2 --date=2024-06-09 --json";
+    let run = saylau(["certify", file.to_str().unwrap()].into_iter().chain(rule.split(' ')));
+    assert_eq!(run.code, Some(0), "{}", run.stderr);
+    let record: Value = serde_json::from_str(&run.stdout).unwrap();
+    // Ash takes the second seat too once (1000 + n) / 2 reaches 600 - n.
+    let closest = &record["closeness"][0]["margins"][0];
+    assert_eq!(closest["ballots"], 67);
+    assert_eq!(closest["change"], json!({ "kind": "seat", "from": "Elm", "to": "Ash" }));
+}
