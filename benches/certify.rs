@@ -65,6 +65,54 @@ fn protocols(criterion: &mut Criterion) {
     group.finish();
 }
 
+/// Certifies into a new folder inside `folder`: beside an earlier result the program would compare the two.
+fn certify_anew(folder: &Path, arguments: &[&str]) {
+    let scratch = tempfile::tempdir_in(folder).unwrap();
+    let out = scratch.path().join("result").display().to_string();
+    saylau(&[&["certify", "--date=2004-09-19", "--out", &out], arguments].concat());
+}
+
+/// Writes a file with these columns, in which each of so many stations has `each` rows that go through the lists in turn.
+fn stated_file(folder: &Path, header: &str, [stations, each, lists]: [u64; 3]) -> String {
+    let mut text = format!("{header}\n");
+    for row in 0..stations * each {
+        let list = row % each % lists;
+        let cell = |column| match column {
+            "ballot" => (row + 1).to_string(),
+            "station" => (row / each + 1).to_string(),
+            "choice" => format!("List {}", list + 1),
+            _ => (1 + row * 4_831 % 601 / (list + 1)).to_string(),
+        };
+        text += &(header.split(',').map(cell).collect::<Vec<_>>().join(",") + "\n");
+    }
+    let path = folder.join("votes.csv");
+    fs::write(&path, text).unwrap();
+    path.display().to_string()
+}
+
+/// Files whose headers and options state every column, so that nothing is guessed.
+fn stated(criterion: &mut Criterion) {
+    let mut group = criterion.benchmark_group("stated");
+    group.sample_size(10).sampling_mode(SamplingMode::Flat);
+    for (name, header, size, told) in [
+        ("ballots", "ballot,station,choice", [10_000, 300, 9], &[][..]),
+        ("weights", "ballot,station,choice,weight", [10_000, 300, 9], &[]),
+        ("counts", "station,choice,count", [10_000, 300, 9], &["--column=weight=count"]),
+        ("totals", "station,choice,votes", [100_000, 9, 9], &[]),
+        ("200 lists", "station,choice,votes", [20, 200, 200], &[]),
+        ("2,000 lists", "station,choice,votes", [20, 2_000, 2_000], &[]),
+    ] {
+        let (folder, mut file) = (tempfile::tempdir().unwrap(), None);
+        group.throughput(Throughput::Elements(size[0] * size[1]));
+        group.bench_function(name, |bencher| {
+            let file = file.get_or_insert_with(|| stated_file(folder.path(), header, size));
+            let arguments = [&[file, "--rule=party-list", "--seats=12"], told].concat();
+            bencher.iter(|| certify_anew(folder.path(), &arguments));
+        });
+    }
+    group.finish();
+}
+
 fn whole_job(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("whole job");
     group.throughput(Throughput::Elements(NATION)).sample_size(10).sampling_mode(SamplingMode::Flat);
@@ -72,12 +120,7 @@ fn whole_job(criterion: &mut Criterion) {
         let (folder, mut file) = (tempfile::tempdir().unwrap(), None);
         group.bench_function(kind, |bencher| {
             let file = file.get_or_insert_with(|| ballots(folder.path(), shape));
-            bencher.iter(|| {
-                // Beside an earlier result the program would compare the two.
-                let scratch = tempfile::tempdir_in(folder.path()).unwrap();
-                let out = scratch.path().join("result").display().to_string();
-                saylau(&["certify", file, "--kind", kind, "--date=2004-09-19", "--out", &out]);
-            });
+            bencher.iter(|| certify_anew(folder.path(), &[file, "--kind", kind]));
         });
     }
     group.finish();
@@ -144,5 +187,5 @@ fn options(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, whole_job, report, protocols, options);
+criterion_group!(benches, whole_job, stated, report, protocols, options);
 criterion_main!(benches);

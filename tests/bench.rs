@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::program::saylau;
 
-const SMALL: [&str; 4] = ["bench", "--ballots=3000", "--stations=20", "--rounds=1"];
+const SMALL: [&str; 4] = ["bench", "--ballots=3k", "--stations=20", "--rounds=1"];
 
 fn measured(arguments: &[&str]) -> Value {
     let run = saylau([arguments, &["--json"]].concat());
@@ -31,6 +31,11 @@ fn the_stages_of_the_scanner_stand_beside_the_whole_job() {
     assert_eq!([&report["ballots"], &report["stations"], &report["job"]["rows"]], [3000, 20, 3000]);
     assert_eq!(report["job"]["ends_with"], "certified");
     assert_eq!(names(&report["job"]["parts"]), ["import", "report", "write"]);
+    assert_eq!(names(&report["job"]["import"]), ["count", "digest", "copy"]);
+    let import = report["job"]["import"].as_array().unwrap();
+    assert!(import.iter().all(|stage| stage["bare_nanoseconds"].as_u64() > Some(0)));
+    let together: u64 = import.iter().map(|stage| stage["nanoseconds"].as_u64().unwrap()).sum();
+    assert!(Some(together) <= report["job"]["parts"][0]["nanoseconds"].as_u64());
     assert_eq!(names(&report["stages"])[..3], ["read", "count", "count, numbers"]);
 }
 

@@ -1,5 +1,6 @@
 //! `saylau bench`: how long this machine takes from a file to its result, and where the time goes.
 
+mod import;
 mod job;
 mod measure;
 mod scanner;
@@ -27,9 +28,9 @@ use scanner::Stages;
 const EXAMPLE: &str = "\
 Examples:
   saylau bench
-  saylau bench --ballots 12000000 --constituencies 67
+  saylau bench --ballots 12M --constituencies 67
   saylau bench ballots.csv --kind president --date 1999-01-10
-  saylau bench --ballots 12000000 --write ballots.csv
+  saylau bench --ballots 12M --write ballots.csv
 
 It does what `certify` does, or what `tally` does where your files come without a kind or a rule, and keeps nothing. Without files it makes one up, \
 the same for the same options. Times are those of the median round. Memory is the most that the program used, if the system tells it.";
@@ -57,8 +58,8 @@ pub(crate) struct Arguments {
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "A made-up file")]
 struct MadeUp {
-    /// How many ballots
-    #[arg(long, value_name = "N", default_value_t = 3_000_000)]
+    /// How many ballots, such as 500, 10k or 12M
+    #[arg(long, value_name = "N", default_value_t = 3_000_000, value_parser = ballots)]
     ballots: u64,
     /// How many stations
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u64).range(1..=100_000))]
@@ -81,6 +82,17 @@ struct MadeUp {
     /// Write the file here and do nothing else; only a file that was made up so is replaced
     #[arg(long, value_name = "FILE")]
     write: Option<PathBuf>,
+}
+
+/// A number, in thousands with `k` and in millions with `M`.
+fn ballots(text: &str) -> Result<u64, &'static str> {
+    let with = |letters: [char; 2], unit: u64| Some((text.strip_suffix(letters)?, unit));
+    let (digits, unit) = with(['k', 'K'], 1000).or(with(['m', 'M'], 1_000_000)).unwrap_or((text, 1));
+    digits
+        .parse()
+        .ok()
+        .and_then(|number| unit.checked_mul(number))
+        .ok_or("write a whole number, such as 500, 10k or 12M")
 }
 
 impl MadeUp {
@@ -176,4 +188,17 @@ fn temporary() -> Result<Staging, saylau_record::error::Error> {
 /// Tells a person at a terminal what takes so long.
 fn doing(what: &str) -> io::Result<()> {
     if io::stderr().is_terminal() && !quiet() { writeln!(io::stderr(), "{what}…") } else { Ok(()) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ballots;
+
+    #[test]
+    fn ballots_may_be_given_in_thousands_and_millions() {
+        assert_eq!(["500", "10k", "12M"].map(ballots), [Ok(500), Ok(10_000), Ok(12_000_000)]);
+        for wrong in ["", "M", "1.5M", "-1k", "1kk", "99999999999999999M"] {
+            assert!(ballots(wrong).is_err(), "{wrong}");
+        }
+    }
 }

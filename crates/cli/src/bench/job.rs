@@ -14,6 +14,7 @@ use saylau_tally::text::Language;
 use saylau_words::{Phrases, numbers};
 use serde_json::{Value, json};
 
+use super::import::Import;
 use super::measure::{Rounds, quotient, seconds, whole};
 use crate::drafting::Drafting;
 use crate::exit::Failure;
@@ -42,6 +43,8 @@ pub(super) struct Job {
     /// Nothing until a round has come to its end.
     done: Option<(Size, End)>,
     import: Rounds,
+    /// Only where files are certified: an election's folder is not copied, and sums need no digest.
+    stages: Option<Import>,
     report: Rounds,
     write: Rounds,
     read: Rounds,
@@ -50,7 +53,7 @@ pub(super) struct Job {
 impl Job {
     pub(super) fn new(files: Vec<PathBuf>, drafting: Drafting, threads: usize) -> Self {
         let [import, report, write, read] = Default::default();
-        Self { files, drafting, threads, done: None, import, report, write, read }
+        Self { files, drafting, threads, done: None, import, stages: None, report, write, read }
     }
 
     pub(super) fn run(&mut self, counts: bool) -> Result<(), Failure> {
@@ -61,7 +64,15 @@ impl Job {
         // The result's folder holds the files that are read below. It lies beside them, on the disk that `certify` would write to.
         let scratch = Staging::of(&self.files[0]).or_else(|_| super::temporary())?;
         let (files, size, end) = if is_election || self.drafting.by.elects() {
-            self.certify(&scratch.join("result"), counts)?
+            let mut stages = self.stages.take().unwrap_or_default();
+            let done = self.certify(&scratch.join("result"), &mut stages, counts)?;
+            if !is_election {
+                let election = self.drafting.election(&self.files).option("provisional", true);
+                stages.without_digest.time(counts, || election.plan(Purpose::Result, Digests::Unseen))?;
+                stages.run_bare(&done.0, &scratch.join("copies"), counts)?;
+                self.stages = Some(stages);
+            }
+            done
         } else {
             self.tally(counts)?
         };
@@ -80,10 +91,11 @@ impl Job {
         Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, End::Sums))
     }
 
-    fn certify(&mut self, out: &Path, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
+    fn certify(&mut self, out: &Path, stages: &mut Import, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
         let (counted, folder) = self.import.of(counts, || {
-            let counted = self.drafting.election(&self.files).option("provisional", true).count()?;
-            let folder = counted.keep_undecided(out)?;
+            let election = self.drafting.election(&self.files).option("provisional", true);
+            let counted = stages.with_digest.time(counts, || election.count())?;
+            let folder = stages.copy.time(counts, || counted.keep_undecided(out))?;
             Ok::<_, Failure>((counted, folder))
         })?;
         let (decided, are_ballots) =
@@ -152,7 +164,8 @@ impl Job {
             writeln!(out, "Memory is not measured: Saylau reads it from /proc of Linux, and cannot do so here.")?;
         }
         let megabytes = quotient(u128::from(size.bytes), 1_000_000);
-        writeln!(out, "Only reading the {megabytes} MB takes {} seconds: no count can be faster.", seconds(read))
+        writeln!(out, "Only reading the {megabytes} MB takes {} seconds: no count can be faster.", seconds(read))?;
+        self.stages.iter().try_for_each(|stages| stages.print(&self.read, out))
     }
 
     pub(super) fn json(&self) -> Option<Value> {
@@ -172,6 +185,7 @@ impl Job {
             "memory_bytes": memory,
             "read_nanoseconds": whole(self.read.median()),
             "parts": parts,
+            "import": self.stages.as_ref().map(|stages| stages.json(&self.read)).unwrap_or_default(),
         }))
     }
 }

@@ -18,12 +18,18 @@ impl Rounds {
     pub(super) fn of<T, E>(&mut self, counts: bool, work: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
         // Linux starts over with the highest memory when it is told so.
         let is_told = fs::write("/proc/self/clear_refs", "5").is_ok();
-        let start = Instant::now();
-        let done = work()?;
+        let done = self.time(counts, work)?;
         if counts {
-            self.times.push(start.elapsed());
             self.memory = self.memory.max(is_told.then(highest_memory).flatten());
         }
+        Ok(done)
+    }
+
+    /// The same without the memory, so that the work may be a part of other work.
+    pub(super) fn time<T, E>(&mut self, counts: bool, work: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
+        let start = Instant::now();
+        let done = work()?;
+        self.times.extend(counts.then(|| start.elapsed()));
         Ok(done)
     }
 
