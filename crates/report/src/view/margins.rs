@@ -134,14 +134,10 @@ fn would(before: &Outcome, margin: &Margin, names: &Names, words: &Words) -> Str
 
 /// Which list would have lost a seat to which, where nothing else would have changed.
 fn moved_seat<'s>(before: &'s [ListSeats], after: &'s [ListSeats]) -> Option<(&'s Id, &'s Id)> {
-    let taken =
-        |seats: &[ListSeats], option: &Id| seats.iter().find(|list| list.option == *option).map_or(0, ListSeats::taken);
-    let mut changed: BTreeMap<&Id, (u64, u64)> = before
-        .iter()
-        .chain(after)
-        .map(|list| &list.option)
-        .map(|id| (id, (taken(before, id), taken(after, id))))
-        .collect();
+    let mut changed: BTreeMap<&Id, (u64, u64)> = before.iter().map(|list| (&list.option, (list.taken(), 0))).collect();
+    for list in after {
+        changed.entry(&list.option).or_default().1 = list.taken();
+    }
     changed.retain(|_, (was, is)| was != is);
     let lost = changed.iter().find(|(_, (was, is))| *was == is + 1);
     let won = changed.iter().find(|(_, (was, is))| was + 1 == *is);
