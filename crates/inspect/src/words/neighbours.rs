@@ -127,17 +127,17 @@ pub(crate) fn near_names<'n>(names: impl Iterator<Item = &'n str>) -> BTreeMap<&
     };
     // Names such as `List 1` and `List 2` have no rare pieces.
     let plain = Index::new(&all, numbered.remove("").unwrap_or_default());
-    compare(&Vec::from_iter(0..all.len()), &plain);
+    compare(&(0..all.len()).collect::<Vec<_>>(), &plain);
     compare(&plain.names, &Index::new(&all, numbered.values().flatten().copied().collect()));
     for index in numbered.into_values().map(|names| Index::new(&all, names)) {
         compare(&index.names, &index);
     }
-    let named = |mut others: Vec<usize>| {
+    let in_order = |mut others: Vec<usize>| {
         others.sort_unstable();
         others.dedup();
         others.into_iter().map(|other| names[other]).collect()
     };
-    names.iter().copied().zip(near.into_iter().map(named)).collect()
+    names.iter().copied().zip(near.into_iter().map(in_order)).collect()
 }
 
 #[cfg(test)]

@@ -203,8 +203,8 @@ impl<'t> Stated<'t> {
         let mut named = self.named_columns();
         let Some(guess) = guess.filter(|_| self.has_open_columns()) else { return named };
         let options = guess.contests.iter().flat_map(|contest| &contest.options);
-        let names: FxHashSet<&String> = options.map(|(_, name, _)| name).collect();
-        let is_counted = |column: &&Column| column.whole() == 0 || names.contains(&column.name);
+        let guessed: FxHashSet<&String> = options.map(|(_, name, _)| name).collect();
+        let is_counted = |column: &&Column| column.whole() == 0 || guessed.contains(&column.name);
         let counted = self
             .table
             .at(&guess.roles.choices)
