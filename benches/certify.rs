@@ -81,7 +81,7 @@ fn stated_file(folder: &Path, header: &str, [stations, each, lists]: [u64; 3]) -
             "ballot" => (row + 1).to_string(),
             "station" => (row / each + 1).to_string(),
             "choice" => format!("List {}", list + 1),
-            _ => (1 + row * 4_831 % 601 / (list + 1)).to_string(),
+            _ => (1 + row * row % 1_000_003 % 601 / (list + 1)).to_string(),
         };
         text += &(header.split(',').map(cell).collect::<Vec<_>>().join(",") + "\n");
     }
