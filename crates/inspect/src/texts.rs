@@ -1882,4 +1882,7 @@ saylau_tally::message::texts! {
     "What is elected?"
         "Кім сайланады?"
         "Кого избирают?"
+    "the invalid ballots in “{}” are not counted; give their number a cell of its own, beside the votes"
+        "«{}» мәтініндегі жарамсыз бюллетеньдер есептелмеді; олардың санын дауыстардың қасына жеке ұяшыққа жазыңыз"
+        "недействительные бюллетени из «{}» не учтены; запишите их число в отдельную ячейку рядом с голосами"
 }

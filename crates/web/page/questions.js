@@ -15,8 +15,6 @@ const BLANK = /(^|[=,-])(N|NUMBER|NAME|FILE|DAY|TEXT|…)$/;
 
 const NO_WORDS = { kk: "", ru: "", en: "" };
 
-/** @type {Answer} */
-const RUNOFF = { options: [["second-round", "FILE"], ["second-date", "DAY"]], meaning: NO_WORDS, complete: false };
 
 /** While the count is out of date so are its questions, and a second click would draw the next lot too. @param {Choice[]} choices */
 const reply = choices => state.reply && choose(choices);
@@ -94,8 +92,6 @@ export function questionView(question) {
   const text = question.answers.some(one => gives(one, "lower-commissions")) ? words().whoSigns : question.text[language()];
   // The question of a figure has itself for its answer.
   const answers = question.answers.map(answer => answer.meaning[language()] === text ? { ...answer, meaning: NO_WORDS } : answer);
-  // Two files with the same stations are often two rounds, which no reading of them says.
-  if (question.text.en.endsWith("[places-in-several-files]") && used("second-round").length === 0) answers.push(RUNOFF);
   // A figure that the law asks for may stand in a column that was not recognised.
   const role = answers.some(one => gives(one, "voters")) ? "on_list" : answers.some(one => gives(one, "present")) && "present";
   if (role && state.reply?.error?.undecided && Object.keys(state.reply.reading?.rows ?? {}).length > 0) {

@@ -36,6 +36,7 @@ fn the_lines_of_a_protocol_are_no_candidates_and_its_invalid_ballots_count() {
         "Показатель;Число\nОбщее число выборщиков;180\nЧисло недействительных бюллетеней;6\nЧисло голосов, поданных за каждого кандидата:;\n",
         "Число выборщиков;180\nОбнаружено в урне;106\nиз них недействительных;6\n",
         "Хаттама\nСайлау учаскесі;486\nСайлаушылардың жалпы саны;180\nДауыс беруге қатысқан сайлаушылар саны;106\nЖарамсыз деп танылған бюллетеньдер саны;6\n",
+        "Сайлаушылардың жалпы саны;180\nЖарамсыз;6\nКандидаттың есімі;Берілген дауыс саны\n",
         "Electors entitled to vote:;180\nSpoilt papers;6\n",
     ] {
         // 52 of 106 ballots are no majority.
@@ -156,4 +157,27 @@ fn a_sheet_a_file_or_either_report_of_a_station_can_be_left_out() {
     election.stops(&[], "--skip Elm=30 leaves out a.csv:3");
     election.ends_in(&["--skip=Elm=30"], "Elm is elected", "Ash 80, Elm 100");
     election.finds(&["--accept=figure-repeated", "--reason=twice"], "a.csv:3 is counted, and not a.csv:4");
+}
+
+#[test]
+fn questions_side_by_side_keep_their_invalid_ballots() {
+    let table = "Участок;В списке;Вопрос 1;;;Вопрос 2;;\n;;За;Против;Недейств.;За;Против;Недейств.\n1;150;52;48;9;30;75;4\n2;140;51;46;8;35;67;3\n";
+    let run =
+        Election::of(&["--kind=referendum", "--date=2024-10-06", "--amends-constitution=no"], table).certify(&[]).run;
+    // 103 are more than half of the valid ballots, but not of all 214.
+    assert!(run.code == Some(0) && run.said().contains("48.13%"), "{}", run.said());
+}
+
+#[test]
+fn a_header_may_number_a_name_or_give_its_unit() {
+    for header in ["1. Ash;2. Elm", "Ash (votes);Elm (votes)"] {
+        let table = format!("station;{header}\n1;1 200;1 010\n2;1 300;1 025\n{SIGNED}");
+        Election::of(&PRESIDENT, &table).ends_in(&["--candidates=Ash,Elm"], "Ash is elected", "Ash 2500, Elm 2035");
+    }
+}
+
+#[test]
+fn invalid_ballots_inside_a_note_are_not_passed_over() {
+    Election::of(&PRESIDENT, "candidate,votes\nAsh,70\nElm,30\n\nInvalid ballots: 45\n")
+        .finds(&[], "“Invalid ballots: 45” are not counted");
 }

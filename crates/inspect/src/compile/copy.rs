@@ -54,7 +54,8 @@ pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices) -> Stated {
         .filter_map(|file| file.encoding())
         .filter(|encoding| choices.encoding.is_none() && !encoding.starts_with("utf-"));
     assumed.extend(
-        BTreeSet::from_iter(encodings)
+        encodings
+            .collect::<BTreeSet<_>>()
             .into_iter()
             .map(|encoding| say!("the letters are read as {encoding}; check the names")),
     );

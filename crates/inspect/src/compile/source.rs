@@ -158,7 +158,7 @@ pub(super) fn state_sources(
                     ("on_list", register.on_list.as_slice()),
                 ];
                 let columns = columns.map(|(key, all)| (key, all.iter().map(|at| at + 1).collect()));
-                Layout::Register { columns, totals: register.totals.clone(), format: format.clone() }
+                Layout::Register { columns: columns.into(), totals: register.totals.clone(), format: format.clone() }
             }
         };
         compile::Source {

@@ -156,29 +156,15 @@ fn plan_grouped(
     let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
     let asking = BallotContext { file: all[0].files.display_name.clone(), insists, ..asking };
     let left_out = ballots::left_out(&all, request)?;
-    if all.iter().all(|read| read.table.ballots.is_empty()) {
-        return Err(if left_out.is_empty() {
-            Stop::NoBallots
-        } else {
-            asking.refuse(say!("--only and --skip leave no row to count"))
-        });
-    }
+    ensure_some_ballot(&all, !left_out.is_empty(), &asking)?;
     counted::align_weights(&mut all, &asking)?;
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
     let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
-    let mut election = contests::find(&all, candidates.as_ref(), &mut ledger, &asking)?;
-    for contest in &election.contests {
-        ContestBallots { contest, all: &all, grouped: grouped.as_ref(), asking: &asking }
-            .check_names(request, &mut ledger)?;
-    }
-    ledger.ensure_all_listed()?;
-    constituencies::check(&election, &all, &asking)?;
+    let mut election = checked_contests(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking, request)?;
     if let Some(list) = &voters {
         roll::check_voters(list, &all, look, &mut ledger)?;
     }
-    for read in all.iter().filter(|read| !read.is_export()) {
-        read.check_rows(grouped.as_ref().filter(|_| read.survey.is_none()), request, &mut ledger)?;
-    }
+
     let within = numbering::restart_columns(&all, &election, grouped.as_ref());
     LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
     ledger.ensure_settled()?;
@@ -221,17 +207,16 @@ fn plan_grouped(
     if all.iter().any(BallotSet::numbers_voters) && attempt.has_repeats() {
         attempt = run(false)?;
     }
-    let has_repeats = attempt.has_repeats();
+
+    if attempt.has_repeats() && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export()) {
+        tell_of_repeats(&all, &mut ledger);
+    }
     let Attempt { draft, count, .. } = attempt;
     let count = if grouped.is_some() { Ok(count?) } else { count };
     if let Ok(loaded) = &count {
         counted::check_count(loaded, &draft, &all, &asking)?;
     }
-    if has_repeats && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export()) {
-        ledger.tell(say!("If a number that stands twice is one ballot, --keep first counts it once."));
-        all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.tell(say!("{option}")));
-    }
-    let is_form = |read: &&BallotSet| read.files.form.is_some();
+
     let mut reading = crate::explain::ballots::reading(&election, &all, &within);
     reading.add_loose_ends(&ledger);
     Ok(Plan {
@@ -243,7 +228,44 @@ fn plan_grouped(
         listed: election.listed,
         groups: grouped,
         weight_decimals: all.iter().find_map(|read| Some(read.files.voters.weight?.decimals)),
-        forms: all.iter().filter(is_form).filter_map(|read| Some(read.survey.as_ref()?.export.clone())).collect(),
+        forms: all
+            .iter()
+            .filter_map(|read| Some(read.files.form.as_ref().and(read.survey.as_ref())?.export.clone()))
+            .collect(),
         ..Plan::new(draft, count)
     })
+}
+
+/// Finds the contests, and checks their names, constituencies and rows.
+fn checked_contests(
+    all: &[BallotSet],
+    grouped: Option<&Grouped>,
+    candidates: Option<&List>,
+    ledger: &mut Ledger,
+    asking: &BallotContext,
+    request: &Request,
+) -> Result<contests::Election, Stop> {
+    let election = contests::find(all, candidates, ledger, asking)?;
+    for contest in &election.contests {
+        ContestBallots { contest, all, grouped, asking }.check_names(request, ledger)?;
+    }
+    ledger.ensure_all_listed()?;
+    constituencies::check(&election, all, asking)?;
+    for read in all.iter().filter(|read| !read.is_export()) {
+        read.check_rows(grouped.filter(|_| read.survey.is_none()), request, ledger)?;
+    }
+    Ok(election)
+}
+
+/// Names the options that may settle a ballot number which stands twice.
+fn tell_of_repeats(all: &[BallotSet], ledger: &mut Ledger) {
+    ledger.tell(say!("If a number that stands twice is one ballot, --keep first counts it once."));
+    all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.tell(say!("{option}")));
+}
+
+fn ensure_some_ballot(all: &[BallotSet], is_filtered: bool, asking: &BallotContext) -> Result<(), Stop> {
+    if all.iter().any(|read| !read.table.ballots.is_empty()) {
+        return Ok(());
+    }
+    Err(if is_filtered { asking.refuse(say!("--only and --skip leave no row to count")) } else { Stop::NoBallots })
 }

@@ -18,7 +18,7 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::headers::sole_candidate;
 use crate::words::answer;
-use crate::words::choices::{AGAINST_ALL, role};
+use crate::words::choices::{AGAINST_ALL, bare_name, role};
 use crate::words::near::may_be_same_name;
 use crate::words::wording::sanitized;
 
@@ -108,7 +108,10 @@ fn by_list(
     let code =
         |name: &str| request.hints.same.iter().rfind(|(code, meant)| meant == name && code.contains(char::is_numeric));
     let names = papers.iter().flat_map(|paper| &paper.names);
-    let chosen = names.map(|name| fold(code(name).map_or(name, |(code, _)| code))).collect();
+    let chosen = names
+        .flat_map(|name| code(name).map_or([*name, bare_name(name)], |(code, _)| [code, bare_name(code)]))
+        .map(fold)
+        .collect();
     let places: BTreeSet<String> =
         papers.iter().map(|paper| fold(&paper.title)).filter(|title| !title.is_empty()).collect();
     let list = List::read(path, &request.look)?;
@@ -125,7 +128,11 @@ fn by_list(
         let by_name = Candidate::by_name(own.iter().copied());
         for (at, name) in paper.names.iter().enumerate() {
             let is_like = |one: &&&Candidate| !paper.has_plain_names() && may_be_same_name(name, &one.name);
-            match by_name(name).or_else(|| own.iter().find(is_like).copied()) {
+            let is_only = |bare: &&str| paper.names.iter().filter(|other| bare_name(other) == *bare).count() == 1;
+            match by_name(name)
+                .or_else(|| Some(bare_name(name)).filter(is_only).and_then(&by_name))
+                .or_else(|| own.iter().find(is_like).copied())
+            {
                 Some(one) => {
                     found.insert((&one.name, &one.code));
                     meant.extend(paper.has_plain_names().then_some((*name, one.name.as_str())));

@@ -133,7 +133,9 @@ pub(crate) fn open_with_options(
         opened.tables.extend(build_tables(vec![grid], choices, said, is_meant)?);
     }
     for table in opened.tables.iter_mut().filter(|_| skipped.len() < all) {
-        skipped.iter().for_each(|filter| table.applied.skip_sheet(filter));
+        for filter in &skipped {
+            table.applied.skip_sheet(filter);
+        }
     }
     match unfit.filter(|_| first.is_none() && opened.exports.is_empty()) {
         Some(error) => Err(error.into()),

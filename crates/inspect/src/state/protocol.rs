@@ -23,10 +23,14 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     };
     let (beside, used): (Vec<&Column>, Vec<&Column>) =
         table.columns.iter().filter(|column| Some(column.at) != file).partition(is_beside);
-    let [labels, figures] = used[..] else { return None };
+    let [labels, figures, ref remarks @ ..] = used[..] else { return None };
+    // A figure may be followed by the same in words.
+    let is_remark =
+        |column: &&Column| column.kind == Kind::Text && column.header.is_none() && statement.role(column.at).is_none();
     let is_free = matches!(statement.role(labels.at), None | Some(Role::Choice | Role::Party))
         && statement.role(figures.at).is_none_or(|role| role == Role::Votes);
     if !is_free
+        || !remarks.iter().all(is_remark)
         || labels.kind != Kind::Text
         || figures.kind != Kind::Figure
         || labels.distinct * table.files.len() != table.rows()
@@ -43,7 +47,7 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     let are_votes = figures.header == Some(Header::Votes) || words::speaks_of_votes(&figures.name);
     let signs = lines.len() + usize::from(are_votes) + usize::from(listed.len() > 1);
     let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
-    if signs < 2 || lines.len() == labels.distinct || (is_plain && !has_sentences) {
+    if signs < 2 || lines.len() == labels.distinct || ((is_plain || !remarks.is_empty()) && !has_sentences) {
         return None;
     }
     // The head of a protocol may have the station and the day as such lines too, and a subheading has no figure.
@@ -59,7 +63,9 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     statement.propose_protocol(accounts(&lines)?.into_iter().chain(headings).collect());
     statement.propose(labels.at, Role::Choice);
     statement.propose(figures.at, Role::Votes);
-    beside.iter().for_each(|column| statement.propose(column.at, Role::Beside));
+    for column in beside.iter().chain(remarks) {
+        statement.propose(column.at, Role::Beside);
+    }
     Some(())
 }
 

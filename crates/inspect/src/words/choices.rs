@@ -8,6 +8,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
+use super::near::in_brackets;
 use super::{Spoilt, abbreviates, has};
 
 /// Whether the name of a choice means an abstention or a blank ballot.
@@ -139,4 +140,15 @@ pub(crate) fn is_protocol_line(label: &str) -> bool {
         })
     };
     label.len() <= LONGEST_LINE && role(label).is_none() && (counts(words::account(label)) || is_sentence())
+}
+
+/// The name in a header such as `1. Ash` or `Ash (votes)`.
+pub(crate) fn bare_name(header: &str) -> &str {
+    let name = headers::ballot_number(header)
+        .and_then(|number| header.strip_prefix(number))
+        .map_or(header, |rest| rest.trim_start_matches(['.', ')', '-', '–', '—', ':', ' ']));
+    in_brackets(name)
+        .or_else(|| name.rsplit_once(", "))
+        .filter(|(_, unit)| words::header(unit) == Some(words::Header::Votes))
+        .map_or(name, |(name, _)| name)
 }

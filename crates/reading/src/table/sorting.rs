@@ -309,9 +309,12 @@ impl<'g> RowClassifier<'g> {
             // A protocol may have its voters and ballots first, and a header only above the candidates.
             let heads_votes = || {
                 numeric.iter().all(|at| !looks_like_number(grid.stores[*at].text(row)))
-                    && [words::Header::Choice, words::Header::Votes]
-                        .iter()
-                        .all(|wanted| grid.row(row, self.width).iter().any(|cell| words::header(cell) == Some(*wanted)))
+                    && numeric.iter().any(|at| {
+                        (words::speaks_of_votes(grid.stores[*at].text(row))
+                            && words::Word::Number.is_in(grid.stores[*at].text(row)))
+                            || words::header(grid.stores[*at].text(row)) == Some(words::Header::Votes)
+                    })
+                    && !grid.row(row, self.width).concat().contains(char::is_numeric)
             };
             self.width > 0
                 && (head.iter().any(|&header| same(header))
@@ -390,10 +393,10 @@ fn first_cell(grid: &Grid, row: usize, width: usize) -> String {
     grid.row(row, width).into_iter().find(|cell| !cell.is_empty()).unwrap_or_default().to_owned()
 }
 
-/// Whether a cell starts with a digit and has only digits, dots and commas, and so is unlikely to be a header.
+/// Whether a cell starts with a digit and has only digits and their separators, and so is unlikely to be a header.
 pub(super) fn looks_like_number(cell: &str) -> bool {
     cell.starts_with(|letter: char| letter.is_ascii_digit())
-        && cell.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b','))
+        && cell.chars().all(|sign| sign.is_ascii_digit() || sign.is_whitespace() || matches!(sign, '.' | ','))
 }
 
 /// The approximate number of rows sampled to find the numeric columns.

@@ -42,7 +42,7 @@ pub enum Layout {
     Totals(Box<TotalsSource>),
     /// Stations, with the 1-based positions of the columns by key, and the cells of the rows of totals.
     Register {
-        columns: [(&'static str, Vec<usize>); 4],
+        columns: Vec<(&'static str, Vec<usize>)>,
         totals: RowMarkers,
         format: TableFormat,
     },
@@ -123,7 +123,9 @@ impl Toml {
             }
         }
         for (key, value) in [("member", member), ("sheet", &opening.sheet)] {
-            value.iter().for_each(|value| self.key(key, &text(value)));
+            if let Some(value) = value {
+                self.key(key, &text(value));
+            }
         }
         match opening.delimiter {
             b',' => {}

@@ -217,9 +217,9 @@ impl<'n> Names<'n> {
             let (mut votes, mut invalid) = (paper.votes.clone(), paper.invalid);
             let at = |name: &str| paper.names.iter().position(|other| *other == name);
             for (from, to) in moves.iter().filter_map(|(from, to)| Some((at(from)?, to))) {
-                let moved = std::mem::take(&mut votes[from]);
+                let own = std::mem::take(&mut votes[from]);
                 let to = to.map_or(&mut invalid, |to| &mut votes[at(to).unwrap_or(from)]);
-                *to = to.saturating_add(moved);
+                *to = to.saturating_add(own);
             }
             self.law.differs(&paper.names, (&paper.votes, paper.invalid), (&votes, invalid))
         })

@@ -60,6 +60,7 @@ pub(crate) fn check(
         }
         if request.choices.decides() {
             rows::check_second_reports(taken, ledger);
+            rows::check_notes(taken, ledger);
             sums::check_places(taken, ledger);
             sums::check_ways(taken, ledger);
         }

@@ -8,7 +8,9 @@ use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::words::{self, Word};
 use saylau_sheets::error::Error;
+use saylau_statement::compile::visible;
 use saylau_statement::{Role, documented};
+use saylau_tally::count::Account;
 use saylau_tally::message::say;
 use saylau_tally::titles::seats_in;
 
@@ -18,8 +20,8 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
-use crate::words::is_address;
 use crate::words::wording::sanitized;
+use crate::words::{has, is_address};
 
 /// The most characters of a row that a question quotes.
 const MAX_QUOTED_CHARS: usize = 60;
@@ -202,5 +204,20 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
                 filter_option(&open.headers, column.at, column.text(row), RowFilter::skip)
             )));
         }
+    }
+}
+
+/// Warns of invalid ballots that only a title or a note gives, inside its text.
+pub(super) fn check_notes(taken: &TableReading, ledger: &mut Ledger) {
+    if taken.accounts.keys().chain(taken.account_rows.values()).any(|account| *account == Account::Invalid) {
+        return;
+    }
+    let notes = taken.table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
+    let mut texts = taken.open.rows(notes).into_values().map(|row| row.cells.join(" "));
+    if let Some(note) = texts.find(|note| has(note, "spoilt") && note.contains(|sign| ('1'..='9').contains(&sign))) {
+        ledger.remark(say!(
+            "the invalid ballots in “{}” are not counted; give their number a cell of its own, beside the votes",
+            visible(&note)
+        ));
     }
 }

@@ -94,7 +94,7 @@ impl TotalsLayout {
         };
         table.others.iter().all(|&(line, class)| match class {
             Class::Shares => !is_data(line),
-            Class::Signature => self.source.tables.is_none(),
+            Class::Signature | Class::Note if table.lines.last() < Some(&line) => self.source.tables.is_none(),
             Class::Header if table.files.len() > 1 && self.source.tables.is_none() && is_above_data(line) => {
                 (self.source.header.0..=self.source.header.1).contains(&table.place(line).1)
             }

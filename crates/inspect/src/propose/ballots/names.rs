@@ -194,7 +194,7 @@ pub(super) fn build_papers(
         known.first,
         ids,
     );
-    let mut votes: BTreeMap<&str, (Vec<(String, u64)>, u64)> = BTreeMap::new();
+    let mut votes: BTreeMap<&str, (Vec<_>, u64)> = BTreeMap::new();
     for ((value, constituency), found) in &values {
         votes.entry(constituency).or_default().1 +=
             if matches!(names.meanings[*value], Meaning::Spoilt(_)) { found.ballots } else { 0 };

@@ -349,8 +349,9 @@ pub(crate) fn unchecked_warning(accounts: &[Account]) -> Message {
 /// Whether the votes and the invalid ballots of every row make up its ballots, so that no figure is missing.
 pub(crate) fn adds_up(table: &Table, reading: &Reading, accounts: &Accounts) -> bool {
     let of = |account| accounts.get(&account).map(|columns| table.at(columns));
-    let parts = [table.at(&reading.roles.choices), of(Account::Invalid).unwrap_or_default()].concat();
-    let ballots = [Account::InBoxes, Account::Issued, Account::Present]
+    let invalid = of(Account::Invalid).filter(|_| !accounts.contains_key(&Account::Valid));
+    let parts = [table.at(&reading.roles.choices), invalid.unwrap_or_default()].concat();
+    let ballots = [Account::Valid, Account::InBoxes, Account::Issued, Account::Present]
         .into_iter()
         .find_map(of)
         .filter(|_| reading.roles.votes.is_empty());

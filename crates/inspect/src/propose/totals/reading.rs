@@ -26,6 +26,7 @@ use crate::open::roles::{Layout, Roles, Why};
 use crate::open::stations;
 use crate::state::OpenTable;
 use crate::state::columns::{self, role_of};
+use crate::words::choices::account_named_by;
 use crate::words::has_digit;
 use crate::words::wording::{column_names, sanitized};
 
@@ -147,8 +148,13 @@ impl<'t> TableReading<'t> {
 
     pub(crate) fn roles(&self) -> Roles {
         let region = self.region();
+        let side_by_side = self
+            .contests()
+            .filter(|_| self.reading.roles.contests.is_empty())
+            .flat_map(|contest| self.accounts_of(contest));
+        let accounts: Vec<_> = self.accounts.clone().into_iter().chain(side_by_side).collect();
         let role = |column: &Column| {
-            let guessed = self.inferred_role(column, region);
+            let guessed = self.inferred_role(column, region, &accounts);
             let stated = self.open.statement.as_ref().and_then(|statement| statement.stated(column.at));
             let guessed = if stated == Some(guessed.0) { (guessed.0, Why::Header) } else { guessed };
             role_of(&self.open.given, column.at)
@@ -164,10 +170,10 @@ impl<'t> TableReading<'t> {
         Roles { layout, columns: self.table.columns.iter().map(role).collect(), station }
     }
 
-    fn inferred_role(&self, column: &Column, region: Option<usize>) -> (Role, Why) {
+    fn inferred_role(&self, column: &Column, region: Option<usize>, accounts: &[(Account, Vec<usize>)]) -> (Role, Why) {
         let (at, roles) = (column.at, &self.reading.roles);
         let why = if column.header.is_some() || column.account.is_some() { Why::Header } else { Why::Values };
-        let accounts = self.accounts.iter().filter(|(_, columns)| columns.contains(&at));
+        let accounts = accounts.iter().filter(|(_, columns)| columns.contains(&at));
         if let Some((account, columns)) = accounts.min_by_key(|(_, columns)| columns.len()) {
             let is_named = column.account.is_some()
                 || matches!(headers::read(&column.name), Some(Says::Account(_) | Says::Part(_)));
@@ -224,6 +230,26 @@ impl<'t> TableReading<'t> {
             has_stations(self) == has_stations(other)
                 && labels(self, role).zip(labels(other, role)).is_some_and(|(own, others)| own.is_disjoint(&others))
         })
+    }
+
+    /// The accounts of one contest. Of several side by side, each has the invalid ballots under its own heading, and
+    /// questions share the voters.
+    pub(crate) fn accounts_of(&self, contest: &saylau_reading::Contest) -> Accounts {
+        let mut accounts = self.accounts.clone();
+        let are_side_by_side =
+            self.is_wide() && self.reading.roles.contests.is_empty() && self.contests().nth(1).is_some();
+        for column in self.table.columns.iter().filter(|column| {
+            are_side_by_side && column.kind == Kind::Figure && !self.reading.roles.choices.contains(&column.at)
+        }) {
+            let is_question = || contest.options.iter().all(|(_, name, _)| words::is_answer(name));
+            let account = match account_named_by(&column.name, column.account) {
+                Some(Account::Invalid) if column.above == contest.title => Account::Invalid,
+                Some(Account::OnList) if column.above.is_empty() && is_question() => Account::OnList,
+                _ => continue,
+            };
+            accounts.entry(account).or_insert_with(|| vec![column.at]);
+        }
+        accounts
     }
 
     /// Whether every station belongs to exactly one contest.

@@ -73,12 +73,13 @@ fn station_counts(
             .or_default()
             .extend(*run);
     }
+    let own = taken.accounts_of(contest);
     let station = |facts: &[&Fact]| {
         let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], BTreeMap::<Account, u64>::new());
         // With one choice per row, a place's accounts repeat in all its rows, so take only the first.
         let firsts =
             facts.chunk_by(|one, next| if taken.is_wide() { one.row == next.row } else { one.place == next.place });
-        for (account, columns) in &taken.accounts {
+        for (account, columns) in &own {
             let mut figures =
                 firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
             accounts.extend(
