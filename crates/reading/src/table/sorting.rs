@@ -320,11 +320,12 @@ impl<'g> RowClassifier<'g> {
                 && (head.iter().any(|&header| same(header))
                     || (head.is_empty() && !numeric.is_empty() && heads_votes()))
         };
-        // A single cell above a repeated header is the title of that table, however narrow the table is.
+        // A station above a repeated header is the title of that table, however narrow the table is.
         let is_above_head = |row: usize| {
             self.filled[row] == 1
                 && !head.is_empty()
                 && head[0] > 0
+                && words::Word::Poll.is_in(grid.stores[0].text(row))
                 && (row + 1..grid.rows()).find(|next| self.filled[*next] > 0).is_some_and(is_head)
         };
         let short = self.others.extract_if(.., |(line, class)| {
