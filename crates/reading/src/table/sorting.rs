@@ -320,12 +320,14 @@ impl<'g> RowClassifier<'g> {
                 && (head.iter().any(|&header| same(header))
                     || (head.is_empty() && !numeric.is_empty() && heads_votes()))
         };
-        // A station above a repeated header is the title of that table, however narrow the table is.
+        // A station above a repeated header is the title of that table, unless it has seats or stations of its own.
         let is_above_head = |row: usize| {
             self.filled[row] == 1
                 && !head.is_empty()
                 && head[0] > 0
                 && words::Word::Poll.is_in(grid.stores[0].text(row))
+                && !words::Word::Seats.is_in(grid.stores[0].text(row))
+                && !head.iter().any(|header| words::Word::Poll.heads(grid.stores[0].text(*header)))
                 && (row + 1..grid.rows()).find(|next| self.filled[*next] > 0).is_some_and(is_head)
         };
         let short = self.others.extract_if(.., |(line, class)| {
