@@ -397,3 +397,20 @@ fn every_answer_about_a_fixture_is_taken_and_settles_its_question() {
     }
     assert!(followed > 10 && faults.is_empty(), "{followed} answers\n{}", faults.join("\n"));
 }
+
+#[test]
+fn a_column_that_is_headed_like_a_placeholder_gives_a_complete_answer() {
+    let table = b"station,Ash,Elm,DAY\n1,52,30,7\n2,41,33,9\n";
+    let election = || {
+        president()
+            .ballots(Input::bytes("a.csv", table.to_vec()))
+            .option("candidates", "Ash,Elm")
+            .option("column", "option=2-4")
+    };
+    let error = election().certify().unwrap_err();
+    let with = |value: &str| {
+        error.questions()[0].answers().iter().find(|answer| answer.options().any(|(_, own)| own == value)).unwrap()
+    };
+    assert!(!with("DAY=NAME").is_complete());
+    election().answer(with("none=DAY")).certify().unwrap();
+}

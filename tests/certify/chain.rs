@@ -153,7 +153,7 @@ fn a_result_that_is_not_the_one_signed_by_the_published_commission_stops() {
     desk.stops("A B", 2, "--lower-commissions FILE");
     desk.stops(&format!("B {BOTH}"), 3, "below/B/2-B is the same as below/B/B");
     desk.stops(&format!("{BOTH} --kind senate"), 2, "no result is of this election");
-    desk.stops(&format!("{BOTH} --skip station=1"), 2, "leave the option out");
+    desk.stops(&format!("{BOTH} --skip station=1"), 2, "remove this setting");
     desk.stops(&format!("B.csv {BOTH}"), 2, "B.csv: this is no result");
     let signed_by_a = format!("--part B {}", desk.commission("lower", "A"));
     for (out, options, code, words) in [

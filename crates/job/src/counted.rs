@@ -54,7 +54,7 @@ impl Election {
             let unbound = say!(
                 "--merge-small needs the bound: write [secrecy] with min_ballots = 10, or another number, into election.toml"
             );
-            return Err(counted.refused(unbound.into()).with_reading(counted.reading));
+            return Err(counted.refused(Error::from(unbound).needing_toml(true)).with_reading(counted.reading));
         }
         Ok(counted)
     }

@@ -62,9 +62,13 @@ impl Decided {
                 return Err(Error::from(message).after(decided, folder));
             }
             Err(error) => {
-                let place = folder.join("election.toml").display().to_string();
+                let place = if folder.as_os_str().is_empty() {
+                    String::new()
+                } else {
+                    folder.join("election.toml").display().to_string()
+                };
                 let message = Message::in_each_language(|language| render_law_error(&error, &place, language));
-                return Err(Error::from(message).after(decided, folder));
+                return Err(Error::from(message).needing_toml(error.is_in_definition()).after(decided, folder));
             }
         }
         Ok(decided)

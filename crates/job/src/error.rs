@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use saylau_inspect::DraftError;
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
-use saylau_sheets::error::Error as InputError;
+use saylau_sheets::error::{Error as InputError, ErrorKind};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::Language;
 
@@ -20,6 +20,8 @@ struct Inner {
     message: Message,
     cause: Box<dyn std::error::Error + Send + Sync>,
     is_undecided: bool,
+    /// Whether it takes an edit of `election.toml` to settle it.
+    needs_toml: bool,
     questions: Vec<Question>,
     findings: Vec<Finding>,
     reading: Option<Reading>,
@@ -91,6 +93,11 @@ impl Error {
         self
     }
 
+    pub(crate) fn needing_toml(mut self, needs_toml: bool) -> Self {
+        self.0.needs_toml = needs_toml;
+        self
+    }
+
     pub(crate) fn with_reading(mut self, reading: Reading) -> Self {
         self.0.reading = Some(reading);
         self
@@ -104,7 +111,7 @@ impl Error {
 
     /// The same error of an election that was drafted and not kept, so that nobody is sent to an `election.toml` that is not there.
     pub(crate) fn of_a_draft(mut self) -> Self {
-        if !self.text(Language::English).contains(TOML) {
+        if !self.0.needs_toml {
             return self;
         }
         let advice = say!("`saylau init` writes an election.toml for the same files, to edit and to certify");
@@ -117,15 +124,14 @@ impl Error {
             Ok(error) => {
                 let help = advised(&|language| error.help_in(language).map(str::to_owned));
                 let message = Message::in_each_language(|language| error.message_in(language).to_owned());
-                Box::new(
-                    if error.file() == TOML { InputError::new(error.kind(), "", message) } else { *error }.help(help),
-                )
+                let error = if error.file() == TOML { InputError::new(error.kind(), "", message) } else { *error };
+                self.0.message = error.to_message();
+                Box::new(error.help(help))
             }
             Err(other) => other,
         };
         let message = &self.0.message;
-        self.0.message =
-            advised(&|language| Some(message.get(language).trim_start_matches("election.toml: ").to_owned()));
+        self.0.message = advised(&|language| Some(message.get(language).to_owned()));
         self
     }
 }
@@ -135,8 +141,20 @@ impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error
     fn from(error: E) -> Self {
         let (message, cause): (_, Box<dyn std::error::Error + Send + Sync>) = (error.to_message(), Box::new(error));
         let questions = cause.downcast_ref::<DraftError>().map(Question::of_files).unwrap_or_default();
+        let needs_toml = cause.downcast_ref::<InputError>().is_some_and(|error| {
+            error.file() == TOML || matches!(error.kind(), ErrorKind::ColumnMissing | ErrorKind::ColumnRepeated)
+        });
         let (findings, reading, undecidable) = Default::default();
-        Self(Box::new(Inner { message, cause, is_undecided: false, questions, findings, reading, undecidable }))
+        Self(Box::new(Inner {
+            message,
+            cause,
+            is_undecided: false,
+            needs_toml,
+            questions,
+            findings,
+            reading,
+            undecidable,
+        }))
     }
 }
 

@@ -14,7 +14,16 @@ use saylau_words::wording::{self, Names};
 use crate::{Answer, Finding, Question};
 
 fn answer(options: &[(&str, &str)], meaning: Message) -> Answer {
-    Answer { options: options.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect(), meaning }
+    Answer {
+        options: options.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect(),
+        meaning,
+        placeholder: None,
+    }
+}
+
+/// An answer whose last value a person has to fill in.
+fn with_placeholder(options: &[(&str, &str)], meaning: Message) -> Answer {
+    Answer { placeholder: options.len().checked_sub(1), ..answer(options, meaning) }
 }
 
 impl Question {
@@ -32,7 +41,7 @@ impl Question {
         let all: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
         let asked = |(finding, worded): (&saylau_tally::finding::Finding, Finding)| {
             let (accepts, may_be_accepted) = (say!("If the commission accepts it"), !finding.lacks_figures());
-            let accepted = answer(&[("accept", &finding.code), ("reason", "TEXT")], accepts.clone());
+            let accepted = with_placeholder(&[("accept", &finding.code), ("reason", "TEXT")], accepts.clone());
             Self {
                 text: Message::in_each_language(|language| worded.text(language)),
                 answers: may_be_accepted.then_some(accepted).into_iter().collect(),
@@ -73,7 +82,7 @@ impl Unresolved<'_> {
         let among: Vec<&str> = question.among.iter().map(Id::as_str).collect();
         let is_one_sitting = election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1);
         let stated = |text: Message, option: &str, placeholder: &str| Question {
-            answers: vec![answer(&[(option, placeholder)], text.clone())],
+            answers: vec![with_placeholder(&[(option, placeholder)], text.clone())],
             advice: Some((text.clone(), format!("--{option} {placeholder}"))),
             choose: 1,
             text,

@@ -20,6 +20,8 @@ pub struct Question {
 pub struct Answer {
     pub(crate) options: Vec<(String, String)>,
     pub(crate) meaning: Message,
+    /// The index of the first option whose value is a placeholder.
+    pub(crate) placeholder: Option<usize>,
 }
 
 impl Question {
@@ -50,6 +52,7 @@ impl Question {
         let answer = |answer: &ask::Answer| Answer {
             options: answer.arguments.iter().map(|one| (one.name.to_owned(), one.value.clone())).collect(),
             meaning: answer.meaning.clone(),
+            placeholder: answer.arguments.iter().position(|one| one.has_placeholder),
         };
         error
             .questions()
@@ -77,19 +80,11 @@ impl Answer {
 
     /// Whether it can be given as it is. Otherwise a value is only a placeholder, such as `N` or `FILE`: set the options with what a person fills in.
     pub fn is_complete(&self) -> bool {
-        self.lacks_value().is_none()
+        self.placeholder.is_none()
     }
 
     pub(crate) fn lacks_value(&self) -> Option<Message> {
-        let is_placeholder = |(name, value): &(&str, &str)| {
-            let last = value.rsplit(['=', ',', '-']).next().unwrap_or_default();
-            match *name {
-                "invalid" | "only" | "skip" | "lot" | "ruling" => false,
-                "same" => last == "NAME",
-                _ => ["N", "NUMBER", "NAME", "FILE", "DAY", "TEXT", "…"].contains(&last),
-            }
-        };
-        let (name, value) = self.options().find(is_placeholder)?;
+        let (name, value) = &self.options[self.placeholder?];
         Some(say!("the answer --{name} {value} has a placeholder; set this option with its value"))
     }
 }

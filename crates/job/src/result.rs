@@ -37,7 +37,7 @@ impl Counted {
         if self.is_undecided()? {
             return Err(Error::undecided(&certification).with_reading(self.reading));
         }
-        let documents = Documents::of(&certification).map_err(|error| self.refused(error.into()))?;
+        let documents = Documents::of(&certification)?;
         if let Some(correction) = documents.record().correction_of_a_merged_station() {
             let (line, station) = (correction.line, &correction.station);
             return Err(say!(
@@ -114,16 +114,16 @@ impl ElectionResult {
     /// The same, signed with these private keys.
     #[doc(hidden)]
     pub fn write_signed(&self, out: &Path, keys: &[PathBuf]) -> Result<Written, Error> {
-        let (Self { counted, documents }, refused) = (self, |error| self.counted.refused(error));
-        if let Some(disclosed) = documents.disclosed_with(out).map_err(|error| refused(error.into()))? {
-            return Err(refused(self.told_together(out, &disclosed)));
+        let Self { counted, documents } = self;
+        if let Some(disclosed) = documents.disclosed_with(out)? {
+            return Err(counted.refused(self.told_together(out, &disclosed)));
         }
         // Whoever cannot sign is told before anything is written.
         let keys: Vec<SignWith> = keys.iter().map(|key| SignWith::Key(key)).collect();
         let to_sign = (!keys.is_empty()).then(|| ToSign::made(out, documents));
-        let to_sign = to_sign.transpose().map_err(|error| refused(error.into()))?;
+        let to_sign = to_sign.transpose()?;
         let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
-        let signatures = signatures.transpose().map_err(|error| refused(error.into()))?;
+        let signatures = signatures.transpose()?;
         documents.may_write(out)?;
         let (record, write) = (documents.record(), || Ok(documents.write(out)?));
         let written = match &counted.origin {
@@ -154,7 +154,8 @@ impl ElectionResult {
     fn told_together(&self, out: &Path, disclosed: &Disclosed) -> Error {
         let (out, together) = (out.display(), &self.counted.decided.loaded.together);
         let stations = disclosed.stations.iter().map(ToString::to_string).collect::<Vec<_>>().join("`, `");
-        let way_out = if self.counted.merges_small && disclosed.together.iter().all(|list| together.contains(list)) {
+        let is_late = self.counted.merges_small && disclosed.together.iter().all(|list| together.contains(list));
+        let way_out = if is_late {
             say!(
                 "it came after its neighbours were published, and its figures could be worked out however it is merged now: leave its protocol out until others have come to merge it with"
             )
@@ -164,10 +165,8 @@ impl ElectionResult {
                 list = serde_json::json!(disclosed.together).to_string()
             )
         };
-        say!(
-            "the result in {out} and this one together would tell how station `{stations}` voted, so nothing was written; {way_out}; if that result was never published, move it away"
-        )
-        .into()
+        Error::from(say!(
+            "the result in {out} and this one together would tell how station `{stations}` voted, so nothing was written; {way_out}; if that result was never published, move it away")).needing_toml(!is_late)
     }
 }
 

@@ -39,9 +39,12 @@ pub(crate) const INVARIANTS: &str = "invariants";
 /// The check name reported when some places may be totals of others.
 pub const SUMS_OF_PLACES: &str = "sums-of-places";
 
+const FORM: &str = "form";
+const NO_WHOLE_NUMBERS: &str = "no-whole-numbers";
+
 /// All checks in order of priority: only the first objection found is reported.
 const CHECKS: &[Check] = &[
-    Check { name: "form", run: Any(|_, proposal| proposal.why.clone()) },
+    Check { name: FORM, run: Any(|_, proposal| proposal.why.clone()) },
     Check { name: "lost-letters", run: Any(any::garbled_names) },
     Check { name: "no-header", run: Any(any::no_header) },
     Check { name: "mostly-empty", run: Any(any::mostly_empty) },
@@ -71,7 +74,7 @@ const CHECKS: &[Check] = &[
     Check { name: "rows-of-people", run: Wide(wide::rows_of_people) },
     Check { name: "by-rank", run: Wide(wide::looks_like_winner_and_runner_up) },
     Check { name: "numbered", run: Wide(wide::numbered_headers) },
-    Check { name: "no-whole-numbers", run: Wide(wide::rounded_neighbour) },
+    Check { name: NO_WHOLE_NUMBERS, run: Wide(wide::rounded_neighbour) },
     Check { name: "percentages", run: Wide(wide::percentages) },
     Check { name: "registered-in-columns", run: Wide(registered) },
     Check {
@@ -89,6 +92,14 @@ const CHECKS: &[Check] = &[
     Check { name: "winners-alone", run: Open(rivals::only_winners_listed) },
     Check { name: "held-twice", run: Open(rivals::held_twice) },
 ];
+
+/// Whether the objection of this check is worded as a question. The others give a reason, and are put into one.
+pub(crate) fn asks(check: &str, table: &Table, proposal: &Proposal) -> bool {
+    match check {
+        FORM => table.at(&proposal.roles.contests).iter().any(|column| column.hours()),
+        _ => [SUMS_OF_PLACES, NO_WHOLE_NUMBERS].contains(&check),
+    }
+}
 
 /// The objections to a reading, each with the name of the check that raised it.
 pub(crate) fn objections(table: &Table, proposal: &Proposal) -> impl Iterator<Item = (&'static str, Message)> {

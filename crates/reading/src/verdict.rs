@@ -125,14 +125,14 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>, settled: usize) -> 
         }
     }
     let (objected, why) = checks::objections(table, &proposal).nth(settled.saturating_sub(open.len())).unzip();
-    let asks = |why: &Message| why.to_string().ends_with('?');
+    let asks = objected.is_some_and(|check| checks::asks(check, table, &proposal));
     let whole = grand_total_reading(table, &proposal);
     let mut open = open.into_iter().skip(settled);
     let Some((check, doubt, given)) = open.next() else {
         let reading = Reading::new(table, proposal);
         let text = match why {
             None => return Checked { verdict: Verdict::Read(Box::new(reading)), check: "" },
-            Some(why) if asks(&why) => why,
+            Some(why) if asks => why,
             Some(why) if table.head.is_empty() || reading.facts.ballots => {
                 say!("It looks as if {}. Is that right? {why}", reading.says)
             }
@@ -142,7 +142,7 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>, settled: usize) -> 
         return Checked { verdict: Verdict::Ask(question), check: objected.unwrap_or_default() };
     };
     // Ask one question, and list the others as notes.
-    let (asked, said): (Vec<_>, Vec<_>) = why.into_iter().partition(asks);
+    let (asked, said): (Vec<_>, Vec<_>) = why.into_iter().partition(|_| asks);
     let others: Vec<Message> = asked
         .into_iter()
         .chain(open.map(|(_, doubt, _)| doubt.question))

@@ -67,6 +67,26 @@ impl Finding {
         }
     }
 
+    /// Whether an outcome holds only on this assumption. Signed records have no key for that, so the first words of the
+    /// English sentence are part of their format.
+    #[doc(hidden)]
+    pub fn is_condition(&self) -> bool {
+        ["This outcome holds if ", "These outcomes hold if "]
+            .iter()
+            .any(|first| self.stored_sentence().starts_with(first))
+    }
+
+    /// Whether it notes that stations of this contest state no invalid ballots. These words are part of the format too.
+    #[doc(hidden)]
+    pub fn says_no_invalid(&self, contest: &Id) -> bool {
+        self.contest.as_ref() == Some(contest)
+            && self.stored_sentence().contains("no invalid ballots, so none are counted")
+    }
+
+    fn stored_sentence(&self) -> &str {
+        self.text("en").filter(|_| self.code == Code::ReadingAssumed).unwrap_or_default()
+    }
+
     /// The value of this name, if it is a number.
     #[doc(hidden)]
     pub fn number(&self, name: &str) -> Option<u64> {

@@ -217,3 +217,15 @@ fn blank_ballots_are_among_those_expected() {
     let election = Election::of(&CLUB, "station,Ash,Elm,Blank\n1,52,30,9\n2,50,33,5\n");
     election.finds(&["--candidates=Ash,Elm", "--column=blank=4", "--expect=ballots=179"], "ballots reconciled");
 }
+
+#[test]
+fn a_response_with_an_unknown_name_can_be_left_out_of_a_form() {
+    let responses = ["Ash", "Ash", "Ash", "Elm", "Elm", "Zed"]
+        .iter()
+        .zip(1..)
+        .map(|(name, at)| format!("v{at}@example.org,{name}\n"));
+    let election =
+        Election::of(&CLUB, &format!("Email,Who should be chair?\n{}", responses.collect::<Vec<_>>().concat()))
+            .and("--candidates=c.csv", "name\nAsh\nElm\n");
+    assert_eq!(election.answered("Zed", &["--skip", "Who should be chair?=Zed"]), "Ash 3, Elm 2");
+}

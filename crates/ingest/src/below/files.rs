@@ -19,7 +19,6 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Language;
 use toml::Spanned;
 
-use crate::doubts::invalid;
 use crate::load::source;
 
 /// What the level above needs of a result.
@@ -108,7 +107,7 @@ impl Received {
     /// Whether it assumes of some stations of a contest that they had no invalid ballots.
     pub fn assumes_no_invalid(&self, contest: &Contest) -> bool {
         let mut notes = self.record.listed(Code::ReadingAssumed.name());
-        notes.any(|note| note.contest.as_ref() == Some(&contest.id) && invalid::is_note(note))
+        notes.any(|note| note.says_no_invalid(&contest.id))
     }
 
     /// Checks that it is final, and that enough members of this commission signed exactly it.

@@ -53,11 +53,6 @@ pub(crate) fn check(
     findings
 }
 
-/// Whether a finding of a record is this note. Records hold it as finished text.
-pub(crate) fn is_note(finding: &Finding) -> bool {
-    finding.text("en").is_some_and(|text| text.contains("no invalid ballots, so none are counted"))
-}
-
 fn note(stations: &[&StationCount], all: usize) -> Message {
     let has_some = stations.iter().any(|station| station.count.account(Account::Invalid) != Some(0));
     let beyond = if has_some { say!(" but the blank and overvoted ones") } else { Message::default() };

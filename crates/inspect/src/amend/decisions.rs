@@ -101,7 +101,7 @@ impl Election<'_> {
             });
             if (chosen.len() as u64) < question.choose {
                 let tied = quoted_names(question.among.iter().map(|id| option_name(id, election)));
-                let why = say!("{} of {tied} {0|is|are} to be chosen; give the option once for each", question.choose);
+                let why = say!("{} of {tied} {0|is|are} to be chosen; name each of them", question.choose);
                 return Err(answer.refused(why).into());
             }
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
@@ -163,7 +163,7 @@ impl Election<'_> {
                 continue;
             }
             if loaded.findings.iter().all(|finding| finding.code != *code) {
-                let why = say!("nothing of this kind was found in this election; leave the option out");
+                let why = say!("nothing of this kind was found in this election; remove this setting");
                 return Err(refused(&format!("--accept {}", shell_word(code)), why).into());
             }
             let (author, date) = self.author_and_day(None)?;

@@ -42,7 +42,7 @@ impl Election<'_> {
             self.make_maslikhat_lists()?;
             self.use_election_title()?;
         } else if let Some(seats) = choices.seats.filter(|seats| *seats > 1 && choices.kind == DraftKind::Maslikhat) {
-            let why = say!("these are the votes of candidates, and only lists share seats; leave the option out");
+            let why = say!("these are the votes of candidates, and only lists share seats; remove this setting");
             return Err(refused(&format!("--seats {seats}"), why).into());
         } else if choices.has_both_votes(self.request.law()) {
             self.assume(one_vote(are_lists))?;

@@ -45,7 +45,7 @@ impl Election<'_> {
         }
         if known.is_empty() || self.loaded.election.part.is_some() {
             return Err(
-                refused("--lists", say!("this result gives no seats to party lists; leave the option out")).into()
+                refused("--lists", say!("this result gives no seats to party lists; remove this setting")).into()
             );
         }
         let table = Lists::new(List::read(path, &self.request.look)?)?;

@@ -18,7 +18,7 @@ impl Election<'_> {
         let why = if part.contains(is_control) {
             Some(say!("write the name on one line"))
         } else if contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
-            Some(say!("a ranked count needs all ballots at once; certify them together, without this option"))
+            Some(say!("a ranked count needs all ballots at once; certify them together, without this setting"))
         } else {
             // Each part would scale its weights by its own number of decimals.
             (self.plan.weight_decimals > Some(0))

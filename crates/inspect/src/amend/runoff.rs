@@ -180,7 +180,7 @@ impl Election<'_> {
             .find(|one| has_dropped_out(&contests, (first, place), &one.id) && self.has_votes(contest, place, &one.id))
         {
             let why = say!(
-                "{} withdrew before the runoff, and its files have votes for them; check the files, or take the withdrawal back: it is under `dropped_out` in election.toml, or in your options",
+                "{} withdrew before the runoff, and its files have votes for them; check the files, or take the withdrawal back: it is under `dropped_out` in election.toml, or in your settings",
                 names(&[gone])
             );
             return Err(refused("--second-round", why).into());
@@ -409,7 +409,7 @@ fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> Draft
     let ways = [
         match meant {
             Some(meant) => Answer::new([Argument::same(written, meant)], say!("another spelling of this name")),
-            None => Answer::new([Argument::same(written, "NAME")], say!("another spelling of NAME")),
+            None => Answer::new([Argument::same(written, "NAME").with_placeholder()], say!("another spelling of NAME")),
         },
         Answer::new([Argument::invalid(written)], say!("a spoilt ballot")),
     ];

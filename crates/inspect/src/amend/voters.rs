@@ -49,7 +49,7 @@ impl Election<'_> {
             let option = format!("--present {present}");
             if self.contests()?.iter().any(|contest| contest.kind != ContestKind::Senate) {
                 return Err(
-                    refused(&option, say!("only the Senate is elected at a sitting; leave the option out")).into()
+                    refused(&option, say!("only the Senate is elected at a sitting; remove this setting")).into()
                 );
             }
             let entitled = self.entitled_from_number(&option, VoterCounts { voters: None, present: Some(present) })?;

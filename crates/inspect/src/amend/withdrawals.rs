@@ -97,7 +97,7 @@ impl Election<'_> {
                 say!("the name has to be that of one candidate of the first round: {}", candidates)
             }
             _ => say!(
-                "this option is for who left between the rounds, and needs both; who left before the vote is marked in the table of --candidates"
+                "this setting is for who left between the rounds, and needs both; who left before the vote is marked in the table of --candidates"
             ),
         };
         Err(refused(&option, why).into())

@@ -7,7 +7,10 @@ use super::{Answer, Argument};
 /// The answer that a file is the runoff of the others.
 pub(crate) fn is_the_runoff() -> Answer {
     Answer::new(
-        [Argument::new("second-round", "FILE"), Argument::new("second-date", "DAY")],
+        [
+            Argument::new("second-round", "FILE").with_placeholder(),
+            Argument::new("second-date", "DAY").with_placeholder(),
+        ],
         say!("yes: name it here, and not among the other files"),
     )
 }
@@ -23,7 +26,7 @@ pub(crate) fn how_many_votes(several: u64, all: u64, likely: u64) -> (Message, [
             say!("every mark counts; give a smaller number if there is a limit"),
         ),
         Answer::new([Argument::new("votes-each", "1")], say!("these ballots are invalid")),
-        Answer::new([Argument::column("none", "…")], say!("a column with marks is no candidate")),
+        Answer::new([Argument::column("none", "…").with_placeholder()], say!("a column with marks is no candidate")),
     ];
     (question, ways)
 }

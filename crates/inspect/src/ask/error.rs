@@ -107,7 +107,7 @@ pub enum DraftError {
     File(Message),
     /// An option that applies only to ballots was given for files that are not read as ballots.
     #[error(
-        "these files are not read as ballots with one choice a row, which the roles voter, weight, round and rank are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, leave these options out"
+        "these files are not read as ballots with one choice a row, which the roles voter, weight, round and rank are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, remove these roles"
     )]
     NoBallots,
     /// Standard input has no name and cannot be read twice.

@@ -20,11 +20,17 @@ pub struct Argument {
     pub name: &'static str,
     /// Its value, without the quotes of a shell.
     pub value: String,
+    /// Whether the value ends in a placeholder, such as `N` or `FILE`, that a person has to fill in.
+    pub has_placeholder: bool,
 }
 
 impl Argument {
     pub(crate) fn new(name: &'static str, value: impl fmt::Display) -> Self {
-        Self { name, value: value.to_string() }
+        Self { name, value: value.to_string(), has_placeholder: false }
+    }
+
+    pub(crate) fn with_placeholder(self) -> Self {
+        Self { has_placeholder: true, ..self }
     }
 
     pub(crate) fn column(role: &str, columns: impl fmt::Display) -> Self {
@@ -47,7 +53,7 @@ impl Argument {
 
 impl fmt::Display for Argument {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { name, value } = self;
+        let Self { name, value, .. } = self;
         let are_columns = *name == "column" && value.split_terminator([',', '…']).all(|part| shell_word(part) == part);
         write!(f, "--{name} {}", if are_columns { value.clone() } else { shell_word(value) })
     }

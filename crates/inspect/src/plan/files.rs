@@ -154,9 +154,12 @@ impl DescribedFiles {
             return Err(BallotContext { file, ..asking.clone() }.unclear(
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
                 [
-                    Answer::new([Argument::new("voters", "FILE")], say!("how many may vote")),
-                    Answer::new([Argument::new("candidates", "FILE")], say!("who stands")),
-                    Answer::new([Argument::column("choice", "N")], say!("ballots too, with the choice in column N")),
+                    Answer::new([Argument::new("voters", "FILE").with_placeholder()], say!("how many may vote")),
+                    Answer::new([Argument::new("candidates", "FILE").with_placeholder()], say!("who stands")),
+                    Answer::new(
+                        [Argument::column("choice", "N").with_placeholder()],
+                        say!("ballots too, with the choice in column N"),
+                    ),
                     Answer::advice(say!("Otherwise leave it out.")),
                 ],
             ));

@@ -46,7 +46,10 @@ fn unsettled(plan: &Plan, Request { look, choices, hints, .. }: &Request) -> Vec
     if hints.candidates.is_none() && !choices.answers() && (plan.is_closed != Some(true) || plan.groups.is_some()) {
         let names = plan.count.as_ref().ok().and_then(typed_paper);
         ledger.guess(Answer::new(
-            [Argument::new("candidates", names.as_deref().unwrap_or("FILE"))],
+            [Argument {
+                has_placeholder: names.is_none(),
+                ..Argument::new("candidates", names.as_deref().unwrap_or("FILE"))
+            }],
             say!("the ballot paper, which is taken from the files otherwise"),
         ));
     }
@@ -86,7 +89,7 @@ fn typed_paper(loaded: &Loaded) -> Option<String> {
 /// may mean another column in another table, so only reading the files again shows that.
 fn gives_the_same(options: &[Argument], plan: &Plan, request: &Request) -> Option<bool> {
     let (mut stated, mut hints, mut filters) = (request.clone(), request.hints.clone(), request.filters.to_vec());
-    for Argument { name, value } in options {
+    for Argument { name, value, .. } in options {
         match *name {
             "column" => stated.choices.columns.push(value.clone()),
             "encoding" => (stated.choices.encoding, stated.look.encoding) = (Some(value.clone()), Some(value.as_str())),

@@ -17,7 +17,7 @@ use saylau_tally::election::{Constituency, Election};
 use saylau_tally::text::{Id, Language};
 
 use crate::comparison::Read;
-use crate::view::assumed::says_no_invalid;
+
 use matching::{Row, Stations};
 use outcomes::OtherOutcome;
 
@@ -155,7 +155,7 @@ fn name(paper: &Constituency, line: usize) -> String {
 /// The counts without the invalid ballots that were only taken to be none.
 fn as_stated(counts: &[ContestCount], findings: &[Finding]) -> Vec<ContestCount> {
     let mut counts = counts.to_vec();
-    let filled = counts.iter_mut().filter(|count| findings.iter().any(|one| says_no_invalid(one, &count.contest)));
+    let filled = counts.iter_mut().filter(|count| findings.iter().any(|one| one.says_no_invalid(&count.contest)));
     for station in filled.flat_map(|count| &mut count.stations) {
         if station.count.account(Account::Invalid) == Some(0) {
             station.count.accounts.remove(&Account::Invalid);

@@ -6,7 +6,7 @@ use saylau_record::record::{ALWAYS_LISTED, Record, is_table_row};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
-use saylau_tally::text::{Id, Language, visible};
+use saylau_tally::text::{Id, visible};
 use saylau_words::{Values, Words};
 
 use crate::findings_csv;
@@ -17,12 +17,6 @@ const FIRST_FEW: [Code; 4] =
     [Code::EmptyTakenForZero, Code::VotesEachAssumed, Code::FirstPreferences, Code::ColumnsUnused];
 
 const FEW: usize = 3;
-
-/// How the English text of a condition begins.
-const CONDITIONS: [&str; 2] = ["This outcome holds if ", "These outcomes hold if "];
-
-/// What the English text says where invalid ballots are not stated.
-const NO_INVALID: &str = "no invalid ballots, so none are counted";
 
 /// Whether a warning tells a fact about the outcome, and assumes nothing.
 fn is_fact(finding: &Finding) -> bool {
@@ -99,13 +93,9 @@ pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, St
 /// The assumptions on which the outcome itself depends, such as which rows make one contest. They stand right below it,
 /// with such facts as the end of a lot.
 pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
-    let is_condition = |finding: &&Finding| match finding.values.get(Language::English.code()) {
-        Some(Value::Text(text)) => CONDITIONS.iter().any(|first| text.starts_with(first)),
-        _ => false,
-    };
     let findings = record.findings.listed.iter().map(|listed| &listed.finding);
     let facts = findings.clone().filter(|finding| is_fact(finding));
-    let conditions = findings.filter(|finding| finding.code == Code::ReadingAssumed).filter(is_condition);
+    let conditions = findings.filter(|finding| finding.is_condition());
     let said = |finding| findings_csv::message(finding, Some(&record.election), words);
     let mut parts = BTreeSet::new();
     let missing = record
@@ -131,11 +121,5 @@ pub(crate) fn has_flags(record: &Record) -> bool {
 
 /// Whether some stations of a contest state no invalid ballots, and are taken to have none.
 pub(crate) fn lacks_invalid(record: &Record, contest: &Contest) -> bool {
-    record.findings.listed.iter().any(|listed| says_no_invalid(&listed.finding, &contest.id))
-}
-
-pub(crate) fn says_no_invalid(finding: &Finding, contest: &Id) -> bool {
-    finding.code == Code::ReadingAssumed
-        && finding.contest.as_ref() == Some(contest)
-        && matches!(finding.values.get(Language::English.code()), Some(Value::Text(text)) if text.contains(NO_INVALID))
+    record.findings.listed.iter().any(|listed| listed.finding.says_no_invalid(&contest.id))
 }

@@ -221,3 +221,11 @@ fn list(ids: &[Id]) -> String {
     }
     ids.iter().map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", ")
 }
+
+impl Error {
+    /// Whether the election is wrongly described, as opposed to its kind or the candidates of its runoff.
+    #[doc(hidden)]
+    pub fn is_in_definition(&self) -> bool {
+        !matches!(self, Self::KindUnknown { .. } | Self::PairDiffers { .. } | Self::NoPair { .. })
+    }
+}

@@ -8,9 +8,8 @@ use crate::{Values, Words, citation};
 /// The error about the file at `place`, on one line without its end.
 pub fn render_law_error(error: &Error, place: &str, language: Language) -> String {
     let message = message(error, &Words::of(language));
-    // These are met by people who never wrote that file, and their advice does without it.
-    let is_placeless = matches!(error, Error::KindUnknown { .. } | Error::PairDiffers { .. } | Error::NoPair { .. });
-    if is_placeless { message } else { format!("{place}: {message}") }
+    // The others are met by people who never wrote that file, and their advice does without it.
+    if place.is_empty() || !error.is_in_definition() { message } else { format!("{place}: {message}") }
 }
 
 fn message(error: &Error, words: &Words) -> String {

@@ -103,7 +103,7 @@ impl<'c> Arrived<'c> {
         else {
             let known = quoted_names(commissions.iter().map(|one| one.part.as_str()));
             let answers = [
-                Answer::new([Argument::same(part, "NAME")], say!("another spelling of NAME")),
+                Answer::new([Argument::same(part, "NAME").with_placeholder()], say!("another spelling of NAME")),
                 Answer::advice(say!("If it is none of them, leave this result out.")),
             ];
             return Err(DraftError::ask(

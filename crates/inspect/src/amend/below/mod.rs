@@ -42,7 +42,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let about = request.paths[0].display().to_string();
     if request.levels.lower_commissions.is_empty() {
         let meaning = say!("the members as published before the vote: part, name, role and key");
-        let answer = Answer::new([Argument::new("lower-commissions", "FILE")], meaning);
+        let answer = Answer::new([Argument::new("lower-commissions", "FILE").with_placeholder()], meaning);
         return Err(DraftError::ask(
             about,
             say!("`saylau certify` adds up signed results. Who has to sign them?"),
@@ -176,7 +176,7 @@ fn enter(
         );
     }
     if request.hints.second_date.is_some() && whole.days.is_empty() {
-        return Err(refused("--second-date", say!("none of these results is of a runoff; leave the option out")).into());
+        return Err(refused("--second-date", say!("none of these results is of a runoff; remove this setting")).into());
     }
     for commission in tables(text.root(), "lower_commission").iter_mut().filter(|_| !request.choices.columns.is_empty())
     {

@@ -40,10 +40,9 @@ pub(super) fn ensure_used(
         ("--strict", *is_strict),
     ];
     match given.into_iter().find(|(_, is_given)| *is_given) {
-        Some((option, _)) => Err(refused(
-            option,
-            say!("signed results are counted as their commissions read them; leave the option out"),
-        )),
+        Some((option, _)) => {
+            Err(refused(option, say!("signed results are counted as their commissions read them; remove this setting")))
+        }
         None => Ok(()),
     }
 }
@@ -75,7 +74,8 @@ pub(super) fn ensure_listed(contests: &[Contest], request: &Request) -> Result<(
             .filter(|one| !is_unnamed(one))
             .partition(|one| Language::ALL.iter().any(|language| listed.contains(&fold(one.name.get(*language)))));
         if let Some(name) = strange.first().filter(|_| !known.is_empty()).map(|one| name(one)) {
-            let answer = Answer::new([Argument::same(name, "NAME")], say!("another spelling of NAME"));
+            let answer =
+                Answer::new([Argument::same(name, "NAME").with_placeholder()], say!("another spelling of NAME"));
             let question = say!("Who is “{name}”? A result has this name, and the table does not.");
             return Err(DraftError::ask(path.display().to_string(), question, [answer]).into());
         }

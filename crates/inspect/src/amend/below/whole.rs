@@ -302,7 +302,8 @@ impl<'r> Whole<'r> {
                 "The parts disagree on the withdrawal, the registration or the list of “{}”. What holds?",
                 name(own)
             );
-            let answer = Answer::new([Argument::new("candidates", "FILE")], say!("what this table says"));
+            let answer =
+                Answer::new([Argument::new("candidates", "FILE").with_placeholder()], say!("what this table says"));
             return Err(DraftError::ask(received.part().unwrap_or_default().to_owned(), question, [answer]));
         }
         Ok(())

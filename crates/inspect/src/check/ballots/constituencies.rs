@@ -51,7 +51,7 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
             let kinds = ["majilis-constituency", "senate", "maslikhat"]
                 .map(|kind| Answer::new([Argument::new("kind", kind)], say!("they are constituencies")));
             let paper = Answer::new(
-                [Argument::new("candidates", "FILE")],
+                [Argument::new("candidates", "FILE").with_placeholder()],
                 say!("all stand on one ballot paper, which this file lists"),
             );
             kinds.into_iter().chain([paper]).collect()
@@ -105,7 +105,7 @@ fn check_constituency_option(election: &Election, all: &[BallotSet], asking: &Ba
     let mut columns = all.iter().flat_map(|read| &read.table.columns);
     match columns.find(|column| column.is_told && column.hint == Some(Role::Constituency)) {
         Some(column) if election.contests.iter().all(|contest| !contest.in_constituencies) => Err(asking.refuse(say!(
-            "`--column constituency={}`: this vote is counted in the nation as a whole; leave the option out",
+            "`--column constituency={}`: this vote is counted in the nation as a whole; remove this setting",
             column.option()
         ))),
         _ => Ok(()),

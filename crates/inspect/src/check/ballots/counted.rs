@@ -131,7 +131,10 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
     ];
     let may_join = all.iter().any(|read| read.files.form.as_ref().is_some_and(|guess| guess.may_join));
     let joined = may_join.then(|| {
-        Answer::new([Argument::new("votes-each", "N")], say!("the rows of a voter are one ballot with up to N votes"))
+        Answer::new(
+            [Argument::new("votes-each", "N").with_placeholder()],
+            say!("the rows of a voter are one ballot with up to N votes"),
+        )
     });
     Err(BallotContext { file, ..asking.clone() }.ask(question, ways.into_iter().chain(joined)))
 }

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_cvr::ballot::folded;
 use saylau_ingest::grouped::Grouped;
+use saylau_sheets::form::Question;
 use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
@@ -14,6 +16,7 @@ use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Vote};
 use crate::propose::ballots::names::{Meaning, never_meet};
+use crate::propose::sample::FileSet;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
@@ -156,14 +159,18 @@ impl Rows for ContestBallots<'_> {
         for part in &self.contest.parts {
             let read = &self.all[part.table];
             let choice = &read.table.columns[part.choice];
-            let ColumnSource::Cell(at) = choice.at else { return None };
+
             let is_it =
                 |cell: &&str| matches!(self.contest.meanings.get(*cell), Some(Meaning::Name(own)) if own == name);
-            options.extend(
-                part.values(choice)
-                    .filter(is_it)
-                    .map(|cell| filter_option(&read.files.headers, at, cell, RowFilter::skip)),
-            );
+            for value in part.values(choice).filter(is_it) {
+                let cells = match choice.at {
+                    ColumnSource::Cell(at) => vec![(at, value)],
+                    _ => cells_of_form(&read.files, &self.contest.in_file.as_ref()?.name, value)?,
+                };
+                options.extend(
+                    cells.into_iter().map(|(at, cell)| filter_option(&read.files.headers, at, cell, RowFilter::skip)),
+                );
+            }
         }
         (!options.is_empty()).then(|| Answer::new(options, say!("leave these rows out")))
     }
@@ -179,6 +186,23 @@ impl Rows for ContestBallots<'_> {
         let wanted: Vec<bool> = (0..groups.len()).map(|other| other == index).collect();
         let row = groups.pick(&wanted, &vec![None; groups.len()]).ok()?.into_iter().next()?;
         Some(format!("{}:{}", grouped.files[row.input].path.display(), row.line))
+    }
+}
+
+/// The cells of a form, each with its column, in which the question of this `contest` has a `name`.
+fn cells_of_form<'f>(files: &'f FileSet, contest: &str, name: &'f str) -> Option<Vec<(usize, &'f str)>> {
+    let is_meant = |question: &&Question| {
+        !question.holds.is_by_candidate() && (question.contest.is_some() || folded(&question.title) == contest)
+    };
+    let question = files.form.as_ref()?.form.questions.iter().find(is_meant)?;
+    let cells = files.rows.iter().flat_map(|row| question.columns.iter().map(|at| (at.0, row[at.0].as_str())));
+    let found: Vec<_> = cells.filter(|(_, cell)| question.names(cell).iter().any(|(_, own)| *own == name)).collect();
+    // Below the sampled rows, the cell is known only if it holds nothing but the name.
+    match question.columns[..] {
+        [only] if found.is_empty() && question.separator.is_none() && question.order.is_none() => {
+            Some(vec![(only.0, name)])
+        }
+        _ => Some(found),
     }
 }
 

@@ -38,7 +38,7 @@ impl BallotSet {
                 let ways = [
                     Answer::advice(say!("Correct the file.")),
                     Answer::new(
-                        [Argument::new("expect", "ballots=N")],
+                        [Argument::new("expect", "ballots=N").with_placeholder()],
                         say!("the rows; give the number of all ballots from the protocol"),
                     ),
                 ];

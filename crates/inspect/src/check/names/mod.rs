@@ -141,6 +141,7 @@ impl<'n> Names<'n> {
 
     fn ask(&self, &Doubt { name, ref why, meant, .. }: &Doubt, may_stand: bool, ledger: &mut Ledger) {
         let same = |meant: &str, meaning| Answer::new([Argument::same(name, meant)], meaning);
+        let unnamed = |meaning| Answer::new([Argument::same(name, "NAME").with_placeholder()], meaning);
         let opposite =
             || self.votes.keys().find(|other| answer(other).is_some_and(|is_yes| Some(is_yes) != answer(name)));
         let mut ways = match (answer(name), meant) {
@@ -150,18 +151,18 @@ impl<'n> Names<'n> {
             (Some(is_yes), _) => match opposite().map(|other| if is_yes { (name, *other) } else { (*other, name) }) {
                 Some((yes, no)) => vec![
                     Answer::new(
-                        [Argument::same(yes, "NAME"), Argument::same(no, AGAINST_ALL)],
+                        [Argument::same(yes, "NAME").with_placeholder(), Argument::same(no, AGAINST_ALL)],
                         say!("for and against NAME, who stands alone"),
                     ),
                     Answer::advice(say!(
                         "For a vote on a question, use --rule question in place of --kind and any other --rule."
                     )),
                 ],
-                None if is_yes => vec![same("NAME", say!("votes for NAME, who stands alone"))],
+                None if is_yes => vec![unnamed(say!("votes for NAME, who stands alone"))],
                 None => vec![same(AGAINST_ALL, say!("votes against all candidates"))],
             },
             (None, Some(meant)) => vec![same(meant, say!("another spelling of this name"))],
-            (None, None) => vec![same("NAME", say!("another spelling of NAME"))],
+            (None, None) => vec![unnamed(say!("another spelling of NAME"))],
         };
         let is_spelling = meant.is_some() || answer(name).is_some();
         ways.insert(

@@ -64,7 +64,7 @@ fn report_no_rows(file: &File, ledger: &mut Ledger) {
     if let Some(sheet) = file.sheet() {
         ledger.warn(sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
     } else {
-        let way = Answer::advice(say!("If so, get the whole file. If not, leave it out of the command."));
+        let way = Answer::advice(say!("If so, get the whole file. If not, count without it."));
         ledger.ask(&file.path.display().to_string(), say!("The file has a header and no rows. Are they lost?"), [way]);
     }
 }

@@ -110,7 +110,7 @@ pub(crate) fn refuse_separate_counts(results: &[TableReading], choices: &DraftCh
 pub(crate) fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
     let why = || {
         say!(
-            "only ballots take this option, and these files are not read as ballots; leave it out, or if each row is a ballot, name the column of the choice, as in --column choice=4"
+            "only ballots take this setting, and these files are not read as ballots; leave it out, or if each row is a ballot, name the column of the choice, as in --column choice=4"
         )
     };
     hints.keep.map_or(Ok(()), |_| Err(refused("--keep", why())))

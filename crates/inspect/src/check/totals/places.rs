@@ -152,7 +152,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let skips: Option<Vec<Argument>> = pairs.iter().map(|(_, again)| skip_option(paper, again)).collect();
     let yes = match skips {
         Some(skips) => Answer::new(skips, say!("leave these rows out")),
-        None => Answer::advice(say!("If so, take the second out of its file, or leave that file out of the command.")),
+        None => Answer::advice(say!("If so, take the second out of its file, or count without that file.")),
     };
     let own: Vec<Argument> = cells().map(|cell| Argument::same(cell, cell)).collect();
     let no = if own.is_empty() {

@@ -105,7 +105,7 @@ pub(super) fn check_voters(papers: &[Paper], request: &Request, ledger: &mut Led
     {
         let ways = [
             Answer::new(
-                [Argument::new("voters", "NUMBER")],
+                [Argument::new("voters", "NUMBER").with_placeholder()],
                 say!("those who came; give the number of those who may vote, or a table of them"),
             ),
             Answer::new(

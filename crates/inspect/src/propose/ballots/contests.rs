@@ -438,7 +438,7 @@ fn check_votes_and_rounds(
         };
         return Err(asking.ask(
             say!("a Majilis is elected by lists and in constituencies, and only one of these votes was found ({found}). Where is the other?"),
-            [Answer::new([Argument::column("choice", "N,N")], say!("in two columns, at these positions")), Answer::new([Argument::column("contest", "N")], say!("in rows of its own, which this column names")), Answer::new([Argument::new("kind", kind)], say!("nowhere: certify this vote alone"))],
+            [Answer::new([Argument::column("choice", "N,N").with_placeholder()], say!("in two columns, at these positions")), Answer::new([Argument::column("contest", "N").with_placeholder()], say!("in rows of its own, which this column names")), Answer::new([Argument::new("kind", kind)], say!("nowhere: certify this vote alone"))],
         ));
     }
     if has(Vote::List) && asking.choices.kind == DraftKind::Maslikhat && asking.choices.seats.is_none() {

@@ -345,7 +345,8 @@ fn build_form(
         voter.clone_from(&sample.together);
     } else if asked.choices.counts_rounds() && questions.iter().any(has_later_ranks) {
         let question = say!("Each row has one rank. Which column says whose ballot it is?");
-        return Err(asked.ask(question, [Answer::new([Argument::column("voter", "N")], say!("this one does"))]));
+        return Err(asked
+            .ask(question, [Answer::new([Argument::column("voter", "N").with_placeholder()], say!("this one does"))]));
     } else if voter.is_empty() && is_ranked_by_rows {
         voter.extend(sample.first(Kind::Is(Role::Ballot)).map(Position));
     }

@@ -63,7 +63,10 @@ impl Voters {
         let keep = match asked.hints.keep {
             Some(_) if columns.is_empty() => {
                 let question = say!("--keep needs a column that names the voter.");
-                return Err(asked.ask(question, [Answer::new([Argument::column("voter", "N")], say!("this one does"))]));
+                return Err(asked.ask(
+                    question,
+                    [Answer::new([Argument::column("voter", "N").with_placeholder()], say!("this one does"))],
+                ));
             }
             Some(keep @ (Keep::First | Keep::Last)) if sample.is_newest_first(&columns, asked)? => {
                 assumed.push(say!("the times show that the latest answer stands first in the file"));
@@ -177,7 +180,7 @@ impl Sample<'_> {
                 say!("The times under “{heading}” cannot be put in order. Does the earliest answer stand first?"),
                 [Answer::new(
                     [Argument::column("none", at + 1)],
-                    say!("yes; otherwise sort the file so, and add this option too"),
+                    say!("yes; otherwise sort the file so, and give this answer then"),
                 )],
             ));
         }
@@ -193,7 +196,7 @@ impl Sample<'_> {
             (true, true) => Err(asked.ask(
                 say!("The rows are not in the order of their times, and --keep goes by the order of the rows."),
                 [Answer::advice(say!(
-                    "Sort the file by “{}”, and run the command again.",
+                    "Sort the file by “{}”, and count it again.",
                     visible(&self.columns[at].heading.text)
                 ))],
             )),
