@@ -56,8 +56,10 @@ pub enum Says {
     Beside,
 }
 
+const RULES: &str = include_str!("headers.txt");
+
 /// The parsed rules of `headers.txt`, which documents their syntax.
-static HEADERS: LazyLock<HeaderRules> = LazyLock::new(|| HeaderRules::new(include_str!("headers.txt")));
+static HEADERS: LazyLock<HeaderRules> = LazyLock::new(|| HeaderRules::new(RULES));
 
 #[derive(Default)]
 struct HeaderRules {
@@ -150,6 +152,13 @@ impl Says {
             },
         })
     }
+}
+
+/// The keywords of the first rule for `meaning`, as `headers.txt` lists them. They are safe to look for in any text.
+#[doc(hidden)]
+pub fn keywords(meaning: &str) -> &'static str {
+    let rule = RULES.lines().find_map(|line| line.strip_prefix(meaning)?.strip_prefix(" : "));
+    rule.and_then(|rule| rule.split(" ! ").next()).unwrap_or_default()
 }
 
 /// Whether a header just means "votes", in any known wording. Next to a candidate column, it holds their votes.
@@ -363,7 +372,7 @@ mod tests {
     #[test]
     fn every_rule_is_about_something() {
         let lists = ["surnames", "no-first-names"];
-        for line in include_str!("headers.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        for line in RULES.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let name = line.split([' ', '=', ':', '~']).next().unwrap();
             let name = if name == "part" { line.split([':']).next().unwrap().trim() } else { name };
             assert!(lists.contains(&name) || Says::named(name).is_some(), "{line}");

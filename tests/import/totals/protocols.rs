@@ -181,3 +181,23 @@ fn invalid_ballots_inside_a_note_are_not_passed_over() {
     Election::of(&PRESIDENT, "candidate,votes\nAsh,70\nElm,30\n\nInvalid ballots: 45\n")
         .finds(&[], "“Invalid ballots: 45” are not counted");
 }
+
+#[test]
+fn a_word_for_a_station_or_an_answer_means_the_same_in_every_shape() {
+    let motion = ["--rule=question", "--threshold=>50", "--date=2024-06-09"];
+    for (station, yes, no) in [("uik", "Согласен", "Не согласен"), ("Пункт голосования", "I agree", "I disagree")]
+    {
+        let rows = |of: &dyn Fn(usize) -> String| [4, 7, 9].map(of).concat();
+        for table in [
+            format!(
+                "{station},choice\n{}",
+                rows(&|at| format!("{at},{yes}\n").repeat(20 - at) + &format!("{at},{no}\n").repeat(3))
+            ),
+            format!("{station},choice,votes\n{}", rows(&|at| format!("{at},{yes},{}\n{at},{no},3\n", 20 - at))),
+            format!("{station},{yes},{no}\n{}", rows(&|at| format!("{at},{},3\n", 20 - at))),
+        ] {
+            let run = Election::of(&motion, &table).certify(&["--expect=stations=3"]).run;
+            assert!(run.code == Some(0) && run.said().contains("40 of 49"), "{table}{}", run.said());
+        }
+    }
+}

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use jiff::civil::Date;
-use saylau_columns::headers::{self, Says};
 use saylau_statement::compile::text;
 use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
@@ -12,6 +11,7 @@ use saylau_tally::text::Id;
 
 use super::members::{Member, Members};
 use crate::request::choices::DraftKind;
+use crate::words::choices;
 
 /// The setup of an election before polling day: its ballot papers, stations and commission.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -235,10 +235,8 @@ impl NewContest {
     fn write_paper(&self, table: &str, constituency: &str, toml: &mut String) {
         for option in self.options.iter().filter(|option| option.constituency == constituency) {
             let _ = write!(toml, "[[{table}]]\nid = {}\n", text(&option.name));
-            let role = match (self.kind, headers::read(&option.name)) {
-                (DraftKind::Referendum, Some(Says::Yes)) => "yes",
-                (DraftKind::Referendum, Some(Says::No)) => "no",
-                (_, Some(Says::AgainstAll)) => "against-all",
+            let role = match (self.kind, choices::role(&option.name)) {
+                (DraftKind::Referendum, Some(role @ ("yes" | "no"))) | (_, Some(role @ "against-all")) => role,
                 _ => continue,
             };
             let _ = writeln!(toml, "role = \"{role}\"");

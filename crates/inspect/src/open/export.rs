@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 use csv::ReaderBuilder;
 use saylau_columns::column::Column;
-use saylau_columns::headers::{self, Says};
 use saylau_columns::matrix::{At, CELLS_HELD, Matrix};
 use saylau_columns::rows::Rows;
 use saylau_columns::words::{self, Word};
@@ -28,6 +27,7 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::ColumnOption;
+use crate::words::header_role;
 use crate::words::{is_all, is_flag};
 
 /// The headers of ballot id columns, in order of preference.
@@ -254,7 +254,7 @@ impl Export {
 fn grouping_columns(headers: &[String], members: &[usize]) -> Vec<(usize, bool)> {
     let is_place = |header: &str| {
         STATION_HEADERS.iter().any(|name| header.replace(' ', "").eq_ignore_ascii_case(name))
-            || headers::read(header) == Some(Says::Station)
+            || header_role(header) == Some(Role::Station)
     };
     let is_beside = |(at, header): &(usize, &String)| members.contains(at) || is_status_header(header);
     headers.iter().enumerate().filter(is_beside).map(|(at, header)| (at, is_place(header))).collect()
@@ -313,18 +313,18 @@ pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
         names.iter().find_map(column).map(|column| column.position)
     };
     // Hand-typed lists use ordinary headers.
-    let called = |what: Says, fits: &dyn Fn(&Column) -> bool| {
-        let is = |column: &&Column| headers::read(&column.header) == Some(what) && column.blank == 0 && fits(column);
+    let called = |what: Role, fits: &dyn Fn(&Column) -> bool| {
+        let is = |column: &&Column| header_role(&column.header) == Some(what) && column.blank == 0 && fits(column);
         columns.iter().filter(|_| system == System::List).find(is).map(|column| column.position)
     };
     // If each file numbers its ballots from 1, the column is not a ballot id.
     let differs =
         |column: &Column| column.more_distinct || column.distinct * 100 >= column.filled * MIN_DISTINCT_ID_PERCENT;
-    let ballot = filled(&BALLOT_ID_HEADERS, &differs).or_else(|| called(Says::Ballot, &differs));
+    let ballot = filled(&BALLOT_ID_HEADERS, &differs).or_else(|| called(Role::Ballot, &differs));
     // A known header still counts if a batch was sent twice or some cells are empty.
     let numbers = |column: &&Column| {
         let is_headed = UNIQUE_ID_HEADERS.contains(&column.header.as_str())
-            || (system == System::List && headers::read(&column.header) == Some(Says::Ballot));
+            || (system == System::List && header_role(&column.header) == Some(Role::Ballot));
         // Clear Ballot puts the box into its ids, so they never begin anew.
         (system == System::ClearBallot && column.header == "BallotID" && column.filled > 0)
             || (is_headed && are_mostly_distinct(column) && !export.restarts_numbering(column))
@@ -333,7 +333,7 @@ pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
     // In a BLT file, the id is the only non-vote column.
     let ballot =
         ballot.or(columns.iter().find(|column| system == System::Blt && column.header == "id").map(|id| id.position));
-    let station = filled(&STATION_HEADERS, &|_| true).or_else(|| called(Says::Station, &|_| true));
+    let station = filled(&STATION_HEADERS, &|_| true).or_else(|| called(Role::Station, &|_| true));
     let role = |column: &Column| match Some(column.position) {
         position if position == ballot => (Role::Ballot, Why::Header),
         position if position == station => (Role::Station, Why::Header),

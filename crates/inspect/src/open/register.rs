@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use saylau_columns::headers::{self, Says};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_statement::compile::RowMarkers;
@@ -11,6 +10,7 @@ use saylau_tally::count::Account;
 use super::roles::{Layout, Roles, Why};
 use super::stations::station;
 use crate::Role;
+use crate::words::header_role;
 
 /// The layout of a register of stations. Column indices are zero-based.
 #[derive(Clone)]
@@ -28,18 +28,18 @@ pub(crate) struct Register {
 impl Register {
     /// Recognises `table` as a register; `None` if it holds anything else.
     pub(crate) fn detect(table: &Table) -> Option<Self> {
-        let says: Vec<Option<Says>> = table.columns.iter().map(|column| headers::read(&column.name)).collect();
+        let says: Vec<Option<Role>> = table.columns.iter().map(|column| header_role(&column.name)).collect();
         let fits = |column: &Column| match says[column.at] {
-            Some(Says::Choice | Says::Party | Says::Ballot) => false,
-            Some(Says::Account(Account::OnList) | Says::RowNumber | Says::Beside | Says::Day) => true,
-            said => column.kind != Kind::Figure || said.is_some_and(Says::labels),
+            Some(Role::Choice | Role::Party | Role::Ballot) => false,
+            Some(Role::Account(Account::OnList) | Role::RowNumber | Role::Beside | Role::Time) => true,
+            said => column.kind != Kind::Figure || said.is_some_and(|role| role.is_place() || role == Role::Contest),
         };
-        if !says.contains(&Some(Says::Station)) || !table.columns.iter().all(fits) {
+        if !says.contains(&Some(Role::Station)) || !table.columns.iter().all(fits) {
             return None;
         }
-        let first = |wanted: Says| says.iter().position(|said| *said == Some(wanted));
+        let first = |wanted: Role| says.iter().position(|said| *said == Some(wanted));
         let is_place =
-            |at: &usize| matches!(says[*at], Some(Says::Station | Says::Region | Says::Constituency | Says::Place));
+            |at: &usize| matches!(says[*at], Some(Role::Station | Role::Region | Role::Constituency | Role::Place));
         let places: Vec<usize> = (0..says.len()).filter(is_place).collect();
         let (mut totals, mut total_rows) = (RowMarkers::new(), BTreeSet::new());
         for column in table.at(&places) {
@@ -50,9 +50,9 @@ impl Register {
         }
         Some(Self {
             station: station(table, &places, &[]),
-            region: first(Says::Region),
-            constituency: first(Says::Constituency),
-            on_list: first(Says::Account(Account::OnList)),
+            region: first(Role::Region),
+            constituency: first(Role::Constituency),
+            on_list: first(Role::Account(Account::OnList)),
             totals,
             stations: table.rows() - total_rows.len(),
         })

@@ -2,9 +2,11 @@
 
 use std::cmp::Reverse;
 
-use saylau_columns::headers::{self, Says};
 use saylau_reading::column::Groups;
 use saylau_reading::{Table, words};
+
+use crate::Role;
+use crate::words::header_role;
 
 /// Picks a small subset of the columns `places` that distinguishes the rows as well as all of them do. It includes
 /// those that the user `named`, or else the one headed as the station, so that a register and its protocols name
@@ -12,7 +14,7 @@ use saylau_reading::{Table, words};
 pub(crate) fn station(table: &Table, places: &[usize], named: &[usize]) -> Vec<usize> {
     let count = |columns: &[usize]| Groups::by(&table.at(columns), table.rows()).count();
     let most = |at: &usize| (table.columns[*at].distinct, Reverse(*at));
-    let headed = places.iter().copied().filter(|at| headers::read(&table.columns[*at].name) == Some(Says::Station));
+    let headed = places.iter().copied().filter(|at| header_role(&table.columns[*at].name) == Some(Role::Station));
     let own = headed.max_by_key(most).or_else(|| places.iter().copied().max_by_key(most));
     let mut station: Vec<usize> = if named.is_empty() { own.into_iter().collect() } else { named.to_vec() };
     if station.len() == places.len() {

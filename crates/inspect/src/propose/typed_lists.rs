@@ -15,6 +15,7 @@ use saylau_tally::finding::Code;
 use crate::ask::common::how_many_votes;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
+use crate::words::heads_weight;
 
 /// Unnumbered rows of marks are ballots only if fewer than one in this many has several marks.
 const ROWS_PER_OVERVOTE: usize = 3;
@@ -139,8 +140,7 @@ fn has_measurements(table: &Table) -> bool {
     let in_percent = |column: &Column| column.name.contains('%') || column.texts.iter().any(|text| text.ends_with('%'));
     let most = |column: &Column| column.kind == Kind::Share && 2 * column.filled > table.rows();
     let shares = || table.columns.iter().filter(|column| most(column));
-    shares()
-        .any(|column| in_percent(column) || (column.distinct > MAX_RATING_VALUES && !Word::Weight.heads(&column.name)))
+    shares().any(|column| in_percent(column) || (column.distinct > MAX_RATING_VALUES && !heads_weight(&column.name)))
         || shares().count() > 2
 }
 

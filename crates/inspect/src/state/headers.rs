@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use saylau_columns::headers::{self, Says};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::hints::Is;
@@ -18,6 +17,7 @@ use super::rows::values;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::choices::{counts_invalid, counts_voting_method, is_protocol_line, role};
+use crate::words::header_role;
 use crate::words::{has, is_all};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
@@ -41,12 +41,12 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
     let has_votes =
         table.columns.iter().any(|column| column.header == Some(Header::Votes) || role(&column.name) == Some("no"));
     let role = |column: &Column| {
-        let (is_figure, says) = (column.kind == Kind::Figure, headers::read(&column.name));
+        let (is_figure, says) = (column.kind == Kind::Figure, header_role(&column.name));
         let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
         let describes = || matches!(documented(&column.name), Some(Role::Round | Role::Status));
         Some(match (column.account, says) {
-            (Some(account @ words::Account::Electors), Some(Says::Account(Account::OnList)))
-            | (Some(account @ words::Account::Ballots), Some(Says::Account(Account::InBoxes)))
+            (Some(account @ words::Account::Electors), Some(Role::Account(Account::OnList)))
+            | (Some(account @ words::Account::Ballots), Some(Role::Account(Account::InBoxes)))
                 if is_figure && (choices.decides() || documented(&column.name).is_some()) =>
             {
                 Is::Account(account)
@@ -60,10 +60,14 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             _ if is_unknown && rivals > 1 && !is_long && counts_voting_method(&column.name) => {
                 Is::Account(words::Account::Other)
             }
-            (_, Some(Says::Account(account))) if is_unknown && choices.decides() && is_protocol_line(&column.name) => {
+            (_, Some(Role::Account(account))) if is_unknown && choices.decides() && is_protocol_line(&column.name) => {
                 hint(Role::Account(account))
             }
-            (_, Some(Says::Yes)) if is_figure && names.is_some() && !has_votes => Is::Header(Header::Votes),
+            (_, Some(Role::Option))
+                if is_figure && role(&column.name) == Some("yes") && names.is_some() && !has_votes =>
+            {
+                Is::Header(Header::Votes)
+            }
             // A number on the ballot paper cannot stand for the lines that have none, such as the invalid ballots.
             _ if is_figure
                 && column.header == Some(Header::List)
@@ -75,14 +79,17 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
                 Is::Account(words::Account::Other)
             }
             _ if is_unknown && is_flag(column) => Is::Account(words::Account::Other),
-            (_, Some(Says::RowNumber)) if is_open(&column) && is_unknown && numbers_rows_above_total(column) => {
+            (_, Some(Role::RowNumber)) if is_open(&column) && is_unknown && numbers_rows_above_total(column) => {
                 Is::Account(words::Account::Other)
             }
+            (None, Some(Role::Station)) if is_unknown && choices.decides() && numbers_stations(table, column) => {
+                Is::Header(Header::Place)
+            }
             // The electors of each region choose its senator.
-            (_, Some(Says::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
+            (_, Some(Role::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
                 Is::Header(Header::Contest)
             }
-            (None, Some(Says::Region)) if column.header.is_none() && column.kind == Kind::Text && choices.answers() => {
+            (None, Some(Role::Region)) if column.header.is_none() && column.kind == Kind::Text && choices.answers() => {
                 Is::Header(Header::Place)
             }
             // A remark must not distinguish two rows of one station. One such as `cancelled` is kept, to be asked about.
@@ -120,6 +127,15 @@ pub(crate) fn is_flag(column: &Column) -> bool {
 fn numbers_rows_above_total(column: &Column) -> bool {
     let above = column.cells.len().saturating_sub(1);
     above > 2 && (0..above).zip(1..).all(|(row, number)| column.number(row) == number)
+}
+
+/// Whether a column holds the only numbers of stations. Votes under the surname Booth would not rise from row to row.
+fn numbers_stations(table: &Table, column: &Column) -> bool {
+    let is_label = |other: &Column| other.kind != Kind::Figure || other.header.is_some() || other.coded();
+    !table.has_stations()
+        && column.distinct > 2
+        && table.columns[..column.at].iter().all(is_label)
+        && (0..table.rows()).map(|row| column.number(row)).filter(|number| *number > 0).is_sorted()
 }
 
 fn is_choice_column(column: &Column) -> bool {

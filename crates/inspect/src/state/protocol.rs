@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::table::Table;
 use saylau_reading::words::{self, Header, Word};
@@ -11,6 +10,7 @@ use saylau_statement::{Meaning, Role, Shape, Statement, documented};
 use saylau_tally::count::Account;
 
 use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line};
+use crate::words::header_role;
 use crate::words::{answer, has};
 
 /// Completes the statement of a table, if that is a protocol.
@@ -82,8 +82,8 @@ fn numbers_lines(column: &Column) -> bool {
 fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
     let mut all: BTreeMap<String, Option<Account>> = BTreeMap::new();
     for line in lines {
-        let mut account = match headers::read(line) {
-            Some(Says::Part(_)) => return None,
+        let mut account = match header_role(line) {
+            Some(Role::Part(_)) => return None,
             _ if is_no_vote(line) => Some(Account::Blank),
 
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),

@@ -30,7 +30,9 @@ static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
     let lines = include_str!("words.txt").lines().filter(|line| !line.starts_with('#'));
     let line = |(meaning, phrases): (&'static str, &'static str)| {
         let sought = |phrase: &str| format!(" {}{}", norm(phrase), if phrase.ends_with('*') { "" } else { " " });
-        Line { meaning, phrases: phrases.split(", ").collect(), sought: phrases.split(", ").map(sought).collect() }
+        let phrases = phrases.split(", ").map(|phrase| phrase.strip_prefix('@').map_or(phrase, headers::keywords));
+        let phrases: Vec<&str> = phrases.flat_map(|phrases| phrases.split(", ")).collect();
+        Line { meaning, sought: phrases.iter().copied().map(sought).collect(), phrases }
     };
     lines.filter_map(|line| line.split_once(" = ")).map(line).collect()
 });
@@ -93,6 +95,28 @@ pub(crate) fn repeated<'t>(texts: impl Iterator<Item = &'t str>) -> BTreeSet<&'t
     texts.filter(|text| !seen.insert(*text)).collect()
 }
 
+/// The role that the words of a header give its column, in a table of any shape.
+pub(crate) fn header_role(header: &str) -> Option<Role> {
+    Some(match headers::read(header)? {
+        Says::Station => Role::Station,
+        Says::Region => Role::Region,
+        Says::Constituency => Role::Constituency,
+        Says::Place => Role::Place,
+        Says::Ballot => Role::Ballot,
+        Says::Contest => Role::Contest,
+        Says::Choice => Role::Choice,
+        Says::Party => Role::Party,
+        Says::Votes | Says::VotesInOneWay => Role::Votes,
+        Says::Account(account) => Role::Account(account),
+        Says::Part(account) => Role::Part(account),
+        Says::AgainstAll | Says::Yes | Says::No => Role::Option,
+        Says::RowNumber | Says::Code => Role::RowNumber,
+        Says::Day => Role::Time,
+        Says::Beside => Role::Beside,
+        Says::Ballots => Role::Unknown,
+    })
+}
+
 /// The role that a header suggests for a column of ballots.
 pub(crate) fn suggested_role(header: &str) -> Option<Role> {
     let named = |meaning: &str| {
@@ -115,20 +139,12 @@ pub(crate) fn suggested_role(header: &str) -> Option<Role> {
         return Some(Role::Beside);
     }
     let ours = meanings(header).find_map(named);
-    let of_tables = || {
-        Some(match headers::read(header)? {
-            Says::Station => Role::Station,
-            Says::Region => Role::Region,
-            Says::Constituency => Role::Constituency,
-            Says::Place => Role::Place,
-            Says::Ballot => Role::Ballot,
-            Says::Contest => Role::Contest,
-            Says::Choice => Role::Choice,
-            Says::Party => Role::Party,
-            Says::RowNumber | Says::Code => Role::RowNumber,
-            Says::Day | Says::Beside | Says::VotesInOneWay => Role::Beside,
-            _ => return None,
-        })
+    // Ballots have no figures, and a way of voting only describes them.
+    let of_tables = || match header_role(header)? {
+        Role::Time => Some(Role::Beside),
+        Role::Votes => (headers::read(header) == Some(Says::VotesInOneWay)).then_some(Role::Beside),
+        Role::Account(_) | Role::Part(_) | Role::Option | Role::Unknown => None,
+        role => Some(role),
     };
     // `District no.` is a place.
     ours.filter(|hint| *hint != Role::RowNumber).or_else(of_tables).or(ours)
@@ -167,6 +183,11 @@ pub(crate) fn counts(header: &str) -> bool {
     matches!(says, Some(Says::Votes | Says::VotesInOneWay | Says::Account(_) | Says::Part(_) | Says::Ballots))
         || Word::Weight.heads(header)
         || words::ends_in_votes(header)
+}
+
+/// Whether `header` names the weight of a voter.
+pub(crate) fn heads_weight(header: &str) -> bool {
+    has(header, "weight") || Word::Weight.heads(header)
 }
 
 /// The ways in which a ballot can count for nobody.

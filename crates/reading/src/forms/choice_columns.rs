@@ -18,16 +18,16 @@ use crate::words::{self, Account, Header, Word};
 /// The number of rows sampled, and of starting columns tried, by the heuristics for unlabelled totals.
 const SAMPLE_SIZE: usize = 100;
 
-/// The role of a numeric column as far as its header or values show: an account line, a code, or `Open` (it may be a
+/// What a numeric column holds as far as its header or values show: an account line, a code, or `Open` (it may be a
 /// choice).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum Numbers {
     Account(Account),
     Code(Code),
     Open,
 }
 
-impl Role {
+impl Numbers {
     /// The account line that the column holds, if any.
     pub(super) fn account(self) -> Option<Account> {
         if let Self::Account(account) = self { Some(account) } else { None }
@@ -67,7 +67,7 @@ struct SummedColumns {
 /// The numeric columns of a table, with their roles, their totals and the sums found among them.
 struct NumericColumns<'t, 'c> {
     columns: &'c [&'t Column],
-    kinds: &'c [Role],
+    kinds: &'c [Numbers],
     sums: Vec<Sum>,
     sizes: Vec<u128>,
 }
@@ -77,25 +77,25 @@ const CENSUS_SUMS: usize = 6;
 
 /// Proposes sets of choice columns, the likeliest first: those that add up to a total column or, without one, all that
 /// are neither account lines nor codes.
-pub(super) fn hypotheses<'t>(columns: &[&'t Column], kinds: &[Role]) -> Vec<Hypothesis<'t>> {
+pub(super) fn hypotheses<'t>(columns: &[&'t Column], kinds: &[Numbers]) -> Vec<Hypothesis<'t>> {
     let mut sums = sums::of_columns(columns);
     // Ignore "winner = runner-up + margin", which is no total.
     sums.retain(|sum| {
         !(sum.last == sum.first + 1
-            && kinds[sum.total] == Role::Open
-            && sum.parts().any(|part| kinds[part] == Role::Account(Account::Other)))
+            && kinds[sum.total] == Numbers::Open
+            && sum.parts().any(|part| kinds[part] == Numbers::Account(Account::Other)))
     });
     // With `SPD` = `SPD list` + `SPD people`, keep the sum and drop its parts.
     let begins = |part: usize, sum: &Sum| {
         let (part, total) = (words::norm(&columns[part].name), words::norm(&columns[sum.total].name));
-        kinds[sum.total] == Role::Open && part.strip_prefix(total.as_str()).is_some_and(|rest| rest.starts_with(' '))
+        kinds[sum.total] == Numbers::Open && part.strip_prefix(total.as_str()).is_some_and(|rest| rest.starts_with(' '))
     };
     let named = sums.iter().filter(|sum| sum.parts().all(|part| begins(part, sum)));
     let parts: BTreeSet<usize> = named.flat_map(Sum::parts).collect();
     if !parts.is_empty() {
         let left = |at: &usize| !parts.contains(at);
         let rest: Vec<usize> = (0..columns.len()).filter(left).collect();
-        let kinds: Vec<Role> = rest.iter().map(|&at| kinds[at]).collect();
+        let kinds: Vec<Numbers> = rest.iter().map(|&at| kinds[at]).collect();
         return hypotheses(&rest.iter().map(|&at| columns[at]).collect::<Vec<_>>(), &kinds);
     }
     let figures = NumericColumns { columns, kinds, sums, sizes: columns.iter().map(|column| column.whole()).collect() };
@@ -155,7 +155,7 @@ pub(super) fn hypotheses<'t>(columns: &[&'t Column], kinds: &[Role]) -> Vec<Hypo
     }
     let mut all = vec![Hypothesis { proof: Proof::Sums, groups, known, spare: figures.spare(first) }];
     // An unlabelled `a = b + c` may also be winner, runner-up and margin.
-    if first.members == [first.total + 1, first.total + 2] && kinds[first.total] == Role::Open && !known {
+    if first.members == [first.total + 1, first.total + 2] && kinds[first.total] == Numbers::Open && !known {
         all.push(Hypothesis::single_contest(Proof::Sums, columns[first.total..first.total + 2].to_vec(), known));
     }
     all.extend(rivals.into_iter().map(|group| Hypothesis::single_contest(Proof::Sums, of_group(group), known)));
@@ -323,7 +323,7 @@ impl<'t> NumericColumns<'t, '_> {
         let nobody = |sum: &&Sum| matches!(self.account(sum.total), Some(Account::Electors | Account::Invalid));
         let mut used: BTreeSet<usize> = self.sums.iter().filter(nobody).flat_map(Sum::parts).collect();
         used.extend(self.sums.iter().map(|sum| sum.total));
-        let is_open = |at: &usize| self.kinds[*at] == Role::Open && self.columns[*at].kind == Kind::Figure;
+        let is_open = |at: &usize| self.kinds[*at] == Numbers::Open && self.columns[*at].kind == Kind::Figure;
         let open: Vec<usize> = (0..self.columns.len()).filter(|at| is_open(at) && !used.contains(at)).collect();
         let within: Vec<usize> = open.iter().copied().filter(|at| self.may_be_votes(*at)).collect();
         // If nearly all columns exceed the stated total, it is the total of something else.
@@ -398,13 +398,13 @@ impl<'t> NumericColumns<'t, '_> {
     fn spare(&self, first: &SummedColumns) -> Option<String> {
         let summed = |at: usize| self.sums.iter().any(|sum| sum.total == at || sum.parts().contains(&at));
         let is_spare =
-            |at: &usize| self.kinds[*at] == Role::Open && !summed(*at) && ratio(self.sizes[*at], first.size) > TRACE;
+            |at: &usize| self.kinds[*at] == Numbers::Open && !summed(*at) && ratio(self.sizes[*at], first.size) > TRACE;
         let spare: Vec<usize> = (0..self.columns.len()).filter(|at| !first.said && is_spare(at)).collect();
         // In a few rows, one candidate may equal two others by chance.
         let total = self.columns[first.total];
         if !spare.is_empty()
             && total.cells.len() < MIN_ROWS
-            && self.kinds[first.total] == Role::Open
+            && self.kinds[first.total] == Numbers::Open
             && first.above.is_empty()
         {
             return Some(total.name.clone());
@@ -423,7 +423,7 @@ const NEARLY_THE_BALLOTS: Ratio = percent(85);
 
 /// If all columns together exceed the ballots, finds the run of adjacent ones that nearly adds up to them; the rest may
 /// be codes or unrecognised account lines. `None` if voters have several votes, as no run fits then.
-fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Role]) -> Option<Vec<&'t Column>> {
+fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Numbers]) -> Option<Vec<&'t Column>> {
     let stated = |account| figures.iter().zip(kinds).filter(move |(_, kind)| kind.account() == Some(account));
     let ballots = [Account::Valid, Account::Ballots, Account::Total].into_iter().find_map(|account| {
         stated(account)

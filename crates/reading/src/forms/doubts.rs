@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use saylau_tally::message::{Message, say};
 
 use super::Proof;
-use super::choice_columns::{ContestColumns, Role, contested};
+use super::choice_columns::{ContestColumns, Numbers, contested};
 use crate::column::{Code, Column, Columns, Kind};
 use crate::shares;
 use crate::table::Table;
@@ -19,7 +19,7 @@ pub(super) struct ChoiceChecks<'t, 'c> {
     /// All numeric columns.
     pub figures: &'c [&'t Column],
     /// The role of each of `figures`.
-    pub kinds: &'c [Role],
+    pub kinds: &'c [Numbers],
     /// The supposed choice columns.
     pub columns: &'c [&'t Column],
     /// The supposed choice columns, grouped by contest.
@@ -176,24 +176,24 @@ impl ChoiceChecks<'_, '_> {
 
     /// An objection if another column contradicts the choices: it is a total that they do not match, or a supposed code
     /// that may be one more choice.
-    fn contradicts(&self, column: &Column, kind: Role) -> Option<Message> {
+    fn contradicts(&self, column: &Column, kind: Numbers) -> Option<Message> {
         match kind {
-            Role::Code(Code::Maybe) if !self.clear || self.is_like_them(column) => {
+            Numbers::Code(Code::Maybe) if !self.clear || self.is_like_them(column) => {
                 let all: BTreeSet<usize> = self.columns.iter().chain([&column]).map(|column| column.at + 1).collect();
                 let all = all.iter().map(usize::to_string).collect::<Vec<_>>().join(",");
                 Some(say!("“{}” may be one more of them. If so, add --column option={all}.", column.name))
             }
-            Role::Account(Account::Electors) if column.whole() > 0 && !words::is_away(&column.name) => {
+            Numbers::Account(Account::Electors) if column.whole() > 0 && !words::is_away(&column.name) => {
                 let (all, electors) = (self.columns.whole(), column.whole());
                 let apart = ratio(all, electors) <= RARE || ratio(all, electors) >= TOO_MANY_VOTES;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))
             }
             // A small arithmetic error in the source is no contradiction.
-            Role::Account(Account::Valid | Account::Ballots) if self.nearly_make(column) => None,
-            Role::Account(Account::Valid) if only_losers_missing(self.columns, column) => None,
-            Role::Account(Account::Valid | Account::Ballots) if self.has_several_votes(column) => None,
+            Numbers::Account(Account::Valid | Account::Ballots) if self.nearly_make(column) => None,
+            Numbers::Account(Account::Valid) if only_losers_missing(self.columns, column) => None,
+            Numbers::Account(Account::Valid | Account::Ballots) if self.has_several_votes(column) => None,
             // The choices cannot have more votes than the total.
-            Role::Account(account @ (Account::Valid | Account::Ballots | Account::Total)) => {
+            Numbers::Account(account @ (Account::Valid | Account::Ballots | Account::Total)) => {
                 let stated = (0..self.table.rows()).filter(|&row| column.number(row) > 0);
                 let pairs: Vec<_> = stated.map(|row| (self.columns.sum_in(row), column.number(row), row)).collect();
                 let each = self.table.told.votes_each.unwrap_or(1);
@@ -230,7 +230,7 @@ impl ChoiceChecks<'_, '_> {
             .iter()
             .zip(self.kinds)
             .filter(|(column, kind)| kind.account() == Some(Account::Valid) && self.nearly_make(column));
-        let slip = |(column, _): (&&Column, &Role)| {
+        let slip = |(column, _): (&&Column, &Numbers)| {
             let row = (0..self.table.rows()).find(|&row| self.columns.sum_in(row) != column.number(row))?;
             let (line, said) = (self.table.line_label(self.table.lines[row]), column.number(row));
             Some(say!("“{}” says {said} in line {line} where they make {}", column.name, self.columns.sum_in(row)))

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::say;
 
-use super::choice_columns::{ContestColumns, Hypothesis, Role, grouped, hypotheses, vote_alike};
+use super::choice_columns::{ContestColumns, Hypothesis, Numbers, grouped, hypotheses, vote_alike};
 use super::doubts::only_losers_missing;
 use super::wide::read;
 use super::{Proof, Proposal};
@@ -15,14 +15,14 @@ use crate::words::{self, Account, Header, Word};
 
 /// The year in each column's header, if every possible choice has one and several years have several choices. Each year
 /// is then a separate election with its own account lines.
-pub(super) fn column_years(figures: &[&Column], kinds: &[Role]) -> Option<Vec<String>> {
+pub(super) fn column_years(figures: &[&Column], kinds: &[Numbers]) -> Option<Vec<String>> {
     let years: Vec<String> = figures.iter().map(|column| words::year_of(&column.name).unwrap_or_default()).collect();
     let open = || {
         years
             .iter()
             .zip(kinds)
             .zip(figures)
-            .filter(|((_, kind), column)| **kind == Role::Open && column.kind == Kind::Figure)
+            .filter(|((_, kind), column)| **kind == Numbers::Open && column.kind == Kind::Figure)
     };
     let mut times: BTreeMap<&str, usize> = BTreeMap::new();
     for ((year, _), _) in open() {
@@ -36,9 +36,9 @@ const MIN_SHARE_OF_TOTAL: Ratio = percent(70);
 
 /// For each column, the header of the total it belongs to, if several totals each adjoin a run of columns that makes up
 /// most of them. Each total is then a separate election.
-pub(super) fn column_totals(figures: &[&Column], kinds: &[Role]) -> Option<Vec<String>> {
+pub(super) fn column_totals(figures: &[&Column], kinds: &[Numbers]) -> Option<Vec<String>> {
     let is_total = |at: usize| matches!(kinds[at].account(), Some(Account::Total | Account::Valid | Account::Ballots));
-    let is_open = |at: usize| kinds[at] == Role::Open && figures[at].kind == Kind::Figure;
+    let is_open = |at: usize| kinds[at] == Numbers::Open && figures[at].kind == Kind::Figure;
     let used: Vec<usize> = (0..figures.len()).filter(|&at| is_total(at) || is_open(at)).collect();
     let first = is_total(*used.first()?);
     let mut of: Vec<String> = vec![String::new(); figures.len()];
@@ -81,7 +81,7 @@ const MAX_LEADING_COLUMNS: usize = 60;
 
 /// For each column, the header of the total it belongs to, if the last columns alternate between two totals, as with a
 /// first and a second vote for each party.
-pub(super) fn alternating_totals(figures: &[&Column], kinds: &[Role]) -> Option<Vec<String>> {
+pub(super) fn alternating_totals(figures: &[&Column], kinds: &[Numbers]) -> Option<Vec<String>> {
     let rows = figures.first()?.cells.len();
     let sizes: Vec<u128> = figures.iter().map(|column| column.whole()).collect();
     let turn = |first: usize| (first..figures.len()).step_by(2);
@@ -92,7 +92,7 @@ pub(super) fn alternating_totals(figures: &[&Column], kinds: &[Role]) -> Option<
             |at: &usize| sizes[*at] == size && (0..rows).all(|row| made(row) == u128::from(figures[*at].number(row)));
         (0..first)
             .find(is_total)
-            .filter(|_| rows > 2 && turn(first).filter(|at| sizes[*at] > 0 && kinds[*at] == Role::Open).count() > 2)
+            .filter(|_| rows > 2 && turn(first).filter(|at| sizes[*at] > 0 && kinds[*at] == Numbers::Open).count() > 2)
     };
     let both = (2..figures.len().min(MAX_LEADING_COLUMNS))
         .find_map(|first| Some([(first, total(first)?), (first + 1, total(first + 1)?)]))?;
@@ -111,11 +111,11 @@ const FEW_VOTES: u128 = 1000;
 /// are the untagged hypotheses, which may confirm that the figures are votes.
 pub(super) fn tagged_contests<'t>(
     figures: &[&'t Column],
-    kinds: &[Role],
+    kinds: &[Numbers],
     found: &[Hypothesis],
 ) -> Option<Hypothesis<'t>> {
-    let is_open = |(column, kind): &(&&Column, &Role)| {
-        column.kind == Kind::Figure && matches!(kind, Role::Open | Role::Code(Code::Maybe))
+    let is_open = |(column, kind): &(&&Column, &Numbers)| {
+        column.kind == Kind::Figure && matches!(kind, Numbers::Open | Numbers::Code(Code::Maybe))
     };
     let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
     // Small lists may be numbered alike without being a contest, so compare with the largest column.
@@ -193,7 +193,7 @@ fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<ContestColumns<'t>> {
 pub(super) fn below_headings<'t>(
     table: &'t Table,
     figures: &[&'t Column],
-    kinds: &[Role],
+    kinds: &[Numbers],
     above: &[String],
 ) -> Vec<Proposal<'t>> {
     let mut titles: Vec<&str> = Vec::new();
@@ -245,7 +245,7 @@ pub(super) fn below_headings<'t>(
             continue;
         }
         let columns: Vec<&Column> = part.iter().map(|&at| figures[at]).collect();
-        let of_part: Vec<Role> = part.iter().map(|&at| kinds[at]).collect();
+        let of_part: Vec<Numbers> = part.iter().map(|&at| kinds[at]).collect();
         let Some(side) = hypotheses(&columns, &of_part).into_iter().next() else { continue };
         let accounts = of_part.iter().filter_map(|kind| kind.account());
         all.known &= side.known || accounts.into_iter().any(|account| account < Account::Total);
@@ -271,7 +271,7 @@ pub(super) fn below_headings<'t>(
         let Some(groups) = spare else { return Vec::new() };
         all = Hypothesis { proof: Proof::Shape, groups, known: all.known, spare: None };
     }
-    let open = vec![Role::Open; figures.len()];
+    let open = vec![Numbers::Open; figures.len()];
     let mut found: Vec<Proposal> = read(table, figures, &open, all).into_iter().collect();
     for proposal in &mut found {
         if partly {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_tally::message::say;
 
-use super::choice_columns::{ContestColumns, Hypothesis, Role, hypotheses};
+use super::choice_columns::{ContestColumns, Hypothesis, Numbers, hypotheses};
 use super::doubts::{ChoiceChecks, are_namesakes, own_words, same_names, shared_words};
 use super::evidence::{are_rivals, by_title, is_upper_bound};
 use super::headings::{alternating_totals, below_headings, column_totals, column_years, tagged_contests};
@@ -46,7 +46,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
                 || (column.kind == Kind::Empty && !column.name.is_empty() && column.header.is_none())
         })
         .collect();
-    let mut kinds: Vec<Role> = figures
+    let mut kinds: Vec<Numbers> = figures
         .iter()
         .map(|column| {
             // A heading "valid votes" over several columns spans the choices and is not an account line.
@@ -54,9 +54,9 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
             let said = || words::header_account(&column.above).filter(|said| *said != Account::Valid || !shared());
             let above = || if table.grouped { None } else { said() };
             match (column.account, column.code(&table.columns)) {
-                (Some(account), _) => Role::Account(account),
-                (None, code @ (Code::Yes | Code::Maybe)) => Role::Code(code),
-                (None, Code::No) => above().map_or(Role::Open, Role::Account),
+                (Some(account), _) => Numbers::Account(account),
+                (None, code @ (Code::Yes | Code::Maybe)) => Numbers::Code(code),
+                (None, Code::No) => above().map_or(Numbers::Open, Numbers::Account),
             }
         })
         .collect();
@@ -64,11 +64,11 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let of_sex = |column: &Column| words::is_of_sex(&column.name);
     if figures.iter().filter(|column| of_sex(column)).count() == 1 {
         for (_, kind) in figures.iter().zip(&mut kinds).filter(|(column, _)| of_sex(column)) {
-            *kind = Role::Open;
+            *kind = Numbers::Open;
         }
     }
     // Voters are at least as many as any choice's votes. If they are fewer, the header is a name.
-    let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Role::Open);
+    let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Numbers::Open);
     let invalid =
         figures.iter().filter(|column| column.account == Some(Account::Invalid)).map(|column| column.whole()).sum();
     let all = open.clone().map(|(column, _)| column.whole()).sum();
@@ -79,7 +79,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
         rows.filter_map(|row| Some(u128::from(first?.number(row)))).sum()
     };
     for (column, kind) in figures.iter().zip(&mut kinds) {
-        let voters = matches!(kind, Role::Account(Account::Electors | Account::Ballots))
+        let voters = matches!(kind, Numbers::Account(Account::Electors | Account::Ballots))
             && column.whole() > 0
             && !words::is_away(&column.name);
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
@@ -92,7 +92,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
                 && !is_upper_bound(column, &others, NEARLY_THE_VOTERS))
                 || is_party())
         {
-            *kind = Role::Open;
+            *kind = Numbers::Open;
         }
     }
     let told: Vec<&Column> =
@@ -141,8 +141,8 @@ const FEW_VOTES: u128 = 100;
 
 /// Finds an unopposed candidate: one column that holds all valid votes, or the only numeric column of polling stations
 /// under an election title.
-fn unopposed_candidate<'t>(table: &Table, figures: &[&'t Column], kinds: &[Role]) -> Option<Hypothesis<'t>> {
-    let is_open = |(column, kind): &(&&Column, &Role)| **kind == Role::Open && column.kind == Kind::Figure;
+fn unopposed_candidate<'t>(table: &Table, figures: &[&'t Column], kinds: &[Numbers]) -> Option<Hypothesis<'t>> {
+    let is_open = |(column, kind): &(&&Column, &Numbers)| **kind == Numbers::Open && column.kind == Kind::Figure;
     let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
     // The other columns must be account lines, which are never smaller.
     let (&one, others) = open.split_last()?;
@@ -507,7 +507,7 @@ const MIN_VOTING_DAYS: usize = 10;
 pub(super) fn read<'t>(
     table: &'t Table,
     figures: &[&'t Column],
-    kinds: &[Role],
+    kinds: &[Numbers],
     side: Hypothesis<'t>,
 ) -> Option<Proposal<'t>> {
     let Hypothesis { proof, groups, known, spare } = side;

@@ -1,7 +1,6 @@
 //! Checks the columns of a table that hold neither choices nor figures of the count, and records guessed roles for
 //! `--strict`.
 
-use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::tolerance::Tolerance;
@@ -21,6 +20,7 @@ use crate::request::choices::DraftKind;
 use crate::state::columns::{column_word, role_of};
 use crate::state::headers::is_flag;
 use crate::state::rows::values;
+use crate::words::header_role;
 use crate::words::wording::sanitized;
 use crate::words::{has, is_address, is_all};
 
@@ -169,7 +169,7 @@ fn check_column(
     ledger: &mut Ledger,
 ) {
     let (table, header) = (taken.table, column.name.as_str());
-    let is_day = headers::read(header) == Some(Says::Day) || documented(header) == Some(Role::Time) || column.time;
+    let is_day = header_role(header) == Some(Role::Time) || documented(header) == Some(Role::Time) || column.time;
     // A column headed "state" is a region, unless its cells are status values.
     let is_region = words::norm(header).split(' ').any(|word| word == "state")
         && !column.texts.iter().any(|text| is_all(text, "counts") || is_all(text, "void"));

@@ -187,7 +187,7 @@ fn station_in_title(place: &PlaceResult) -> Option<u64> {
     place.taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| {
         let title = words::norm(&row.text);
         let all: Vec<&str> = title.split(' ').collect();
-        let at = all.iter().position(|word| words::Word::Poll.has(word) || has(word, "of-a-station"))?;
+        let at = all.iter().position(|word| words::Word::Poll.has(word) || has(word, "station"))?;
         // In Kazakh the number comes first.
         all[at..].iter().take(TITLE_WORDS).chain(all[..at].iter().rev().take(2)).find_map(|word| word.parse().ok())
     })

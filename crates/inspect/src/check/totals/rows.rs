@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::{Aside, Class};
-use saylau_reading::words::{self, Word};
+use saylau_reading::words::{self};
 use saylau_sheets::error::Error;
 use saylau_statement::compile::visible;
 use saylau_statement::{Role, documented};
@@ -20,6 +20,7 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
+use crate::words::heads_weight;
 use crate::words::wording::sanitized;
 use crate::words::{has, is_address};
 
@@ -49,7 +50,7 @@ pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<Dr
     let is_weight = |column: &&Column| {
         column.kind != Kind::Text
             && column.distinct > 1
-            && (Word::Weight.heads(&column.name)
+            && (heads_weight(&column.name)
                 || (column.header.is_none() && !column.coded() && words::ends_in_votes(&column.name)))
     };
     let column = open.table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;

@@ -12,6 +12,7 @@ use saylau_sheets::form::{self, Position};
 use super::cells::is_answer;
 use super::header::{Header, Heading};
 use crate::Role;
+use crate::words::heads_weight;
 use crate::words::{counts, has, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
 /// The most distinct values that a status column may have.
@@ -244,10 +245,7 @@ impl Column<'_> {
             Kind::Is(Role::Time)
         } else if says("response") && !is_all(text, "chosen") && differs || ["#", "№"].contains(&text.as_str()) {
             Kind::Voter(Voter::Response)
-        } else if is_short
-            && (has(text, "weight") || has(text, "portion") || Word::Weight.heads(text))
-            && self.has_figures()
-        {
+        } else if is_short && (heads_weight(text) || has(text, "portion")) && self.has_figures() {
             Kind::Is(Role::Weight)
         } else if says("beside")
             || self.says_which_rows_count()

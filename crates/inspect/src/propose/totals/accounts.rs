@@ -4,7 +4,6 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::tolerance::Tolerance;
@@ -14,9 +13,11 @@ use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
 use saylau_tally::relations::contradictions;
 
+use crate::Role;
 use crate::state::OpenTable;
 use crate::state::columns::role_of;
 use crate::words::choices::account_named_by;
+use crate::words::header_role;
 use crate::words::wording::{self, joined};
 
 /// The zero-based column indices of each account. An account with several columns is their sum.
@@ -120,16 +121,16 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
 
 /// Finds account columns by their headers, in a table with one row per station.
 fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
-    let says = |column: &Column| headers::read(&column.name).or_else(|| headers::read(&column.above));
+    let says = |column: &Column| header_role(&column.name).or_else(|| header_role(&column.above));
     let account = |column: &Column| match (account_named_by(&column.name, column.account), says(column)) {
-        (None, Some(Says::Account(account) | Says::Part(account))) => Some(account),
+        (None, Some(Role::Account(account) | Role::Part(account))) => Some(account),
         (named, _) => named,
     };
     let mut called: BTreeMap<Account, Vec<&Column>> = BTreeMap::new();
     for (account, column) in free.iter().filter_map(|column| Some((account(column)?, *column))) {
         called.entry(account).or_default().push(column);
     }
-    let is_part = |column: &&Column| matches!(says(column), Some(Says::Part(_)));
+    let is_part = |column: &&Column| matches!(says(column), Some(Role::Part(_)));
     // Ballots issued outside the station and those in mobile boxes are accounts of their own, and also parts of a
     // larger one.
     for (whole, part) in [(Account::Issued, Account::IssuedOutside), (Account::InBoxes, Account::InMobileBoxes)] {

@@ -2,7 +2,6 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_columns::cell::is_spreadsheet_error;
-use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::facts::Fact;
 use saylau_reading::forms::{Roles, Votes};
@@ -14,6 +13,7 @@ use saylau_tally::count::Account;
 
 use super::Stated;
 use crate::state::statement::may_split_figures;
+use crate::words::header_role;
 use crate::words::{repeated, suggested_role};
 
 /// Numbers that count up or repeat may be codes if they have this many digits, and [`CODE_FACTOR`] times all votes.
@@ -23,9 +23,9 @@ const CODE_FACTOR: u128 = 10;
 /// Whether a header may be the name of a candidate: no vocabulary knows it as anything else.
 fn is_name(column: &Column) -> bool {
     let header = column.name.as_str();
-    let is_unknown = || headers::read(header).is_none() && suggested_role(header).is_none() && words::is_name(header);
+    let is_unknown = || header_role(header).is_none() && suggested_role(header).is_none() && words::is_name(header);
     let is_numbered = || words::names_choice(header) && header.contains(char::is_numeric);
-    let is_party = || headers::read(header) == Some(Says::Party) && words::header(header).is_none();
+    let is_party = || header_role(header) == Some(Role::Party) && words::header(header).is_none();
     column.account.is_none()
         && header.starts_with(|first: char| first.is_uppercase() || first.is_numeric() || first == '#')
         && !header.contains('%')

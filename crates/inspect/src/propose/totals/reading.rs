@@ -5,7 +5,6 @@ use std::path::PathBuf;
 
 use rustc_hash::FxHashSet;
 use saylau_columns::cell::is_spreadsheet_error;
-use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::forms::{Proof, Votes};
 use saylau_reading::grid::{Aside, Class};
@@ -28,6 +27,7 @@ use crate::state::OpenTable;
 use crate::state::columns::{self, role_of};
 use crate::words::choices::account_named_by;
 use crate::words::has_digit;
+use crate::words::header_role;
 use crate::words::wording::{column_names, sanitized};
 
 /// A catch-all option such as "Others" deserves a note if it has more than the leader's votes divided by this.
@@ -139,7 +139,7 @@ impl<'t> TableReading<'t> {
         let is_headed = |at: &&usize| {
             let column = &self.table.columns[**at];
             role_of(&self.open.given, **at).is_none_or(|role| role == Role::Station || role == Role::Contest)
-                && headers::read(&column.name) == Some(Says::Region)
+                && header_role(&column.name) == Some(Role::Region)
                 && self.reading.facts.list.iter().all(|fact| column.name_code(fact.row as usize) > 0)
         };
         let headed = || roles.places.iter().chain(&roles.contests).chain(&roles.regions).find(is_headed).copied();
@@ -175,8 +175,8 @@ impl<'t> TableReading<'t> {
         let why = if column.header.is_some() || column.account.is_some() { Why::Header } else { Why::Values };
         let accounts = accounts.iter().filter(|(_, columns)| columns.contains(&at));
         if let Some((account, columns)) = accounts.min_by_key(|(_, columns)| columns.len()) {
-            let is_named = column.account.is_some()
-                || matches!(headers::read(&column.name), Some(Says::Account(_) | Says::Part(_)));
+            let is_named =
+                column.account.is_some() || matches!(header_role(&column.name), Some(Role::Account(_) | Role::Part(_)));
             let role = if columns.len() > 1 { Role::Part(*account) } else { Role::Account(*account) };
             return (role, if is_named { Why::Header } else { Why::Relation });
         }
@@ -375,7 +375,7 @@ impl<'t> TableReading<'t> {
                 || (column.kind == Kind::Figure
                     && (self.reading.votes == Votes::Sum
                         || column.account.is_some()
-                        || (!self.mistaken.is_empty() && headers::read(&column.name).is_some())
+                        || (!self.mistaken.is_empty() && header_role(&column.name).is_some())
                         || (self.open.statement.is_some() && column.coded())
                         || roles.places.contains(&column.at)))
         };
