@@ -153,6 +153,12 @@ fn a_file_that_was_saved_again_is_a_question_and_one_without_rows_a_warning() {
     ];
     let given = Given::new(&files);
     given.asks(&["east.csv again.csv west.csv", PRESIDENT], &["“again.csv” has the same ballots as “east.csv”"]);
+    given.asks(&["east.csv again.csv west.csv", PRESIDENT], &["--skip file=again.csv"]);
+    Given::new(&files).ends(
+        0,
+        &["east.csv again.csv west.csv --skip file=again.csv", PRESIDENT],
+        &["Ash is elected", "again.csv is left out"],
+    );
     given.asks(&["none.csv", PRESIDENT], &["a header and no rows"]);
     given.ends(0, &["east.csv west.csv none.csv", PRESIDENT], &["Ash is elected"]);
     assert!(given.read("o/findings.csv").contains("one.csv has a header and no rows"));

@@ -201,3 +201,15 @@ fn a_word_for_a_station_or_an_answer_means_the_same_in_every_shape() {
         }
     }
 }
+
+#[test]
+fn sheets_with_the_same_numbers_are_not_always_copies() {
+    let sheets = |names: [&str; 3], second: &str| {
+        let votes = ["Ash,20\nElm,9", second, "Ash,10\nElm,12"].map(|rows| format!("candidate,votes\n{rows}"));
+        Election::of_sheets(&PRESIDENT, &[0, 1, 2].map(|at| (names[at], votes[at].as_str())))
+    };
+    let villages = ["North", "South", "West"];
+    sheets(villages, "Ash,9\nElm,20").ends_in(&[], "Elm is elected", "Ash 39, Elm 41");
+    sheets(["Station 1", "Station 2", "Station 3"], "Ash,20\nElm,9").ends_in(&[], "Ash is elected", "Ash 50, Elm 30");
+    sheets(villages, "Ash,20\nElm,9").finds(&[], "warning");
+}

@@ -2,6 +2,7 @@
 
 pub(crate) mod ballots;
 mod column;
+mod copies;
 pub(crate) mod law;
 pub(crate) mod names;
 pub(crate) mod totals;

@@ -92,7 +92,9 @@ fn tells_of_ballots(choices: &DraftChoices) -> bool {
 /// Describes the input files and groups their ballots. Unless it `adds_weights`, weights tell groups apart.
 fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) -> Result<GroupedBallots, Stop> {
     let mut ledger = Ledger::default();
-    let DescribedFiles { ballots, others, assumed } = files::all(request, asking, &mut ledger)?;
+    let DescribedFiles { ballots, others, assumed, skips } = files::all(request, asking, &mut ledger)?;
+    let filters: Vec<_> = request.filters.iter().filter(|filter| !skips.contains(&filter.option())).cloned().collect();
+    let request = &Request { filters: &filters, ..request.clone() };
     let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
     let mut all = Vec::new();
     let stored: Vec<Source> =

@@ -19,6 +19,7 @@ use crate::open::heads::Head;
 use crate::open::{self, files};
 use crate::propose::sample::FileSet;
 use crate::propose::{BallotContext, Stop};
+use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
 
 /// The input files, sorted into ballots and other sources.
@@ -29,6 +30,8 @@ pub(crate) struct DescribedFiles {
     /// The registers and protocols given alongside the ballots.
     pub others: Vec<Source>,
     pub assumed: Vec<Assumed>,
+    /// The options that leave out whole files or sheets.
+    pub skips: Vec<Argument>,
 }
 
 /// Samples every input file, and sorts them into sets of ballot files and other sources.
@@ -43,7 +46,8 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     let (mut met, mut empty) = (vec![None; choices.columns.len()], Vec::new());
     for (paths, is_second) in files_by_round(request)? {
         let mut sets = VecDeque::from(group_by_header(&paths, is_second, request, &mut others)?);
-        while let Some(heads) = sets.pop_front() {
+        while let Some(mut heads) = sets.pop_front() {
+            heads.retain(|head| !described.skip(head, request.filters));
             let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
             empty.extend(without_rows.into_iter().filter(|head| head.dialect.sheet.is_none()).map(|head| head.path));
             match if heads.is_empty() { None } else { FileSet::describe(&heads, asking, &mut met)? } {
@@ -167,6 +171,22 @@ impl DescribedFiles {
         self.others = sources;
         self.assumed.extend(left_out.into_iter().map(Assumed::from));
         Ok(())
+    }
+
+    /// Whether `--skip` names this file or sheet, which is then noted. A column headed `file` or `sheet` goes first.
+    fn skip(&mut self, head: &Head, filters: &[RowFilter]) -> bool {
+        let headers: Vec<[&str; 2]> = head.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        let names_it = |filter: &&RowFilter| {
+            filter.skips_file(&head.path) || head.dialect.sheet.as_ref().is_some_and(|sheet| filter.skips_sheet(sheet))
+        };
+        let Some(filter) = filters.iter().filter(names_it).find(|filter| filter.find(&headers).is_none()) else {
+            return false;
+        };
+        let file = head.path.file_name().unwrap_or_default().to_string_lossy();
+        let place = visible(&[&*file].into_iter().chain(head.dialect.sheet.as_deref()).collect::<Vec<_>>().join(", "));
+        self.assumed.push(say!("as was asked, {place} is left out").into());
+        self.skips.push(filter.option());
+        true
     }
 
     /// Moves files that hold no ballots to `others`, and notes each sheet that is therefore not counted.

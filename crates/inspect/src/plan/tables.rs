@@ -56,6 +56,8 @@ struct ClassifiedTables<'t> {
     registers: Vec<(&'t OpenTable, Register)>,
     /// Notes on the tables that are not counted.
     left_out: Vec<Message>,
+    /// Those of these notes that rest on few figures.
+    doubtful: Vec<Message>,
     /// The tables that have no reading.
     unread: Vec<&'t OpenTable>,
 }
@@ -308,9 +310,15 @@ impl<'t> ClassifiedTables<'t> {
     /// Adds a table, unless it may be a copy or a summary of another one with the same votes.
     fn add(&mut self, taken: TableReading<'t>) {
         let votes = |taken: &TableReading| expected_votes(std::slice::from_ref(taken), false);
-        if self.results.iter().any(|other| votes(other) == votes(&taken) && !taken.is_apart_from(other)) {
+        if let Some(other) =
+            self.results.iter().find(|other| votes(other) == votes(&taken) && sheets::may_repeat(&taken, other))
+        {
             let label = label(&taken);
-            self.left_out.push(sanitized(&say!("“{label}” has the votes of another table and is not counted again")));
+            let note = sanitized(&say!("“{label}” has the votes of another table and is not counted again"));
+            // The sums of several stations hardly agree by chance, but two small stations do.
+            self.doubtful
+                .extend([&taken, other].iter().all(|one| one.reading.facts.places.count() < 2).then(|| note.clone()));
+            self.left_out.push(note);
         } else {
             self.results.push(taken);
         }
@@ -353,6 +361,9 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     for left_out in &sorted.left_out {
         ledger.guess(Answer::advice(left_out.clone()));
     }
+    sorted.left_out.extract_if(.., |note| request.choices.decides() && sorted.doubtful.contains(note)).for_each(
+        |note| ledger.remark(say!("{note}; if these are two stations, give each table a column with its number")),
+    );
     ledger.ensure_settled()?;
     sorted
         .results

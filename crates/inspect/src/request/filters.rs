@@ -1,5 +1,7 @@
 //! The rows that `--only` and `--skip` select.
 
+use std::path::Path;
+
 use saylau_sheets::sheet::one_line;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
@@ -70,6 +72,12 @@ impl RowFilter {
     /// Whether it is `--skip sheet=…` for this sheet.
     pub(crate) fn skips_sheet(&self, sheet: &str) -> bool {
         !self.is_only && self.column == "sheet" && self.fits(sheet)
+    }
+
+    /// Whether it is `--skip file=…` for this file, with or without its extension.
+    pub(crate) fn skips_file(&self, path: &Path) -> bool {
+        let mut names = path.file_name().into_iter().chain(path.file_stem());
+        !self.is_only && self.column == "file" && names.any(|name| self.fits(&name.to_string_lossy()))
     }
 
     pub(crate) fn is_only(&self) -> bool {

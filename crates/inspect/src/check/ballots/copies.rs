@@ -1,15 +1,16 @@
-//! Detects ballot files that may be copies of each other.
+//! Hands files of ballots to the check for copies.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sheets::input::InputPath;
 use saylau_statement::compile::visible;
-use saylau_tally::message::say;
 
+use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::copies::{self, Report, Suspicion};
 use crate::propose::ballots::BallotSet;
-use crate::words::wording::quoted_names;
+use crate::propose::sample::FileSet;
 
 /// Without a station column, two files need this many ballots before identical content is more than chance.
 const FEWEST_BALLOTS: u64 = 8;
@@ -43,15 +44,7 @@ impl BallotSet {
             *weight = weight.saturating_add(if is_weighted { table.votes[group] } else { 0 });
         }
         let own = |input: u32| input as usize - files.inputs.start;
-        let name = |input: u32| {
-            let (path, dialect) = (&files.paths[own(input)], &files.dialects[own(input)]);
-            visible(
-                &dialect
-                    .sheet
-                    .clone()
-                    .unwrap_or_else(|| path.file_name().unwrap_or_default().to_string_lossy().into_owned()),
-            )
-        };
+        let file = |input: u32| BallotFile { files, at: own(input) };
         let mut seen: BTreeMap<(&Groups, u64), u32> = BTreeMap::new();
         for (input, groups) in &each {
             let order = if roles.stations.is_some() { 0 } else { files.orders[own(*input)] };
@@ -61,34 +54,62 @@ impl BallotSet {
                 && (roles.stations.is_some()
                     || (groups.len() > 1 && groups.values().map(|(ballots, _)| ballots).sum::<u64>() >= FEWEST_BALLOTS))
             {
-                let question = say!("“{}” has the same ballots as “{}”. Is it a copy?", name(*input), name(first));
-                let ways = [
-                    Answer::advice(say!("If so, leave it out.")),
-                    Answer::new([Argument::column("station", "file")], say!("no, each file is a station of its own")),
-                ];
-                return ledger.ask(&files.display_name, question, ways);
+                return copies::ask(&files.display_name, &[[first, *input].map(file)], Suspicion::SameBallots, ledger);
             }
         }
         let Some(stations) = roles.stations.map(|at| &table.columns[at]) else { return };
-        let mut homes: BTreeMap<_, BTreeSet<u32>> = BTreeMap::new();
-        for group in table.groups() {
-            let apart = roles
-                .paper
-                .into_iter()
-                .chain(roles.round.as_ref().map(|(at, _)| *at))
-                .map(|at| table.columns[at].code(group));
-            homes.entry((stations.code(group), apart.collect::<Vec<_>>())).or_default().insert(table.inputs[group]);
-        }
-        let shared = || homes.iter().filter(|(_, inputs)| inputs.len() > 1);
+        let reports: BTreeSet<_> = table
+            .groups()
+            .map(|group| {
+                let vote = [roles.paper, roles.round.as_ref().map(|(at, _)| *at)]
+                    .map(|at| at.map_or(0, |at| table.columns[at].code(group)));
+                ([vote[0], vote[1], stations.code(group)], table.inputs[group])
+            })
+            .collect();
+        let shared: BTreeMap<_, _> = copies::of_shared_stations(reports.iter(), |(codes, input)| {
+            (input, codes.map(|code| code.to_string()).into())
+        })
+        .map(|pair| (pair[0].0, pair))
+        .collect();
         // If every station appears in several files, the files are batches or different ballot papers.
-        if let Some(((station, _), inputs)) = shared().next().filter(|_| shared().count() < homes.len()) {
-            let names = inputs.iter().map(|input| name(*input)).collect::<Vec<_>>();
-            ledger.warn(say!(
-                "station “{}” has ballots in several files, and no number shows that they are different ones: {}",
-                visible(&stations.values[*station]),
-                quoted_names(names.iter().map(String::as_str))
-            ));
+        if let Some(pair) =
+            shared.values().next().filter(|_| reports.iter().any(|(codes, _)| !shared.contains_key(codes)))
+        {
+            let [first, again] = pair
+                .map(|([.., station], input)| format!("“{}” ({})", stations.values[*station], file(*input).called()));
+            ledger.warn(copies::both_counted(&first, &again));
         }
+    }
+}
+
+/// One file or sheet of a set.
+struct BallotFile<'f> {
+    files: &'f FileSet,
+    at: usize,
+}
+
+impl Report for BallotFile<'_> {
+    fn called(&self) -> String {
+        let file = self.files.paths[self.at].file_name().unwrap_or_default().to_string_lossy();
+        visible(self.files.dialects[self.at].sheet.as_deref().unwrap_or(&file))
+    }
+
+    fn without_file(&self) -> Option<Answer> {
+        let FileSet { paths, dialects, .. } = self.files;
+        let (path, sheet) = (&paths[self.at], &dialects[self.at].sheet);
+        if paths.iter().filter(|other| other.file_name() == path.file_name()).count() == 1 {
+            return Some(leave_out("file", &path.file_name()?.to_string_lossy()));
+        }
+        let is_only = dialects.iter().filter(|other| other.sheet == *sheet).count() == 1;
+        sheet.as_ref().filter(|_| is_only).map(|sheet| leave_out("sheet", sheet))
+    }
+
+    fn without_rows(&self) -> Option<Argument> {
+        None
+    }
+
+    fn as_its_own(&self) -> Option<Argument> {
+        Some(Argument::column("station", "file"))
     }
 }
 

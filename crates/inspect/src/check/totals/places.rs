@@ -15,6 +15,7 @@ use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::copies::{self, Report, Suspicion};
 use crate::check::law::sum;
 use crate::propose::totals::accounts::row_sum;
 use crate::propose::totals::reading::TableReading;
@@ -137,44 +138,39 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         if again.station().is_empty()
             && station_in_title(again).is_some_and(|title| station_in_title(first) == Some(title))
         {
-            let (again, first) = (again.called(), first.called());
-            ledger.remark(sanitized(&say!("{again} may be {first} once more; both are counted")));
+            ledger.remark(copies::both_counted(&first.called(), &again.called()));
         }
         return;
     }
-    let question = if decides {
-        say!("{} may be {} once more, and the outcome depends on it. Is it?", again.called(), first.called())
-    } else {
-        say!("{} may be {} once more. Is it?", again.called(), first.called())
-    };
-    let pairs = &pairs[..pairs.len().min(MAX_OFFERED)];
-    let cells = || pairs.iter().filter_map(|(_, again)| again.station().pop());
-    let skips: Option<Vec<Argument>> = pairs.iter().map(|(_, again)| skip_option(paper, again)).collect();
-    let yes = match skips {
-        Some(skips) => Answer::new(skips, say!("leave these rows out")),
-        None => Answer::advice(say!("If so, take the second out of its file, or count without that file.")),
-    };
-    let own: Vec<Argument> = cells().map(|cell| Argument::same(cell, cell)).collect();
-    let no = if own.is_empty() {
-        Answer::advice(say!("If not, give each file a column that names its station."))
-    } else {
-        Answer::new(own, say!("no, each stands alone"))
-    };
-    // Either of two files may be the corrected one.
-    let file = |place: &&PlaceResult| match place.taken.table.file_column() {
-        _ if !place.station().is_empty() => None,
-        Some(names) => Some(leave_out("file", names.text(place.row))),
-        None => place.taken.open.files[0]
-            .sheet()
-            .filter(|_| first.taken.open.files[0].path == again.taken.open.files[0].path)
-            .map(|sheet| leave_out("sheet", sheet)),
-    };
-    let files: Vec<Answer> = [first, again].into_iter().filter_map(file).collect();
-    ledger.ask(
-        &again.taken.open.called(),
-        question,
-        if files.is_empty() { vec![yes] } else { files }.into_iter().chain([no]),
-    );
+    let offered: Vec<_> =
+        pairs.iter().take(MAX_OFFERED).map(|&(first, again)| [(paper, first), (paper, again)]).collect();
+    let why = if decides { Suspicion::Decides } else { Suspicion::SameStation };
+    copies::ask(&again.taken.open.called(), &offered, why, ledger);
+}
+
+impl Report for (&Paper<'_>, &PlaceResult<'_>) {
+    fn called(&self) -> String {
+        self.1.called()
+    }
+
+    fn without_file(&self) -> Option<Answer> {
+        let (paper, place) = self;
+        let file = &place.taken.open.files[0];
+        let is_only_file = || paper.places.iter().all(|other| other.taken.open.files[0].path == file.path);
+        match place.taken.table.file_column() {
+            _ if !place.station().is_empty() => None,
+            Some(names) => Some(leave_out("file", names.text(place.row))),
+            None => file.sheet().filter(|_| is_only_file()).map(|sheet| leave_out("sheet", sheet)),
+        }
+    }
+
+    fn without_rows(&self) -> Option<Argument> {
+        skip_option(self.0, self.1)
+    }
+
+    fn as_its_own(&self) -> Option<Argument> {
+        self.1.station().pop().map(|cell| Argument::same(cell, cell))
+    }
 }
 
 /// The number of the station that the lines above the table of a file name, as in `Polling station no. 62`.
@@ -224,19 +220,11 @@ fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
     if paper.places.iter().all(|place| std::ptr::eq(place.taken, paper.places[0].taken)) {
         return;
     }
-    let mut seen: FxHashMap<String, Vec<(&PlaceResult, Vec<String>)>> = FxHashMap::default();
-    for place in &paper.places {
-        let mut above: Vec<String> = place.station().into_iter().map(fold).collect();
-        let Some(own) = above.pop() else { continue };
-        let namesakes = seen.entry(own).or_default();
-        let may_be_it = |(other, its): &&(&PlaceResult, Vec<String>)| {
-            !std::ptr::eq(other.taken, place.taken) && (above.ends_with(its) || its.ends_with(&above))
-        };
-        if let Some((first, _)) = namesakes.iter().find(may_be_it) {
-            let (again, first) = (place.called(), first.called());
-            return ledger.warn(sanitized(&say!("{again} may be {first} once more; both are counted")));
-        }
-        namesakes.push((place, above));
+    let mut shared = copies::of_shared_stations(paper.places.iter(), |place| {
+        (std::ptr::from_ref(place.taken), place.station().into_iter().map(fold).collect())
+    });
+    if let Some([first, again]) = shared.next() {
+        ledger.warn(copies::both_counted(&first.called(), &again.called()));
     }
 }
 

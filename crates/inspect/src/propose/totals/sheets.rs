@@ -23,6 +23,20 @@ fn votes(taken: &TableReading) -> BTreeMap<String, u64> {
     votes
 }
 
+/// Whether a table may be a copy, a translation or a summary of an `other` that has the same numbers of votes.
+pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
+    let (own, others) = (votes(taken), votes(other));
+    let [one, two] = [taken, other].map(label);
+    let are_named =
+        ["station", "constituency", "region", "motion"].iter().any(|what| has(&one, what) && has(&two, what));
+    let number =
+        |label: &str| label.split(|sign: char| !sign.is_ascii_digit()).find_map(|digits| digits.parse::<u64>().ok());
+    let are_two = are_named && number(&one).zip(number(&two)).is_some_and(|(one, two)| one != two);
+    !are_two
+        && !taken.is_apart_from(other)
+        && own.iter().all(|(name, votes)| others.get(name).is_none_or(|others| others == votes))
+}
+
 fn are_sheets(results: &[TableReading]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
 }
