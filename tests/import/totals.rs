@@ -2,6 +2,7 @@
 
 mod controls;
 mod damage;
+mod documents;
 mod law;
 mod literal;
 mod paper;

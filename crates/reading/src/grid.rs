@@ -330,6 +330,12 @@ impl Grid {
         self.is_unwrapped
     }
 
+    /// The line and the cells of each row.
+    #[doc(hidden)]
+    pub fn lines(&self) -> impl ExactSizeIterator<Item = (u64, Vec<&str>)> {
+        (0..self.rows()).map(|row| (self.line(row), self.row(row, self.stores.len())))
+    }
+
     /// Parses one block into a grid, and also returns the number of line ends in it.
     fn parse_block(block: &[u8], delimiter: u8) -> io::Result<(Self, u64)> {
         let (mut grid, mut records, mut record) =

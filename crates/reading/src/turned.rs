@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use saylau_columns::headers::{self, Says};
+
 use crate::grid::Grid;
 use crate::words::{self, Account, Header, Word};
 
@@ -28,10 +30,22 @@ pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
     let names_places =
         |row: &usize| matches!(words::header(grid.stores[names].text(*row)), Some(Header::Place | Header::Contest));
     let merged: Vec<bool> = rows.iter().map(names_places).collect();
+    // A cell that is merged over all stations says what the row below it holds.
+    let is_alone = |row: &&usize| grid.stores.iter().filter(|store| store.code(**row) > 0).count() == 1;
+    let heading =
+        rows.iter().filter(is_alone).map(|row| (*row, grid.stores[places[0]].text(*row))).find(|(row, text)| {
+            headers::read(text) == Some(Says::Station)
+                && words::header(grid.stores[names].text(row + 1)) != Some(Header::Place)
+        });
     let mut above = vec![""; rows.len()];
     let mut upright = Grid::default();
     for (at, line) in [(names, places[0].min(names + 1))].into_iter().chain(places.iter().map(|at| (*at, at + 1))) {
-        let cells = || rows.iter().map(|&row| grid.stores[at].text(row));
+        let cell = |row: usize| match heading {
+            Some((own, _)) if row == own => "",
+            Some((own, text)) if row == own + 1 && at == names => text,
+            _ => grid.stores[at].text(row),
+        };
+        let cells = || rows.iter().map(|&row| cell(row));
         let total = cells().any(|cell| words::account(cell) == Some(Account::Total));
         for ((above, cell), merged) in above.iter_mut().zip(cells()).zip(&merged) {
             if !cell.is_empty() || !merged || total {

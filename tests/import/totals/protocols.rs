@@ -6,7 +6,7 @@ use super::controls::workbook;
 use super::paper::ballots;
 use super::{DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT, SENATE};
 
-const SIGNED: &str = "\nПредседатель комиссии;Жуков А.А.\nСекретарь;Ли В.П.\n";
+pub(super) const SIGNED: &str = "\nПредседатель комиссии;Жуков А.А.\nСекретарь;Ли В.П.\n";
 
 impl Election {
     fn of_sheets(kind: &[&str], sheets: &[(&str, &str)]) -> Self {
@@ -19,7 +19,7 @@ impl Election {
     }
 
     #[track_caller]
-    fn ends_in(&self, more: &[&str], outcome: &str, votes: &str) {
+    pub(super) fn ends_in(&self, more: &[&str], outcome: &str, votes: &str) {
         let result = self.certify(more);
         assert!(
             result.run.code == Some(0) && result.run.said().contains(outcome) && result.votes == votes,
@@ -170,7 +170,7 @@ fn questions_side_by_side_keep_their_invalid_ballots() {
 
 #[test]
 fn a_header_may_number_a_name_or_give_its_unit() {
-    for header in ["1. Ash;2. Elm", "Ash (votes);Elm (votes)"] {
+    for header in ["1. Ash;2. Elm", "1. «Ash»;2. «Elm»", "За Ash;За Elm", "Ash (votes);Elm (votes)"] {
         let table = format!("station;{header}\n1;1 200;1 010\n2;1 300;1 025\n{SIGNED}");
         Election::of(&PRESIDENT, &table).ends_in(&["--candidates=Ash,Elm"], "Ash is elected", "Ash 2500, Elm 2035");
     }
@@ -178,8 +178,8 @@ fn a_header_may_number_a_name_or_give_its_unit() {
 
 #[test]
 fn invalid_ballots_inside_a_note_are_not_passed_over() {
-    Election::of(&PRESIDENT, "candidate,votes\nAsh,70\nElm,30\n\nInvalid ballots: 45\n")
-        .finds(&[], "“Invalid ballots: 45” are not counted");
+    Election::of(&PRESIDENT, "candidate,votes\nAsh,70\nElm,30\n\n45 ballots were invalid\n")
+        .finds(&[], "“45 ballots were invalid” are not counted");
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn a_word_for_a_station_or_an_answer_means_the_same_in_every_shape() {
             format!("{station},{yes},{no}\n{}", rows(&|at| format!("{at},{},3\n", 20 - at))),
         ] {
             let run = Election::of(&motion, &table).certify(&["--expect=stations=3"]).run;
-            assert!(run.code == Some(0) && run.said().contains("40 of 49"), "{table}{}", run.said());
+            assert!(run.code == Some(0) && run.said().contains("81.63%"), "{table}{}", run.said());
         }
     }
 }

@@ -18,7 +18,9 @@ use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
 use saylau_statement::compile::CsvDialect;
 
 use super::is_markup;
+use crate::words::Spoilt;
 use crate::words::suggested_role;
+use crate::words::whole_number;
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
 const SNIFF_BYTES: usize = 64 << 10;
@@ -79,9 +81,20 @@ impl Head {
             (suggested_role(cell).is_some() || counts_votes(cell) || Word::Person.heads(cell))
                 && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
         };
+        // A printed table repeats its header on every page.
+        let heads_figures = |(column, cell): &(usize, &String)| {
+            let others = rows[at + 1..].iter().filter(|(_, row)| row != first);
+            let mut below = others.filter_map(|(_, row)| row.get(*column).filter(|cell| !cell.is_empty())).peekable();
+            cell.contains(char::is_alphabetic)
+                && Spoilt::from_cell(cell).is_none()
+                && rows.get(at + 1).and_then(|(_, row)| row.get(*column)).is_some_and(|cell| !cell.is_empty())
+                && below.peek().is_some()
+                && below.all(|cell| whole_number(cell).is_some())
+        };
         let has_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
             < filled(first).min(REPEATED_CELLS_LIMIT)
-            || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first);
+            || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first)
+            || first.iter().enumerate().filter(heads_figures).count() > 1;
         let mut headers = if has_header { first.clone() } else { vec![String::new(); first.len()] };
         // If only the data rows end with a delimiter, skip the header as if it were a title.
         let width = rows.get(at + 1).map_or(0, |(_, row)| row.len());

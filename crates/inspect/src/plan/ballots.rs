@@ -8,6 +8,7 @@ use saylau_tally::message::say;
 use super::files::{self, DescribedFiles};
 use crate::Role;
 use crate::amend::plan::Plan;
+use crate::ask::Argument;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::names::ContestBallots;
@@ -35,6 +36,8 @@ struct GroupedBallots {
     /// The registers and protocols given alongside the ballots.
     others: Vec<Source>,
     assumed: Vec<Assumed>,
+    /// The options that left out whole files or sheets.
+    skips: Vec<Argument>,
     ledger: Ledger,
 }
 
@@ -74,6 +77,7 @@ pub(crate) fn plan_exports(
             grouped: None,
             others: others.to_vec(),
             assumed: assumed.to_vec(),
+            skips: Vec::new(),
             ledger: Ledger::default(),
         })
     };
@@ -93,8 +97,7 @@ fn tells_of_ballots(choices: &DraftChoices) -> bool {
 fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) -> Result<GroupedBallots, Stop> {
     let mut ledger = Ledger::default();
     let DescribedFiles { ballots, others, assumed, skips } = files::all(request, asking, &mut ledger)?;
-    let filters: Vec<_> = request.filters.iter().filter(|filter| !skips.contains(&filter.option())).cloned().collect();
-    let request = &Request { filters: &filters, ..request.clone() };
+
     let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
     let mut all = Vec::new();
     let stored: Vec<Source> =
@@ -128,7 +131,7 @@ fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) 
         all.push(BallotSet::from_form(files, &heads, request)?);
     }
     all.sort_by_key(|read| read.files.is_second);
-    Ok(GroupedBallots { all, grouped, others, assumed, ledger })
+    Ok(GroupedBallots { all, grouped, others, assumed, skips, ledger })
 }
 
 /// Turns the ballots that `summed` groups into contests, a draft and a count. Plain ballots, forms and exports all pass
@@ -154,10 +157,10 @@ fn plan_grouped(
         paper: &paper,
         file: String::new(),
     };
-    let GroupedBallots { mut all, grouped, others, mut assumed, mut ledger } = summed(&asking)?;
+    let GroupedBallots { mut all, grouped, others, mut assumed, skips, mut ledger } = summed(&asking)?;
     let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
     let asking = BallotContext { file: all[0].files.display_name.clone(), insists, ..asking };
-    let left_out = ballots::left_out(&all, request)?;
+    let left_out = ballots::left_out(&all, &skips, request)?;
     ensure_some_ballot(&all, !left_out.is_empty(), &asking)?;
     counted::align_weights(&mut all, &asking)?;
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;

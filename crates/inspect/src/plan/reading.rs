@@ -22,6 +22,7 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
 use crate::state::columns::{column_word, ensure_obeyed};
+use crate::words::choices::bare_name;
 use crate::words::choices::role;
 use crate::words::has;
 use crate::words::wording::sanitized;
@@ -112,7 +113,7 @@ fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
 }
 
 /// Whether the only reading of an election's table has the names of the ballot paper above its votes, or names whose
-/// votes add up to the ballots.
+/// votes add up to the ballots. The ballot paper of a question is yes and no.
 fn is_confirmed(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) -> bool {
     let [reading] = readings else { return false };
     let accounts = find_accounts(open, reading);
@@ -129,11 +130,16 @@ fn is_confirmed(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
     choices.decides()
         && reading.roles.votes.is_empty()
         && !reading.facts.ballots
-        && names().count() > 1
-        && (names().all(|name| open.paper.has(name))
-            || (names().all(is_name)
-                && accounts.contains_key(&count::Account::Invalid)
-                && adds_up(&open.table, reading, &accounts)))
+        && match names().count() {
+            0 => choices.answers() && reading.roles.choices.len() == 2,
+            1 => false,
+            _ => {
+                names().all(|name| open.paper.has(name) || open.paper.has(bare_name(name)))
+                    || (names().all(is_name)
+                        && accounts.contains_key(&count::Account::Invalid)
+                        && adds_up(&open.table, reading, &accounts))
+            }
+        }
 }
 
 /// Whether every choice column is headed like a person's full name, with no word that suggests an account.

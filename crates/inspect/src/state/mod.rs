@@ -293,7 +293,12 @@ fn build_tables(
     let (grids, files): (Vec<_>, Vec<File>) =
         grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
     let mut files: BTreeMap<String, File> = files.into_iter().map(|file| (file.name.clone(), file)).collect();
-    let joined = Table::joined(grids);
+    let mut gathered = BTreeMap::new();
+    let joined = Table::joined_with(grids, |grid, name| {
+        let (table, columns) = protocol::gather(grid, choices)?;
+        gathered.insert(name.to_owned(), columns.map(|at| table.columns[at].name.clone()));
+        Some(table)
+    });
     let first = joined.iter().position(|table| Register::detect(table).is_none()).unwrap_or(0);
     let finished = |(at, table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
@@ -304,7 +309,8 @@ fn build_tables(
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
         said.for_and_against(&mut table, &mut given, choices);
-        let statement = state(&table, &given, said.paper, choices);
+        let gathered = files.iter().find_map(|file| gathered.get(&file.name));
+        let statement = state(&table, &given, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));
         let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
@@ -318,8 +324,9 @@ fn build_tables(
         let lost_header = table.columns.len() == untold.len() && names(&table).iter().zip(&untold).any(is_emptied);
         let headers = if given.is_empty() && !lost_header { names(&table) } else { untold };
         let statement = statement.filter(|_| !is_rearranged);
-        let is_rearranged =
-            is_rearranged || statement.as_ref().is_some_and(|statement| name_lines_of_lists(statement, &mut table));
+        let is_rearranged = is_rearranged
+            || gathered.is_some()
+            || statement.as_ref().is_some_and(|statement| name_lines_of_lists(statement, &mut table));
         said.rename(&mut table, choices, &mut applied);
         blank_ballots(&mut table, choices);
         join_contests(&mut table);
@@ -387,12 +394,23 @@ impl OpenTable {
     }
 }
 
-/// States what the headers of a table, the options and the ballot paper say of it, if that is enough.
-fn state(table: &Table, given: &[AssignedRole], paper: Option<&Paper>, choices: &DraftChoices) -> Option<Statement> {
+/// States what the headers of a table, the options and the ballot paper say of it, if that is enough. A
+/// protocol that was `gathered` has its labels and figures under these headers.
+fn state(
+    table: &Table,
+    given: &[AssignedRole],
+    paper: Option<&Paper>,
+    gathered: Option<&[String; 2]>,
+    choices: &DraftChoices,
+) -> Option<Statement> {
     let headers: Vec<&str> = table.columns.iter().map(|column| column.name.as_str()).collect();
     let options: Vec<_> = (0..headers.len()).filter_map(|at| Some((at, role_of(given, at)?))).collect();
     let mut statement = Statement::new(&headers, &options, &paper.cloned().unwrap_or_default(), choices.vote());
-    if choices.decides() && choices.reading.is_none() {
+    if let Some([labels, figures]) =
+        gathered.map(|own| own.each_ref().map(|name| headers.iter().position(|header| header == name)))
+    {
+        protocol::propose(&mut statement, table, [labels?, figures?]);
+    } else if choices.decides() && choices.reading.is_none() {
         protocol::complete(&mut statement, table);
     }
     applies(&statement, table).then_some(statement)

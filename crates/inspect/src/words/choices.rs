@@ -144,11 +144,21 @@ pub(crate) fn is_protocol_line(label: &str) -> bool {
 
 /// The name in a header such as `1. Ash` or `Ash (votes)`.
 pub(crate) fn bare_name(header: &str) -> &str {
-    let name = headers::ballot_number(header)
+    let name = headers::ballot_number(&header.replace(['«', '"', '“'], ""))
         .and_then(|number| header.strip_prefix(number))
         .map_or(header, |rest| rest.trim_start_matches(['.', ')', '-', '–', '—', ':', ' ']));
+    let name = name
+        .split_once(' ')
+        .filter(|(first, _)| Word::Yes.is(first) && Word::Joint.is(first))
+        .map_or(name, |(_, name)| name);
     in_brackets(name)
         .or_else(|| name.rsplit_once(", "))
         .filter(|(_, unit)| words::header(unit) == Some(words::Header::Votes))
         .map_or(name, |(name, _)| name)
+}
+
+/// Whether the figure beside a label is the number of a station, as in `Referendum station no.`.
+pub(crate) fn heads_station(label: &str) -> bool {
+    Word::Poll.heads(label)
+        || (headers::read(label) == Some(Says::Station) && Word::Mark.is_in(label) && !is_protocol_line(label))
 }

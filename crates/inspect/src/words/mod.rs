@@ -1,6 +1,7 @@
 //! Recognises the words in headers and cells, using the phrases in `words.txt`.
 
 pub(crate) mod choices;
+pub(crate) mod figures;
 pub(crate) mod near;
 pub(crate) mod neighbours;
 pub(crate) mod times;

@@ -148,9 +148,9 @@ impl LooseEnds<'_> {
 }
 
 /// Reports the rows that `--only` and `--skip` left out. Fails if a filter matches no row, since it may be misspelt.
-pub(crate) fn left_out(all: &[BallotSet], request: &Request) -> Result<Vec<Assumed>, Stop> {
+pub(crate) fn left_out(all: &[BallotSet], skipped_files: &[Argument], request: &Request) -> Result<Vec<Assumed>, Stop> {
     let mut assumed = Vec::new();
-    for filter in request.filters {
+    for filter in request.filters.iter().filter(|filter| !skipped_files.contains(&filter.option())) {
         let columns = all.iter().filter_map(|read| {
             let (at, _) = read.files.filters(std::slice::from_ref(filter)).pop_first()?;
             Some((read, at, &read.table.columns[at]))

@@ -167,8 +167,8 @@ pub(super) fn check_single_contest(
 }
 
 /// Asks whether one of two files is a runoff: it has just two of the other's candidates, for the same places. Otherwise
-/// both rounds would be added up.
-pub(super) fn check_for_runoff(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) {
+/// both rounds would be added up. Returns whether it asked.
+pub(super) fn ask_about_runoff(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) -> bool {
     let mut files: BTreeMap<&InputPath, (BTreeSet<usize>, BTreeSet<Vec<&str>>)> = BTreeMap::new();
     for place in
         paper.places.iter().filter(|_| choices.kind == DraftKind::President || choices.kind.in_constituencies())
@@ -177,9 +177,10 @@ pub(super) fn check_for_runoff(paper: &Paper, choices: &DraftChoices, ledger: &m
         names.extend(place.figures.iter().map(|figure| figure.name).filter(|name| role(paper.names[*name]).is_none()));
         stations.insert(place.station());
     }
-    let [one, other] = &Vec::from_iter(files)[..] else { return };
+    let [one, other] = &Vec::from_iter(files)[..] else { return false };
     let ((path, (pair, again)), (_, (names, stations))) = if one.1.0.len() == 2 { (one, other) } else { (other, one) };
-    if pair.len() == 2 && names.len() > 2 && pair.is_subset(names) && !again.is_disjoint(stations) {
+    let is_likely = pair.len() == 2 && names.len() > 2 && pair.is_subset(names) && !again.is_disjoint(stations);
+    if is_likely {
         ledger.ask(
             &path.display().to_string(),
             say!("It has only two of the candidates of the other file. Is it the second round?"),
@@ -189,4 +190,5 @@ pub(super) fn check_for_runoff(paper: &Paper, choices: &DraftChoices, ledger: &m
             ],
         );
     }
+    is_likely
 }

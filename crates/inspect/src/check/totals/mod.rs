@@ -67,7 +67,8 @@ pub(crate) fn check(
     }
     sums::check_voters(papers, request, ledger);
     names::check(papers, request, ledger);
-    if !sheets::are_places(results, &request.choices) {
+    let has_runoff = papers.iter().any(|paper| files::ask_about_runoff(paper, &request.choices, ledger));
+    if !has_runoff && !sheets::are_places(results, &request.choices) {
         files::check_single_contest(results, together, &request.choices, ledger);
     }
     for paper in papers {
@@ -75,7 +76,6 @@ pub(crate) fn check(
         sums::check_candidates(paper, request, ledger);
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);
-        files::check_for_runoff(paper, &request.choices, ledger);
     }
 }
 

@@ -78,15 +78,19 @@ pub(super) fn check(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     check_other_files(papers, request, ledger);
 }
 
-/// Asks which of two words is the yes, where a question is to be decided.
+/// Asks which of two words is the yes, and what any further one is, where a question is to be decided.
 fn check_answers(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let [one, other] = paper.names[..] else { return };
+    if !request.choices.answers() || !matches!(request.purpose, Purpose::Outcome | Purpose::Result) {
+        return;
+    }
     let is_unknown = |name: &str| answer(name).is_none() && !request.hints.explains(name);
-    if request.choices.answers()
-        && matches!(request.purpose, Purpose::Outcome | Purpose::Result)
-        && (is_unknown(one) || is_unknown(other))
-        && ![one, other].into_iter().any(abstains)
-    {
+    let [one, other] = paper.names[..] else {
+        for name in paper.names.iter().filter(|name| is_unknown(name) && !abstains(name)) {
+            paper.to_names().ask_about_unlisted(name, say!("it is neither yes nor no"), &[], ledger);
+        }
+        return;
+    };
+    if (is_unknown(one) || is_unknown(other)) && ![one, other].into_iter().any(abstains) {
         let ways = [(one, other), (other, one)]
             .into_iter()
             .filter(|(yes, no)| answer(yes) != Some(false) && answer(no) != Some(true))

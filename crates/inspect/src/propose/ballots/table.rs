@@ -361,7 +361,10 @@ impl FileSet {
             ((is_sum || begins_total(first) || says_total(first)) && are_figures)
                 || (is_signature(first)
                     && (is_for_number || cells.iter().any(|cell| cell.is_empty() || cell.contains("__"))))
-                || (cells.len() > 1 && rest.is_empty() && is_for_number && words::is_all(first, "seal"))
+                || (cells.len() > 1
+                    && rest.is_empty()
+                    && (is_for_number || cells[0] == *first)
+                    && words::is_all(first, "seal"))
         };
         is_header
             || (!is_numbered

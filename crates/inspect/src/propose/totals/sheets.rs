@@ -10,6 +10,7 @@ use crate::ask::common::leave_out;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use crate::words::figures::first_number;
 use crate::words::wording::sanitized;
 use crate::words::{has, is_second};
 
@@ -29,9 +30,8 @@ pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
     let [one, two] = [taken, other].map(label);
     let are_named =
         ["station", "constituency", "region", "motion"].iter().any(|what| has(&one, what) && has(&two, what));
-    let number =
-        |label: &str| label.split(|sign: char| !sign.is_ascii_digit()).find_map(|digits| digits.parse::<u64>().ok());
-    let are_two = are_named && number(&one).zip(number(&two)).is_some_and(|(one, two)| one != two);
+
+    let are_two = are_named && first_number(&one).zip(first_number(&two)).is_some_and(|(one, two)| one != two);
     !are_two
         && !taken.is_apart_from(other)
         && own.iter().all(|(name, votes)| others.get(name).is_none_or(|others| others == votes))

@@ -1,17 +1,39 @@
 //! Recognises a commission's protocol by its words: labels, each with one figure. Some are lines such as "voters on the
 //! list", and the others are candidates. The headers of such a table say little, and often it has none.
 
-use std::collections::BTreeMap;
+mod scattered;
 
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use saylau_reading::Grid;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::table::Table;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::{Meaning, Role, Shape, Statement, documented};
 use saylau_tally::count::Account;
 
+use crate::request::choices::DraftChoices;
+use crate::state::columns::AssignedRole;
+use crate::words::choices::heads_station;
 use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line};
 use crate::words::header_role;
 use crate::words::{answer, has};
+
+/// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
+/// `None` if an option says that the sheet is something else.
+pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usize; 2])> {
+    if !choices.decides() || !choices.has_one_vote() || choices.reading.is_some() {
+        return None;
+    }
+    let (table, at @ [labels, figures]) = scattered::gather(grid)?;
+    let agrees = |given: &AssignedRole| match given.role {
+        Role::Choice => given.columns == [labels],
+        Role::Votes => given.columns == [figures],
+        role => matches!(role, Role::Beside | Role::Party) && at.iter().all(|at| !given.columns.contains(at)),
+    };
+    super::columns::resolve(&table, choices).ok()?.iter().all(agrees).then_some((table, at))
+}
 
 /// Completes the statement of a table, if that is a protocol.
 pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
@@ -21,8 +43,8 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
             || statement.role(column.at) == Some(Role::Beside)
             || (statement.role(column.at).is_none() && numbers_lines(column))
     };
-    let (beside, used): (Vec<&Column>, Vec<&Column>) =
-        table.columns.iter().filter(|column| Some(column.at) != file).partition(is_beside);
+    let used: Vec<&Column> =
+        table.columns.iter().filter(|column| Some(column.at) != file && !is_beside(column)).collect();
     let [labels, figures, ref remarks @ ..] = used[..] else { return None };
     // A figure may be followed by the same in words.
     let is_remark =
@@ -37,33 +59,50 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     {
         return None;
     }
-    let names = || (0..labels.distinct).map(|row| labels.name_of(row));
-    let (listed, others): (Vec<&str>, Vec<&str>) =
-        names().partition(|name| statement.meaning(name) == Some(Meaning::Listed));
-    let has_answers = others.iter().any(|name| answer(name) == Some(true));
-    let lines: Vec<&str> =
-        others.iter().copied().filter(|name| is_protocol_line(name) || (!has_answers && is_no_vote(name))).collect();
+    let lines = lines(statement, labels);
+    let listed = names(labels).filter(|name| statement.meaning(name) == Some(Meaning::Listed)).count();
     let has_sentences = lines.iter().any(|line| words::account(line).is_none() && !is_no_vote(line));
     let are_votes = figures.header == Some(Header::Votes) || words::speaks_of_votes(&figures.name);
-    let signs = lines.len() + usize::from(are_votes) + usize::from(listed.len() > 1);
+    let signs = lines.len() + usize::from(are_votes) + usize::from(listed > 1);
     let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
     if signs < 2 || lines.len() == labels.distinct || ((is_plain || !remarks.is_empty()) && !has_sentences) {
         return None;
     }
+    propose(statement, table, [labels.at, figures.at])
+}
+
+/// The labels, in the order of their first rows.
+fn names(labels: &Column) -> impl Iterator<Item = &str> {
+    let mut seen = BTreeSet::new();
+    (0..labels.cells.len()).map(|row| labels.name_of(row)).filter(move |name| seen.insert(*name))
+}
+
+/// The labels that count voters or ballots.
+fn lines<'l>(statement: &Statement, labels: &'l Column) -> Vec<&'l str> {
+    let others = || names(labels).filter(|name| statement.meaning(name) != Some(Meaning::Listed));
+    let has_answers = others().any(|name| answer(name) == Some(true));
+    others().filter(|name| is_protocol_line(name) || (!has_answers && is_no_vote(name))).collect()
+}
+
+/// Completes the statement of a protocol whose labels and figures are in these columns.
+pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize; 2]) -> Option<()> {
+    let [labels, figures] = columns.map(|at| &table.columns[at]);
     // The head of a protocol may have the station and the day as such lines too, and a subheading has no figure.
     let is_heading = |row: &usize| {
         let label = labels.name_of(*row);
-        others.contains(&label)
+        statement.meaning(label) != Some(Meaning::Listed)
             && (documented(label).is_some_and(|role| role.is_place() || role == Role::Time)
-                || Word::Poll.heads(label)
+                || heads_station(label)
                 || Word::Constituency.heads(label)
                 || (figures.text(*row).is_empty() && label.ends_with(':') && words::speaks_of_votes(label)))
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
-    statement.propose_protocol(accounts(&lines)?.into_iter().chain(headings).collect());
+    let all = accounts(&lines(statement, labels))?.into_iter().chain(headings).collect();
+    statement.propose_protocol(all);
     statement.propose(labels.at, Role::Choice);
     statement.propose(figures.at, Role::Votes);
-    for column in beside.iter().chain(remarks) {
+    let file = table.file_column().map(|file| file.at);
+    for column in table.columns.iter().filter(|column| Some(column.at) != file) {
         statement.propose(column.at, Role::Beside);
     }
     Some(())

@@ -1,0 +1,258 @@
+//! Makes a table of a protocol that is laid out as a document: its figures stand in several columns, inside texts or
+//! with their words, or each station has a block under its title. Every row has to be explained, or else the sheet is
+//! left to the guesser.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::words::{self, Header};
+use saylau_reading::column::Column;
+use saylau_reading::grid::Class;
+use saylau_reading::{Grid, Table};
+use saylau_statement::says_total;
+
+use crate::Role;
+use crate::words::choices::heads_station;
+use crate::words::choices::{is_protocol_line, role};
+use crate::words::figures::first_number;
+use crate::words::figures::{is_figure, labelled_figure, without_words};
+use crate::words::{has, has_digit, header_role, is_all, whole_number};
+
+/// A sheet with more rows was written by a program, and is a table.
+const MAX_ROWS: usize = 20_000;
+
+/// A protocol has fewer lines and candidates.
+const MAX_ENTRIES: usize = 200;
+
+/// A label with its figure.
+struct Entry<'g> {
+    line: u64,
+    label: &'g str,
+    figure: &'g str,
+    /// The columns of the two.
+    at: [usize; 2],
+    /// Its whole row, if that is one of the table of candidates.
+    cells: Vec<&'g str>,
+}
+
+/// The entries under one title.
+#[derive(Default)]
+struct Block<'g> {
+    station: Option<String>,
+    entries: Vec<Entry<'g>>,
+    /// The first cells of rows that follow an entry and have no figure. Each may be a candidate who has lost it.
+    unexplained: BTreeSet<&'g str>,
+}
+
+/// The header of the table of candidates.
+struct Head<'g> {
+    line: u64,
+    cells: Vec<&'g str>,
+    /// The columns of the names and of the votes.
+    at: [usize; 2],
+}
+
+#[derive(Default)]
+struct Sheet<'g> {
+    head: Option<Head<'g>>,
+    blocks: Vec<Block<'g>>,
+    notes: Vec<(u64, Class)>,
+    /// The titles that name a constituency, a round or a question.
+    contests: BTreeSet<&'g str>,
+}
+
+/// The table of such a protocol, with the columns of its labels and figures; `None` for any other sheet.
+pub(super) fn gather(grid: &Grid) -> Option<(Table, [usize; 2])> {
+    let mut sheet = Sheet { blocks: vec![Block::default()], ..Sheet::default() };
+    let lines = grid.lines();
+    if lines.len() > MAX_ROWS {
+        return None;
+    }
+    for (line, cells) in lines {
+        sheet.add(line, cells)?;
+    }
+    let at = sheet.columns()?;
+    (sheet.is_scattered(at) && sheet.is_explained()).then(|| (sheet.table(at), at))
+}
+
+fn is_line(label: &str) -> bool {
+    is_protocol_line(label) || role(label).is_some()
+}
+
+impl<'g> Head<'g> {
+    fn find(line: u64, cells: &[&'g str]) -> Option<Self> {
+        let names = |cell: &&str| {
+            words::names_choice(cell)
+                || matches!(words::header(cell), Some(Header::Choice | Header::Party | Header::List))
+        };
+        let label = cells.iter().position(names).filter(|_| !cells.iter().any(|cell| is_figure(cell)))?;
+        let votes =
+            (label + 1..cells.len()).find(|at| words::speaks_of_votes(cells[*at]) && !cells[*at].contains('%'))?;
+        Some(Self { line, cells: cells.to_vec(), at: [label, votes] })
+    }
+
+    /// Whether a further cell of a candidate's row neither counts anything nor says where the row counts.
+    fn only_describes(&self, at: usize, cell: &str) -> bool {
+        let header = self.cells[at];
+        match header_role(header) {
+            _ if self.at.contains(&at) || cell.is_empty() || has(header, "other-day") => true,
+            Some(role) => matches!(role, Role::RowNumber | Role::Beside | Role::Party),
+            None => !is_figure(cell) && words::header(header) != Some(Header::Choice),
+        }
+    }
+}
+
+impl<'g> Sheet<'g> {
+    /// Takes a row; `None` if no such protocol has it.
+    fn add(&mut self, line: u64, cells: Vec<&'g str>) -> Option<()> {
+        let Some(at) = cells.iter().position(|cell| cell.matches(char::is_alphabetic).count() > 1) else {
+            let mut figures = cells.iter().filter(|cell| is_figure(cell)).zip(1..);
+            self.notes.extend(cells.iter().any(|cell| !cell.is_empty()).then_some((line, Class::Note)));
+            // It may number the columns.
+            return figures.all(|(cell, number)| whole_number(cell) == Some(number)).then_some(());
+        };
+        if let Some(head) = Head::find(line, &cells) {
+            // What stands above the table is no candidate.
+            let above = self.blocks[0].entries.extract_if(.., |entry| !is_line(entry.label));
+            self.notes.extend(above.map(|entry| (entry.line, Class::Note)).chain([(line, Class::Header)]));
+            self.blocks[0].unexplained.clear();
+            return self.head.replace(head).is_none().then_some(());
+        }
+        let (label, figures) = (cells[at], Vec::from_iter((at + 1..cells.len()).filter(|at| is_figure(cells[*at]))));
+        let in_text = labelled_figure(label).filter(|(label, _)| is_line(label));
+        let entry = match (&self.head, &figures[..], in_text) {
+            (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
+            (_, [], None) => return self.add_text(line, label, ""),
+            (_, &[number], _) if heads_station(label) => return self.add_text(line, label, cells[number]),
+            (Some(head), ..) if !is_line(label) || figures.len() > 1 => {
+                let [label, figure] = head.at.map(|at| cells[at]);
+                let fits = !label.is_empty()
+                    && !figure.is_empty()
+                    && cells.iter().enumerate().all(|(at, cell)| head.only_describes(at, cell));
+                fits.then_some(Entry { line, label, figure, at: head.at, cells })?
+            }
+            (_, &[figure], _) => Entry { line, label, figure: cells[figure], at: [at, figure], cells: Vec::new() },
+            _ => return None,
+        };
+        let entries = &mut self.blocks.last_mut()?.entries;
+        // A text between two candidates may be a third without a figure, or the title of another contest.
+        let rival = entries.iter().rfind(|other| !is_line(other.label)).filter(|_| !is_line(entry.label));
+        let is_apart = rival.zip(self.notes.last()).is_some_and(|(rival, (note, _))| *note > rival.line);
+        (!is_apart && entries.len() < MAX_ENTRIES && entries.iter().all(|other| other.label != entry.label))
+            .then(|| entries.push(entry))
+    }
+
+    /// Takes a row without votes: the title of a station, perhaps with its `number` in the next cell, or a note.
+    fn add_text(&mut self, line: u64, text: &'g str, number: &str) -> Option<()> {
+        let block = self.blocks.last_mut()?;
+        let above = block.entries.last().map(|entry| entry.line).max(self.head.as_ref().map(|head| head.line));
+        let is_signed = words::is_signature(text) || is_all(text, "seal");
+        self.notes.push((line, if is_signed { Class::Signature } else { Class::Note }));
+        if is_signed {
+            return Some(());
+        }
+        if (has(text, "station") && (has_digit(text) || has_digit(number)))
+            || (block.station.is_some() && says_total(text))
+        {
+            let station = format!("{text} {number}").trim_end().to_owned();
+            if block.entries.is_empty() {
+                // Another station before it would have no figures.
+                if first_number(block.station.as_deref().unwrap_or(&station)) != first_number(&station) {
+                    return None;
+                }
+                self.blocks.pop();
+            }
+            self.blocks.push(Block { station: Some(station), ..Block::default() });
+        } else if ["constituency", "round", "motion"].iter().any(|what| has(text, what)) {
+            // Below the first figures, another such title begins another contest.
+            return (!self.contests.insert(text) || self.blocks[0].entries.is_empty()).then_some(());
+        } else if above == Some(line - 1) && !text.ends_with(':') {
+            block.unexplained.insert(text);
+        }
+        Some(())
+    }
+
+    fn entries(&self) -> impl Iterator<Item = &Entry<'g>> {
+        self.blocks.iter().flat_map(|block| &block.entries)
+    }
+
+    /// The columns of the names and their votes, if all have the same.
+    fn columns(&self) -> Option<[usize; 2]> {
+        let choices =
+            self.blocks[0].entries.iter().filter(|entry| entry.at[0] != entry.at[1] && !is_protocol_line(entry.label));
+        let mut all: BTreeSet<[usize; 2]> =
+            choices.map(|entry| entry.at).chain(self.head.as_ref().map(|head| head.at)).collect();
+        all.pop_first().filter(|_| all.is_empty())
+    }
+
+    /// Whether the sheet would lose a figure as a table. Voters inside a text are asked for if the law needs them.
+    fn is_scattered(&self, at: [usize; 2]) -> bool {
+        let is_elsewhere = |entry: &Entry| {
+            entry.at != at && (entry.at[0] != entry.at[1] || has(entry.label, "spoilt") || role(entry.label).is_some())
+        };
+        let is_above_head = |entry: &Entry| {
+            self.head
+                .as_ref()
+                .is_some_and(|head| entry.line < head.line && head.cells.iter().any(|cell| has(cell, "other-day")))
+        };
+        self.blocks.len() > 1
+            || self.entries().any(|entry| is_elsewhere(entry) || is_above_head(entry) || entry.figure.ends_with(')'))
+    }
+
+    /// Whether it has lines of a protocol and choices, the same in every block, and no row that may have lost its figure.
+    fn is_explained(&self) -> bool {
+        let labels = |block: &Block<'g>| block.entries.iter().map(|entry| entry.label).collect::<BTreeSet<_>>();
+        let (first, all) = (&self.blocks[0], labels(&self.blocks[0]));
+        let is_alike = |block: &Block<'g>| {
+            block.station.is_some() && labels(block) == all && block.unexplained == first.unexplained
+        };
+        (1..all.len()).contains(&all.iter().filter(|label| is_protocol_line(label)).count())
+            && if self.blocks.len() == 1 {
+                first.unexplained.is_empty()
+            } else {
+                self.head.is_none() && self.blocks.iter().all(is_alike)
+            }
+    }
+
+    /// The columns keep their positions in the file, and the titles of stations follow them.
+    fn table(mut self, [label, figure]: [usize; 2]) -> Table {
+        let width = self.head.as_ref().map_or(figure + 1, |head| head.cells.len());
+        let own = |at: usize| {
+            let header = match &self.head {
+                Some(head) => head.cells[at],
+                None if at == label => "choice",
+                None if at == figure => "votes",
+                None => "",
+            };
+            let cell = |entry: &Entry<'g>| match at {
+                _ if at == label => entry.label,
+                _ if at == figure => without_words(entry.figure),
+                _ => entry.cells.get(at).copied().unwrap_or_default(),
+            };
+            column(at, header, self.entries().map(cell))
+        };
+        let stations =
+            self.blocks.iter().flat_map(|block| block.entries.iter().filter_map(|_| block.station.as_deref()));
+        let columns =
+            (0..width).map(own).chain((self.blocks.len() > 1).then(|| column(width, "station", stations))).collect();
+        self.notes.sort_by_key(|(line, _)| *line);
+        Table {
+            columns,
+            lines: self.entries().map(|entry| entry.line).collect(),
+            others: self.notes,
+            ..Table::default()
+        }
+    }
+}
+
+fn column<'c>(at: usize, header: &str, cells: impl Iterator<Item = &'c str>) -> Column {
+    let (mut codes, mut texts, mut last) = (BTreeMap::from([("", 0)]), vec!["".into()], 0);
+    let code = |cell: &'c str| {
+        *codes.entry(cell).or_insert_with(|| {
+            texts.push(cell.into());
+            last += 1;
+            last
+        })
+    };
+    let cells = cells.map(code).collect();
+    Column::new(at, header.to_owned(), String::new(), cells, texts)
+}

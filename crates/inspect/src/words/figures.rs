@@ -1,0 +1,50 @@
+//! Figures as a protocol writes them: after their label in one cell, or followed by the same in words.
+
+use saylau_columns::cell::is_spreadsheet_error;
+use saylau_columns::words::norm;
+use saylau_tally::text::Language;
+use saylau_words::number_words::in_words;
+
+use super::{has_digit, is, whole_number};
+use crate::words::near::in_brackets;
+
+/// Whether a cell is meant as a figure, sound or mistyped, and not as a day, a time or a share.
+pub(crate) fn is_figure(cell: &str) -> bool {
+    let digits = in_brackets(cell).map_or(cell, |(digits, _)| digits);
+    let is_day = digits.matches(['.', '/', '-']).count() > 1;
+    (has_digit(digits)
+        && digits.matches(char::is_alphabetic).count() < 2
+        && !digits.contains([':', '%', '№'])
+        && !is_day)
+        || is_spreadsheet_error(cell)
+}
+
+/// The digits of `43 (forty-three)`. A cell whose words say something else stays as it is, and so is no number.
+pub(crate) fn without_words(cell: &str) -> &str {
+    let agree = |(digits, words): &(&str, &str)| {
+        whole_number(digits).is_some_and(|number| {
+            Language::ALL.into_iter().any(|language| numerals(&in_words(number, language)) == numerals(words))
+        })
+    };
+    in_brackets(cell).filter(agree).map_or(cell, |(digits, _)| digits)
+}
+
+/// The words of a number, without those that people may leave out, as in "(one) hundred (and) five".
+fn numerals(text: &str) -> Vec<String> {
+    let mut all: Vec<String> = norm(text).split(' ').filter(|word| *word != "and").map(str::to_owned).collect();
+    if all.len() > 1 && is(&all[0], "one") {
+        all.remove(0);
+    }
+    all
+}
+
+/// Splits `Invalid ballots: 12` into its label and its figure.
+pub(crate) fn labelled_figure(cell: &str) -> Option<(&str, &str)> {
+    let (label, figure) = cell.rsplit_once([':', '–', '—']).or_else(|| cell.rsplit_once(" - "))?;
+    Some((label.trim(), figure.trim().trim_end_matches(['.', ';']))).filter(|(_, figure)| is_figure(figure))
+}
+
+/// The number in a name such as `Station 12 (school 3)`.
+pub(crate) fn first_number(name: &str) -> Option<u64> {
+    name.split(|sign: char| !sign.is_ascii_digit()).find_map(|digits| digits.parse().ok())
+}
