@@ -3,6 +3,7 @@
 //! The headers of a polling station's results protocol are whole sentences, so the rules look for the keywords that
 //! distinguish one protocol line from the others.
 
+use std::cell::RefCell;
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
@@ -198,9 +199,29 @@ fn is_person(text: &str) -> bool {
     all && is_one(&surname, "surnames") && others.iter().all(first)
 }
 
+/// So many headers are remembered with their meanings. Each check asks about every name, and there are hundreds of rules.
+const REMEMBERED: usize = 1 << 15;
+
 /// Classifies a header; `None` if no rule matches.
 pub fn read(header: &str) -> Option<Says> {
-    if header.is_empty() || header.len() > words::MAX_HEADER_BYTES || is_person(header) {
+    thread_local!(static KNOWN: RefCell<HashMap<Box<str>, Option<Says>>> = RefCell::default());
+    if header.is_empty() || header.len() > words::MAX_HEADER_BYTES {
+        return None;
+    }
+    KNOWN.with_borrow(|known| known.get(header).copied()).unwrap_or_else(|| {
+        let says = classify(header);
+        KNOWN.with_borrow_mut(|known| {
+            if known.len() == REMEMBERED {
+                known.clear();
+            }
+            known.insert(header.into(), says);
+        });
+        says
+    })
+}
+
+fn classify(header: &str) -> Option<Says> {
+    if is_person(header) {
         return None;
     }
     let plain = normalise(header);

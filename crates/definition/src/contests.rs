@@ -296,10 +296,10 @@ fn read_options(
     kind: &ContestKind,
     parties: &[Party],
 ) -> Result<Vec<BallotOption>, Error> {
-    let mut options: Vec<BallotOption> = Vec::new();
+    let (mut options, mut ids) = (Vec::new(), std::collections::BTreeSet::new());
     for format in formats {
         let id = file.id(&format.id)?;
-        if options.iter().any(|other| other.id == id) {
+        if !ids.insert(id.clone()) {
             return Err(file.complain(format.id.span(), say!("the option `{id}` is on the ballot paper twice")));
         }
         if Account::from_name(id.as_str()).is_some() {

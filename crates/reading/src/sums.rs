@@ -3,6 +3,7 @@
 //! An equation between figures of size *v* holds by chance with a probability of about 1/*v*. So each matching figure
 //! adds log2(1 + *v*) bits of evidence, and the more combinations are tried, the more bits are required.
 
+use std::collections::{BTreeMap, BinaryHeap};
 use std::hash::{BuildHasher, RandomState};
 
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
@@ -81,34 +82,76 @@ pub fn of_columns(columns: &[&Column]) -> Vec<Sum> {
     fullest.sort_by_key(|&row| std::cmp::Reverse(filled(row)));
     sample.splice(0..0, fullest.into_iter().take(SAMPLED_ROWS - SPREAD_ROWS));
     sample.truncate((MAX_RUNS / (columns.len() * columns.len()).max(1)).max(MIN_SAMPLE));
-    let mut found: FxHashMap<(usize, usize, usize), usize> = FxHashMap::default();
-    for &row in &sample {
-        let figures: Vec<u64> = columns.iter().map(|column| column.number(row)).collect();
-        let mut at: FxHashMap<u64, Vec<usize>> = FxHashMap::default();
-        for (column, figure) in figures.iter().enumerate().filter(|(_, figure)| **figure > 0) {
-            at.entry(*figure).or_default().push(column);
-        }
-        let largest = figures.iter().copied().max().unwrap_or(0);
-        for first in 0..figures.len() {
-            let mut sum = figures[first];
-            for (last, figure) in figures.iter().enumerate().skip(first + 1) {
-                sum = sum.saturating_add(*figure);
-                if sum > largest {
-                    break;
-                }
-                for &total in at.get(&sum).into_iter().flatten() {
-                    if !(first..=last).contains(&total) {
-                        *found.entry((total, first, last)).or_default() += 1;
+    best_runs(verify_sums(columns, rows, likely_sums(columns, &sample), &fits))
+}
+
+/// The sums that hold in most rows of a sample. Among thousands of columns millions hold in some row by chance, so each
+/// run is judged on all rows before the next.
+fn likely_sums(columns: &[&Column], sample: &[usize]) -> Vec<Sum> {
+    let rows: Vec<SampledRow> =
+        sample.iter().map(|row| SampledRow::new(columns.iter().map(|column| column.number(*row)))).collect();
+    let needed = (1..=rows.len()).find(|times| ratio(*times, rows.len()) >= FIFTH).unwrap_or(1);
+    let (mut best, mut times, mut totals) = (BinaryHeap::new(), vec![0_usize; columns.len()], Vec::<usize>::new());
+    for first in 0..columns.len() {
+        let mut runs: Vec<_> = rows.iter().flat_map(|row| row.runs_from(first)).collect();
+        runs.sort_by_key(|(last, _)| *last);
+        for run in runs.chunk_by(|one, next| one.0 == next.0).filter(|run| run.len() >= needed) {
+            let last = run[0].0;
+            for (_, columns) in run {
+                totals.extend_from_slice(columns);
+            }
+            for total in &totals {
+                times[*total] += 1;
+            }
+            for total in totals.drain(..) {
+                let times = std::mem::take(&mut times[total]);
+                if times >= needed && !(first..=last).contains(&total) {
+                    best.push((std::cmp::Reverse(times), total, first, last));
+                    if best.len() > MAX_CANDIDATES {
+                        best.pop();
                     }
                 }
             }
         }
     }
-    let mut found: Vec<_> = found.into_iter().filter(|(_, times)| ratio(times, sample.len()) >= FIFTH).collect();
-    found.sort_unstable_by_key(|(run, times)| (std::cmp::Reverse(*times), *run));
-    found.truncate(MAX_CANDIDATES);
-    let tried = found.into_iter().map(|((total, first, last), _)| Sum { total, first, last }).collect();
-    best_runs(verify_sums(columns, rows, tried, &fits))
+    best.into_sorted_vec().into_iter().map(|(_, total, first, last)| Sum { total, first, last }).collect()
+}
+
+/// A row in which sums are looked for.
+struct SampledRow {
+    /// For each column, the sum of the figures up to it.
+    up_to: Vec<u128>,
+    /// The columns of each figure above zero.
+    columns_with: BTreeMap<u128, Vec<usize>>,
+}
+
+impl SampledRow {
+    fn new(figures: impl Iterator<Item = u64>) -> Self {
+        let mut row = Self { up_to: Vec::new(), columns_with: BTreeMap::new() };
+        for (column, figure) in figures.map(u128::from).enumerate() {
+            row.up_to.push(row.up_to.last().unwrap_or(&0) + figure);
+            row.columns_with.entry(figure).or_default().push(column);
+        }
+        row.columns_with.remove(&0);
+        row
+    }
+
+    /// The runs of two or more columns whose sum is a figure of the row: the last column of each, and those with that figure.
+    fn runs_from(&self, first: usize) -> impl Iterator<Item = (usize, &[usize])> {
+        let (before, mut last) = (first.checked_sub(1).map_or(0, |before| self.up_to[before]), first + 1);
+        std::iter::from_fn(move || {
+            loop {
+                let sum = self.up_to.get(last)? - before;
+                let (figure, columns) = self.columns_with.range(sum..).next()?;
+                if *figure == sum {
+                    last += 1;
+                    return Some((last - 1, &columns[..]));
+                }
+                // Thousands of small figures may be needed to reach the next large one.
+                last += self.up_to[last..].partition_point(|sum| *sum < before + figure);
+            }
+        })
+    }
 }
 
 /// The evidence that proves a sum, however many columns were tried.
@@ -262,5 +305,20 @@ mod tests {
             assert_eq!(of_runs(&with, 2), [at], "{with:?}");
         }
         assert!(of_runs(&votes, 2).is_empty());
+    }
+
+    #[test]
+    fn the_runs_of_a_row_are_those_that_trying_all_would_find() {
+        let figures: Vec<u64> = (0..60_u64).map(|at| if at % 13 == 0 { 9 * at } else { at * at % 7 }).collect();
+        let row = SampledRow::new(figures.iter().copied());
+        for first in 0..60 {
+            let totals = |last: usize| {
+                (0..60)
+                    .filter(|at| figures[*at] > 0 && figures[*at] == figures[first..=last].iter().sum::<u64>())
+                    .collect::<Vec<_>>()
+            };
+            let tried = (first + 1..60).map(|last| (last, totals(last))).filter(|(_, totals)| !totals.is_empty());
+            assert!(row.runs_from(first).map(|(last, totals)| (last, totals.to_vec())).eq(tried), "{first}");
+        }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use rustc_hash::FxHashMap;
 use saylau_definition::{ContestOf, ElectionFile, Purpose, Rule};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
@@ -213,9 +214,21 @@ fn sums(
     let mut taken: BTreeSet<usize> = columns.used(&[]).into_iter().chain(not_votes(given, sheet)?).collect();
     let mut sums = Vec::new();
     let (each, named): (Vec<_>, Vec<_>) = description.figures.iter().partition(|(name, _)| name.get_ref() == "*");
+    let mut unique: FxHashMap<&str, Option<usize>> = FxHashMap::default();
+    for (at, header) in sheet.headers().iter().enumerate() {
+        unique.entry(header).and_modify(|known| *known = None).or_insert(Some(at));
+    }
     for (name, written) in named {
         let mut of_sum = Vec::new();
         for one in written {
+            // A search of the header for each of thousands of candidates would take too long.
+            if let ColumnName::Header(header) = one.get_ref()
+                && !header.starts_with('-')
+                && let Some(Some(column)) = unique.get(header.trim())
+            {
+                of_sum.push((*column, false));
+                continue;
+            }
             let (one, minus) = strip_minus(sheet, one)?;
             of_sum.extend(select(sheet, &one, file, &BTreeSet::new())?.into_iter().map(|(_, column)| (column, minus)));
         }

@@ -4,6 +4,8 @@
 //! *warning* is shown with the outcome, which depends on it. Anything else is a *note*, a line in the description of
 //! the reading. Under `--strict` all three stop the command, and so does a role that was only guessed.
 
+use std::collections::BTreeSet;
+
 use saylau_statement::compile::{Caveats, visible};
 use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
@@ -31,6 +33,8 @@ pub(crate) struct Ledger {
     pub noted_columns: Vec<String>,
     /// The guesses, warnings and notes, which only `--strict` rejects, each with the option that settles it.
     guesses: Vec<Answer>,
+    /// The same as a set, for a wide table has a guess for each column.
+    guessed: BTreeSet<(Vec<Argument>, String)>,
 }
 
 impl Ledger {
@@ -94,7 +98,9 @@ impl Ledger {
 
     /// Records a guess, with the option that would confirm it.
     pub(crate) fn guess(&mut self, guess: Answer) {
-        self.guesses.extend(Some(guess).filter(|guess| !self.guesses.contains(guess)));
+        if self.guessed.insert((guess.arguments.clone(), guess.meaning.sealed())) {
+            self.guesses.push(guess);
+        }
     }
 
     /// Records as a guess the role that the zero-based `columns` got without `--column`, unless their `header` is

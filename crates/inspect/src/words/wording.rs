@@ -28,7 +28,8 @@ pub(crate) fn column_names<'h>(columns: impl Iterator<Item = (usize, &'h str)>) 
         header if header.is_empty() => say!("column {}", position),
         header => Message::same(format!("“{header}”")),
     });
-    names.reduce(|before, name| say!("{before}, {name}")).unwrap_or_default()
+    let names: Vec<Message> = names.collect();
+    Message::in_each_language(|language| names.iter().map(|name| name.get(language)).collect::<Vec<_>>().join(", "))
 }
 
 /// Formats the most frequent values with their row counts, such as `“a” (12), empty (3)`.

@@ -56,8 +56,9 @@ pub(super) fn candidate_of_several_parties(columns: &[&Column], facts: &Facts) -
         Some(words::key(column.name.strip_suffix(')')?.split_once('(')?.0)).filter(|name| name.contains(' '))
     };
     let people: Vec<Option<String>> = columns.iter().map(|column| person(column)).collect();
-    let first =
-        |at: usize| people[at].as_ref().and_then(|_| people[..at].iter().position(|other| *other == people[at]));
+    let firsts: BTreeMap<&Option<String>, usize> =
+        people.iter().enumerate().rev().map(|(at, name)| (name, at)).collect();
+    let first = |at: usize| people[at].as_ref().map(|_| firsts[&people[at]]);
     let team: Vec<usize> = (0..columns.len()).map(|at| first(at).unwrap_or(at)).collect();
     let again = (0..columns.len()).find(|at| team[*at] != *at)?;
     Some(Doubt {

@@ -1,5 +1,6 @@
 //! The wide layout: each row is a place, and each choice has a column.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use saylau_tally::message::say;
@@ -456,17 +457,19 @@ fn gather<'t>(
         by_contest.first.iter().map(named).collect()
     };
     let width = index(by_contest.count());
-    let mut choices: Vec<Name> = Vec::new();
+    let (mut choices, mut known) = (Vec::new(), BTreeMap::new());
     let mut columns: Vec<&Column> = Vec::new();
     // For each column, the index of its first contest and of its choice.
     let mut meant: Vec<(u32, u32)> = Vec::new();
     for (group, number) in groups.iter().zip(0_u32..) {
-        for (at, column) in group.columns.iter().enumerate() {
+        let mut by_name: BTreeMap<&str, Vec<&Column>> = BTreeMap::new();
+        for column in &group.columns {
+            let earlier = by_name.entry(&column.name).or_default();
             // Two columns are different choices if their headers differ at all, or if both have votes in one row.
-            let again = group.columns[..at].iter().any(|other| are_namesakes(column, other));
+            let again = earlier.iter().any(|other| are_namesakes(column, other));
+            earlier.push(column);
             let text = if again { format!("{} ({})", column.name, column.at + 1) } else { column.name.clone() };
-            let known = choices.iter().position(|known| known.text == text);
-            let choice = known.unwrap_or_else(|| {
+            let choice = *known.entry(text.clone()).or_insert_with(|| {
                 // Account lines were filtered out earlier, so do not look the header up again.
                 choices.push(Name { text, account: None });
                 choices.len() - 1

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 use saylau_columns::words::key;
 use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
 use saylau_sheets::natural::natural;
@@ -648,7 +648,7 @@ pub(crate) fn never_meet(
     one: &str,
     other: &str,
 ) -> bool {
-    let (mut ones, mut others) = (FxHashSet::default(), FxHashSet::default());
+    let mut stations: FxHashMap<&String, [bool; 2]> = FxHashMap::default();
     for part in parts {
         let BallotSet { table, roles, .. } = &all[part.table];
         let (choice, station) = (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
@@ -659,11 +659,14 @@ pub(crate) fn never_meet(
                 .map(|value| matches!(meanings.get(value), Some(Meaning::Name(own)) if own == name))
                 .collect::<Vec<_>>()
         };
-        for (is, stations) in [(is(one), &mut ones), (is(other), &mut others)] {
-            stations.extend(
-                part.groups().filter(|group| is[choice.code(*group)]).map(|group| &station.values[station.code(group)]),
-            );
+        let (is_one, is_other) = (is(one), is(other));
+        for group in part.groups().filter(|group| is_one[choice.code(*group)] || is_other[choice.code(*group)]) {
+            let has = stations.entry(&station.values[station.code(group)]).or_default();
+            *has = [has[0] || is_one[choice.code(group)], has[1] || is_other[choice.code(group)]];
+            if *has == [true; 2] {
+                return false;
+            }
         }
     }
-    ones.is_disjoint(&others)
+    true
 }

@@ -122,11 +122,14 @@ impl<'t> Stated<'t> {
             return (keys.names.first.iter().map(name).collect(), vec![(0, self.table.at(&roles.votes))]);
         }
         let (mut choices, mut cells): (Vec<Name>, Vec<(u32, Vec<&Column>)>) = Default::default();
-        for (at, column) in columns.iter().enumerate() {
-            let is_namesake = columns[..at].iter().any(|other| are_namesakes(column, other));
+        let (mut by_name, mut places) = (FxHashMap::<&str, Vec<&Column>>::default(), FxHashMap::default());
+        for column in &columns {
+            let earlier = by_name.entry(&column.name).or_default();
+            let is_namesake = earlier.iter().any(|other| are_namesakes(column, other));
+            earlier.push(column);
             let text = if is_namesake { format!("{} ({})", column.name, column.at + 1) } else { column.name.clone() };
-            if let Some(known) = choices.iter().position(|known| known.text == text) {
-                cells[known].1.push(column);
+            if let Some((_, known)) = cells.get_mut(*places.entry(text.clone()).or_insert(choices.len())) {
+                known.push(column);
             } else {
                 choices.push(Name { text, account: None });
                 cells.push((cells.last().map_or(0, |(last, _)| last + 1), vec![column]));
