@@ -4,8 +4,10 @@
 //! depend on the order in which the files were read.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::num::NonZeroUsize;
 
 use rayon::prelude::*;
+use saylau_sheets::sheet::RowPlace;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::message::say;
@@ -36,10 +38,22 @@ pub(crate) struct Usage {
 
 /// A polling station's count, with the location of its first row.
 pub(crate) struct StationEntry {
-    /// The station's first row; `None` for a station counted from ballots.
-    pub origin: Option<Origin>,
+    /// The first row's usage counted from 1, its line and its offset. There may be a million entries, and an `Option<Origin>` is much longer.
+    first_row: Option<(NonZeroUsize, u64, usize)>,
     /// The station's votes and ballot accounts.
     pub count: StationCount,
+}
+
+impl StationEntry {
+    pub(crate) fn of_protocol(Origin { usage, place }: Origin, count: StationCount) -> Self {
+        Self { first_row: Some((NonZeroUsize::MIN.saturating_add(usage), place.line, place.start)), count }
+    }
+
+    /// Where the station's first row begins; `None` for a station counted from ballots.
+    pub(crate) fn origin(&self) -> Option<Origin> {
+        self.first_row
+            .map(|(usage, line, start)| Origin { usage: usage.get() - 1, place: RowPlace { line, start, end: start } })
+    }
 }
 
 /// The sources whose rows are merged into one count: all counted sources, or a single cross-check source.
@@ -333,7 +347,7 @@ impl Assembler<'_> {
             }
             let count = Count::of_station(protocol.votes, protocol.accounts);
             let count = StationCount { station, region, constituency, count };
-            entries.entry(contest).or_default().push(StationEntry { origin: Some(protocol.origin), count });
+            entries.entry(contest).or_default().push(StationEntry::of_protocol(protocol.origin, count));
         }
         entries.retain(|_, entries| !entries.is_empty());
         entries
@@ -424,7 +438,7 @@ impl Assembler<'_> {
             entries
                 .entry(contest)
                 .or_default()
-                .push(StationEntry { origin: None, count: station_count(sum, votes_each) });
+                .push(StationEntry { first_row: None, count: station_count(sum, votes_each) });
         }
         entries
     }

@@ -490,7 +490,7 @@ fn protocol_contradictions(scope: &Scope, inputs: &Inputs, assembled: &Assembled
                 if *group != SourceGroup::Count {
                     finding = as_check_finding(&finding);
                 }
-                finding.place = entry.origin.map(|origin| place(inputs, origin));
+                finding.place = entry.origin().map(|origin| place(inputs, origin));
                 findings.push(finding.about(scope.contest_id(*contest)).station(&entry.count.station));
             }
         }
@@ -531,7 +531,9 @@ fn counts(scope: &Scope, assembled: &mut Assembled) -> Vec<ContestCount> {
         .map(|(number, contest)| {
             let entries: Vec<StationEntry> =
                 assembled.stations.remove(&(SourceGroup::Count, number)).unwrap_or_default();
-            let stations = entries.into_iter().map(|entry| entry.count).collect();
+            let mut stations: Vec<_> = entries.into_iter().map(|entry| entry.count).collect();
+            // They have taken over the room of the entries, which are longer.
+            stations.shrink_to_fit();
             ContestCount { contest: contest.id.clone(), stations }
         })
         .collect()

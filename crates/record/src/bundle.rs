@@ -54,6 +54,21 @@ impl Bundle {
         Self { form, files }
     }
 
+    /// The same with the name and digest of one more file in the list.
+    #[doc(hidden)]
+    pub fn seal_with(
+        form: &'static Form,
+        mut files: Vec<(&'static str, Vec<u8>)>,
+        other: (&'static str, String),
+    ) -> Self {
+        let mut digests: Vec<_> =
+            files.iter().map(|(name, bytes)| (*name, digest::sha256(bytes))).chain([other]).collect();
+        digests.sort();
+        files.push((OUTPUTS, digest::list(digests.iter().map(|(name, sha256)| (*name, sha256.as_str())))));
+        files.sort_by_key(|(name, _)| *name);
+        Self { form, files }
+    }
+
     /// The same files but for one, sealed anew.
     #[must_use]
     pub fn with(mut self, name: &str, bytes: Vec<u8>) -> Self {

@@ -82,23 +82,32 @@ fn put(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Error> {
 }
 
 /// Writes a number in decimal digits.
+#[inline]
 pub fn put_number(number: u64, bytes: &mut Vec<u8>) {
-    if let digit @ 0..=9 = number {
-        #[expect(clippy::cast_possible_truncation, reason = "one digit")]
-        return bytes.push(b'0' + digit as u8);
+    if number >= 10_000 {
+        return put_long_number(number, bytes);
     }
-    let mut digits = [0; 20];
-    let mut start = digits.len();
-    let mut rest = number;
-    loop {
-        start -= 1;
-        digits[start] = b'0' + u8::try_from(rest % 10).unwrap_or(0);
-        rest /= 10;
-        if rest == 0 {
-            break;
-        }
-    }
-    bytes.extend_from_slice(&digits[start..]);
+    // The lengths of votes are anybody's guess, so no branch depends on them.
+    let digits = four_digits(number);
+    let zeros = (digits | 1 << 24).trailing_zeros() / 8;
+    bytes.extend_from_slice(&((digits | ZEROS) >> (8 * zeros)).to_le_bytes());
+    bytes.truncate(bytes.len() - zeros as usize);
+}
+
+const ZEROS: u32 = u32::from_le_bytes(*b"0000");
+
+fn put_long_number(number: u64, bytes: &mut Vec<u8>) {
+    put_number(number / 10_000, bytes);
+    bytes.extend_from_slice(&(four_digits(number) | ZEROS).to_le_bytes());
+}
+
+/// The last four digits, a byte each, the first of them lowest.
+#[inline]
+fn four_digits(number: u64) -> u32 {
+    let number = (number % 10_000) as u32;
+    let pairs = (number / 100) | (number % 100) << 16;
+    let tens = (pairs * 103) >> 10 & 0x000f_000f;
+    tens | (pairs - 10 * tens) << 8
 }
 
 /// Quotes a text as ECMAScript's `JSON.stringify` does, which RFC 8785 prescribes.
@@ -168,5 +177,16 @@ mod tests {
     #[test]
     fn a_float_has_no_place_in_a_record() {
         assert!(to_bytes(&json!({"share": 0.5}), "test").is_err());
+    }
+
+    #[test]
+    fn numbers_of_every_length_are_written_as_the_standard_library_does() {
+        for number in
+            (0..21_000).chain((4..20).flat_map(|power| [10_u64.pow(power) - 1, 10_u64.pow(power)])).chain([u64::MAX])
+        {
+            let mut bytes = vec![b','];
+            put_number(number, &mut bytes);
+            assert_eq!(bytes, format!(",{number}").as_bytes());
+        }
     }
 }

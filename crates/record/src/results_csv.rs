@@ -17,9 +17,13 @@ use crate::cell;
 use crate::error::Error;
 use crate::record::Record;
 use crate::secrecy::MergedRow;
+use crate::write::Pieces;
 
 /// The columns that stand before the accounts.
 const PLACE: [&str; 6] = ["contest", "level", "region", "constituency", "station", "stations"];
+
+/// Rows are handed on when they have so many bytes.
+const PIECE_BYTES: usize = 256 << 10;
 
 /// The bytes of `results.csv`. `sums` are those of `counts`, contest by contest.
 pub fn write(
@@ -27,16 +31,31 @@ pub fn write(
     counts: &[impl Borrow<ContestCount>],
     sums: &[ContestSums],
 ) -> Result<Vec<u8>, Error> {
+    let mut all = Vec::new();
+    write_in_pieces(election, counts, sums, &mut |piece| {
+        all.extend_from_slice(piece);
+        Ok(())
+    })?;
+    Ok(all)
+}
+
+/// Hands the same bytes to `out` piece by piece.
+#[doc(hidden)]
+pub fn write_in_pieces(
+    election: &Election,
+    counts: &[impl Borrow<ContestCount>],
+    sums: &[ContestSums],
+    out: Pieces,
+) -> Result<(), Error> {
     let columns = Columns::of(election, sums);
-    let capacity = counts.iter().map(|count| count.borrow().stations.len()).sum::<usize>() * (columns.width() * 3 + 30);
-    let mut sheet = Sheet { bytes: Vec::with_capacity(capacity), columns: &columns };
+    let mut sheet = Sheet { bytes: Vec::new(), columns: &columns, out };
     sheet.header()?;
     for (count, sums) in counts.iter().zip(sums) {
         let count: &ContestCount = count.borrow();
         let contest = election.contest(&count.contest).ok_or_else(|| does_not_fit(&count.contest, None))?;
         sheet.contest(contest, count, sums)?;
     }
-    Ok(sheet.bytes)
+    (sheet.out)(&sheet.bytes)
 }
 
 /// The counts that the rows of stations in a `results.csv` hold; the error names the line.
@@ -178,13 +197,13 @@ struct Place<'a> {
     level: &'static str,
     region: Option<&'a Id>,
     constituency: Option<&'a Id>,
-    station: Option<&'a Id>,
 }
 
 /// The rows as they are written: by hand, for most of a hundred thousand rows are empty cells.
 struct Sheet<'a> {
     bytes: Vec<u8>,
     columns: &'a Columns<'a>,
+    out: Pieces<'a>,
 }
 
 impl Sheet<'_> {
@@ -207,20 +226,37 @@ impl Sheet<'_> {
             let Some(sum) = sums.constituencies.get(&constituency.id) else { continue };
             let level = if one { "nation" } else { "constituency" };
             let ballot = Some(&constituency.id);
-            self.row(&contest.id, &Place { level, region: None, constituency: ballot, station: None }, sum)?;
+            self.row(&contest.id, &Place { level, region: None, constituency: ballot }, sum)?;
             for (region, sum) in sums.regions.get(&constituency.id).into_iter().flatten() {
-                let place = Place { level: "region", region: Some(region), constituency: ballot, station: None };
+                let place = Place { level: "region", region: Some(region), constituency: ballot };
                 self.row(&contest.id, &place, sum)?;
             }
         }
-        for station in &count.stations {
-            let place = Place {
-                level: "station",
-                region: station.region.as_ref(),
-                constituency: Some(&station.constituency),
-                station: Some(&station.station),
-            };
-            self.row(&contest.id, &place, &station.count)?;
+        for stations in count.stations.chunk_by(|one, next| one.constituency == next.constituency) {
+            self.stations(&contest.id, stations)?;
+        }
+        Ok(())
+    }
+
+    /// Writes the rows of some stations of one constituency.
+    fn stations(&mut self, contest: &Id, stations: &[StationCount]) -> Result<(), Error> {
+        let constituency = Some(&stations[0].constituency);
+        let order = self.order(contest, constituency)?;
+        // The cells before the station's are made once for each region.
+        let mut beginnings: BTreeMap<Option<&Id>, Vec<u8>> = BTreeMap::new();
+        for StationCount { station, region, count, .. } in stations {
+            if order.len() != count.votes.len() {
+                return Err(does_not_fit(contest, constituency));
+            }
+            let (region, start) = (region.as_ref(), self.bytes.len());
+            if let Some(beginning) = beginnings.get(&region) {
+                self.bytes.extend_from_slice(beginning);
+            } else {
+                self.place(contest, &Place { level: "station", region, constituency })?;
+                beginnings.insert(region, self.bytes[start..].to_vec());
+            }
+            self.text(Some(station))?;
+            self.figures(count, &order)?;
         }
         Ok(())
     }
@@ -240,12 +276,7 @@ impl Sheet<'_> {
             nation.add(&sum).map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
         }
         let constituency = same.then_some(&first.id);
-        self.cells(
-            &contest.id,
-            &Place { level: "nation", region: None, constituency: None, station: None },
-            &nation,
-            constituency,
-        )
+        self.cells(&contest.id, &Place { level: "nation", region: None, constituency: None }, &nation, constituency)
     }
 
     fn row(&mut self, contest: &Id, place: &Place, count: &Count) -> Result<(), Error> {
@@ -254,19 +285,36 @@ impl Sheet<'_> {
 
     /// Writes a row whose votes are those of the ballot paper of `ballot`, or none.
     fn cells(&mut self, contest: &Id, place: &Place, count: &Count, ballot: Option<&Id>) -> Result<(), Error> {
+        let order = self.order(contest, ballot)?;
+        if order.len() != count.votes.len() {
+            return Err(does_not_fit(contest, ballot));
+        }
+        self.place(contest, place)?;
+        self.text(None)?;
+        self.figures(count, &order)
+    }
+
+    /// The columns of a ballot paper from left to right, each with the place of its option on the paper.
+    fn order(&self, contest: &Id, ballot: Option<&Id>) -> Result<Vec<(usize, usize)>, Error> {
         let places: &[usize] = match ballot {
             Some(ballot) => self.columns.ballot(contest, ballot).ok_or_else(|| does_not_fit(contest, Some(ballot)))?,
             None => &[],
         };
-        if places.len() != count.votes.len() {
-            return Err(does_not_fit(contest, ballot));
-        }
+        let mut order: Vec<_> = places.iter().copied().zip(0..).collect();
+        order.sort_unstable_by_key(|(column, option)| (*column, std::cmp::Reverse(*option)));
+        Ok(order)
+    }
+
+    fn place(&mut self, contest: &Id, place: &Place) -> Result<(), Error> {
         self.text(Some(contest))?;
         self.bytes.extend_from_slice(place.level.as_bytes());
         self.bytes.push(b',');
         self.text(place.region)?;
-        self.text(place.constituency)?;
-        self.text(place.station)?;
+        self.text(place.constituency)
+    }
+
+    /// Writes the rest of a row.
+    fn figures(&mut self, count: &Count, order: &[(usize, usize)]) -> Result<(), Error> {
         put_number(count.stations, &mut self.bytes);
         for account in &self.columns.accounts {
             self.bytes.push(b',');
@@ -274,21 +322,30 @@ impl Sheet<'_> {
                 put_number(number, &mut self.bytes);
             }
         }
-        let (votes, mut written): (BTreeMap<&usize, &u64>, _) = (places.iter().zip(&count.votes).collect(), 0);
-        for (place, number) in votes {
-            self.bytes.resize(self.bytes.len() + place + 1 - written, b',');
-            put_number(*number, &mut self.bytes);
-            written = place + 1;
+        let mut written = 0;
+        for &(column, option) in order {
+            match column.checked_sub(written) {
+                Some(0) => self.bytes.push(b','),
+                Some(empty) => self.bytes.resize(self.bytes.len() + empty + 1, b','),
+                // A damaged record may have an option twice.
+                None => continue,
+            }
+            put_number(count.votes[option], &mut self.bytes);
+            written = column + 1;
         }
         self.bytes.resize(self.bytes.len() + self.columns.options.len() - written, b',');
         self.bytes.push(b'\n');
+        if self.bytes.len() >= PIECE_BYTES {
+            (self.out)(&self.bytes)?;
+            self.bytes.clear();
+        }
         Ok(())
     }
 
     /// Writes a cell with a text, and what separates it from the next one.
     fn text(&mut self, id: Option<&Id>) -> Result<(), Error> {
         let text = id.map(|id| cell::defuse(id.as_str())).unwrap_or_default();
-        if !text.contains(|c: char| c == '"' || c == ',' || c.is_ascii_control()) {
+        if !text.bytes().any(|byte| byte == b'"' || byte == b',' || byte.is_ascii_control()) {
             self.bytes.extend_from_slice(text.as_bytes());
             self.bytes.push(b',');
             return Ok(());

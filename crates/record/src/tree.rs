@@ -71,12 +71,16 @@ pub(crate) enum NoSum {
 impl Element {
     /// The node above two neighbours.
     pub(crate) fn above(left: &Self, right: &Self) -> Result<Self, NoSum> {
-        let mut count = left.count.clone();
-        add(&mut count, &right.count)?;
-        let mut text = Text::new(NODE);
-        text.open("left").neighbour(left);
+        left.clone().joined(right, &mut Vec::new())
+    }
+
+    /// The same in the place of the left one. Its text is made in `room`.
+    fn joined(mut self, right: &Self, room: &mut Vec<u8>) -> Result<Self, NoSum> {
+        let mut text = Text::new(NODE, room);
+        text.open("left").neighbour(&self);
         text.open("right").neighbour(right);
-        Ok(Self { hash: text.hash(), count })
+        add(&mut self.count, &right.count)?;
+        Ok(Self { hash: text.hash(), ..self })
     }
 }
 
@@ -106,7 +110,11 @@ pub(crate) struct Leaf<'a> {
 
 impl Leaf<'_> {
     pub(crate) fn hash(&self) -> Hash {
-        let mut text = Text::new(LEAF);
+        self.hash_in(&mut Vec::new())
+    }
+
+    fn hash_in(&self, room: &mut Vec<u8>) -> Hash {
+        let mut text = Text::new(LEAF, room);
         text.open("constituency").text(self.constituency);
         text.open("contest").text(self.contest);
         text.open("count").count(self.count);
@@ -141,7 +149,8 @@ pub(crate) enum Level<'a> {
 
 impl Part<'_> {
     pub(crate) fn hash(&self) -> Hash {
-        let mut text = Text::new(PART);
+        let mut room = Vec::new();
+        let mut text = Text::new(PART, &mut room);
         if let Level::Region { constituency, .. } | Level::Constituency { constituency } = self.level {
             text.open("constituency").text(constituency);
         }
@@ -164,18 +173,21 @@ impl Part<'_> {
 }
 
 /// The bytes that are hashed: a tag, then an object in canonical form. The members are opened in the order of their names.
-struct Text {
-    bytes: Vec<u8>,
+struct Text<'b> {
+    bytes: &'b mut Vec<u8>,
     members: bool,
 }
 
-impl Text {
-    fn new(tag: u8) -> Self {
-        let mut bytes = Vec::with_capacity(2048);
+impl<'b> Text<'b> {
+    fn new(tag: u8, bytes: &'b mut Vec<u8>) -> Self {
+        bytes.clear();
+        bytes.reserve(1024);
         bytes.extend_from_slice(&[tag, b'{']);
         Self { bytes, members: false }
     }
 
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a name of known length is copied without a call")]
     fn open(&mut self, name: &str) -> &mut Self {
         if self.members {
             self.bytes.push(b',');
@@ -186,6 +198,7 @@ impl Text {
         self
     }
 
+    #[inline]
     fn quoted(&mut self, plain: &str) -> &mut Self {
         self.bytes.push(b'"');
         self.bytes.extend_from_slice(plain.as_bytes());
@@ -194,7 +207,7 @@ impl Text {
     }
 
     fn text(&mut self, id: &Id) -> &mut Self {
-        put_text(id.as_str(), &mut self.bytes);
+        put_text(id.as_str(), self.bytes);
         self
     }
 
@@ -215,16 +228,21 @@ impl Text {
     fn neighbour(&mut self, element: &Element) {
         self.bytes.extend_from_slice(b"{\"count\":");
         self.count(&element.count);
-        self.bytes.extend_from_slice(b",\"sha256\":");
-        self.quoted(&hexadecimal(&element.hash));
-        self.bytes.push(b'}');
+        self.bytes.extend_from_slice(b",\"sha256\":\"");
+        let digit = |half: u8| half + if half < 10 { b'0' } else { b'a' - 10 };
+        let mut digits = [[0; 2]; 32];
+        for (pair, byte) in digits.iter_mut().zip(element.hash) {
+            *pair = [digit(byte >> 4), digit(byte & 15)];
+        }
+        self.bytes.extend_from_slice(digits.as_flattened());
+        self.bytes.extend_from_slice(b"\"}");
     }
 
     /// A count as [`canonical`](crate::canonical) writes it; written by hand because a tree of a nation holds tens of thousands.
     fn count(&mut self, count: &Count) -> &mut Self {
         self.bytes.extend_from_slice(b"{\"accounts\":{");
         let accounts = BY_NAME.iter().filter_map(|(account, text)| Some((text, count.accounts.get(account)?)));
-        for (index, (account, figure)) in accounts.enumerate() {
+        for (index, (account, figure)) in accounts.take(count.accounts.values().count()).enumerate() {
             if index > 0 {
                 self.bytes.push(b',');
             }
@@ -248,12 +266,12 @@ impl Text {
     }
 
     fn number(&mut self, number: u64) {
-        put_number(number, &mut self.bytes);
+        put_number(number, self.bytes);
     }
 
-    fn hash(mut self) -> Hash {
+    fn hash(self) -> Hash {
         self.bytes.push(b'}');
-        sha256(&self.bytes)
+        sha256(self.bytes)
     }
 }
 
@@ -351,12 +369,27 @@ impl<'a> ContestTree<'a> {
         rows.par_iter().with_min_len(TOGETHER).map(leaf).collect()
     }
 
+    /// The top of the tree over one or more rows: what [`tree_of`] makes of their leaves, without holding them all.
+    fn top(&self, rows: &[&'a StationCount], room: &mut Vec<u8>) -> Result<Element, NoSum> {
+        if let [row] = rows {
+            return Ok(Element { hash: self.leaf(row).hash_in(room), count: row.count.clone() });
+        }
+        let (left, right) = rows.split_at(rows.len().next_power_of_two() / 2);
+        let (left, right) = if right.len() > TOGETHER {
+            rayon::join(|| self.top(left, room), || self.top(right, &mut Vec::new()))
+        } else {
+            (self.top(left, room), self.top(right, room))
+        };
+        left?.joined(&right?, room)
+    }
+
     /// The parts of a constituency's regions.
     pub(crate) fn regions(&self, constituency: &Id, regions: &Regions<'a>) -> Result<Vec<Element>, Error> {
         let mut parts = Vec::new();
         for (region, rows) in regions {
             let level = Level::Region { constituency, region: *region };
-            parts.push(self.part(level, self.tree(self.leaves(rows), None)?.map(|(tree, _)| tree)));
+            let top = self.top(rows, &mut Vec::new()).map_err(|no_sum| self.error(no_sum))?;
+            parts.push(self.part(level, Some(top)));
         }
         Ok(parts)
     }
@@ -395,13 +428,17 @@ impl<'a> ContestTree<'a> {
         elements: Vec<Element>,
         wanted: Option<usize>,
     ) -> Result<Option<(Element, Vec<Beside>)>, Error> {
-        tree_of(elements, wanted).map_err(|no_sum| match no_sum {
+        tree_of(elements, wanted).map_err(|no_sum| self.error(no_sum))
+    }
+
+    fn error(&self, no_sum: NoSum) -> Error {
+        match no_sum {
             NoSum::Votes => Error::DoesNotFit { contest: self.contest.id.to_string(), constituency: String::new() },
             NoSum::TooLarge => Error::NumberTooLarge {
                 at: say!("a sum of contest `{}`", self.contest.id),
                 number: say!("more than {LARGEST}"),
             },
-        })
+        }
     }
 
     /// The part that closes a tree; of a tree without elements the hash is that of no bytes.

@@ -26,6 +26,33 @@ pub struct Written {
     pub files: Vec<(&'static str, u64, String)>,
 }
 
+/// Takes the bytes of a file piece by piece.
+#[doc(hidden)]
+pub type Pieces<'p> = &'p mut dyn FnMut(&[u8]) -> Result<(), Error>;
+
+/// A file of a result that is made while it is written, for it may be too long to be held.
+#[doc(hidden)]
+pub struct Streamed<'s> {
+    pub name: &'static str,
+    pub sha256: &'s str,
+    pub make: &'s dyn Fn(Pieces) -> Result<(), Error>,
+}
+
+impl Streamed<'_> {
+    /// Writes the file into a folder, flushes it to the disk and gives its length.
+    fn write(&self, folder: &Path) -> Result<u64, Error> {
+        let path = folder.join(self.name);
+        let failed = |source| failed(&path, source);
+        let (mut file, mut length) = (fs::File::create_new(&path).map_err(failed)?, 0);
+        (self.make)(&mut |piece| {
+            length += piece.len() as u64;
+            io::Write::write_all(&mut file, piece).map_err(failed)
+        })?;
+        file.sync_all().map_err(failed)?;
+        Ok(length)
+    }
+}
+
 impl Bundle {
     /// Whether writing into `out` replaces a former result; an error where it would be refused.
     #[doc(hidden)]
@@ -39,6 +66,12 @@ impl Bundle {
 
     /// Puts the files into the folder `out`, all of them or none.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
+        self.write_with(out, None)
+    }
+
+    /// The same with one more file, which the list of digests names already.
+    #[doc(hidden)]
+    pub fn write_with(&self, out: &Path, streamed: Option<&Streamed>) -> Result<Written, Error> {
         let replaces = self.replaces(out)?;
         fs::create_dir_all(parent(out)).map_err(|source| failed(parent(out), source))?;
         let staging = Staging::of(out)?;
@@ -47,6 +80,10 @@ impl Bundle {
         for (name, bytes) in &self.files {
             let path = fresh.join(name);
             write_file(&path, bytes).map_err(|source| failed(&path, source))?;
+        }
+        let mut files = Vec::new();
+        if let Some(streamed) = streamed {
+            files.push((streamed.name, streamed.write(&fresh)?, streamed.sha256.to_owned()));
         }
         sync_folder(&fresh).map_err(|source| failed(&fresh, source))?;
         let held = if replaces { hold(out).map_err(|source| overtaken(out, source))? } else { None };
@@ -57,7 +94,10 @@ impl Bundle {
         put(&fresh, out, replaces)?;
         drop(held);
         let length = |bytes: &[u8]| u64::try_from(bytes.len()).unwrap_or(u64::MAX);
-        let files = self.files.iter().map(|(name, bytes)| (*name, length(bytes), digest::sha256(bytes))).collect();
+        files.extend(self.files.iter().map(|(name, bytes)| (*name, length(bytes), digest::sha256(bytes))));
+        if streamed.is_some() {
+            files.sort();
+        }
         Ok(Written { folder: out.to_owned(), record_sha256: self.record_sha256(), files })
     }
 }

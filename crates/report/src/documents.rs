@@ -1,10 +1,13 @@
 //! All files of a result, in memory: made from a certification, and made again from it when a result is verified.
 
 use std::borrow::Cow;
+use std::panic::RefUnwindSafe;
+use std::sync::{Arc, OnceLock};
 
 use std::path::Path;
 
 use saylau_tally::count::{ContestCount, ContestSums};
+use saylau_tally::digest::{Hasher, hexadecimal};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, LaterCode, SetAside, Severity};
 use saylau_tally::message::{ToMessage, say};
@@ -20,7 +23,7 @@ use saylau_record::error::Error;
 use saylau_record::record::{Digests, FORMAT, Record, record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
-use saylau_record::write::Written;
+use saylau_record::write::{Pieces, Streamed, Written};
 use saylau_record::{deputies, digest, rejected_csv, results_csv, tree};
 
 /// What the result of an election looks like in a folder.
@@ -51,12 +54,67 @@ pub struct Documents {
     record: Record,
     told: Vec<Finding>,
     stations: html::Stations,
+    /// Without `results.csv` if there are `rows`.
     pub(crate) bundle: Bundle,
+    rows: Option<Rows>,
+}
+
+const RESULTS: &str = "results.csv";
+
+/// Whoever keeps the counts of an election for as long as its documents live.
+#[doc(hidden)]
+pub type SharedCounts = Arc<dyn AsRef<[ContestCount]> + Send + Sync + RefUnwindSafe>;
+
+/// What `results.csv` is made of when it is needed. Its text would double the memory of a nation's count.
+#[derive(Clone)]
+struct Rows {
+    counts: SharedCounts,
+    /// All files with that one, once somebody has asked for its bytes.
+    files: OnceLock<Vec<(&'static str, Vec<u8>)>>,
+}
+
+impl std::fmt::Debug for Rows {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter) -> std::fmt::Result {
+        formatter.debug_struct("Rows").finish_non_exhaustive()
+    }
+}
+
+impl Rows {
+    fn files(&self, record: &Record, others: &Bundle) -> &[(&'static str, Vec<u8>)] {
+        self.files.get_or_init(|| {
+            let results = results_csv::write(&record.election, (*self.counts).as_ref(), &record.sums);
+            with_results(others.files.clone(), results.expect("the same rows were written for their digest"))
+        })
+    }
+}
+
+fn with_results(mut files: Vec<(&'static str, Vec<u8>)>, results: Vec<u8>) -> Vec<(&'static str, Vec<u8>)> {
+    files.insert(files.partition_point(|(name, _)| *name < RESULTS), (RESULTS, results));
+    files
+}
+
+/// The digest of `results.csv`, and its bytes if they are to be `kept`.
+fn results(record: &Record, counts: &[Cow<ContestCount>], kept: bool) -> Result<(String, Option<Vec<u8>>), Error> {
+    let (mut hasher, mut bytes) = (Hasher::default(), kept.then(Vec::new));
+    results_csv::write_in_pieces(&record.election, counts, &record.sums, &mut |piece| {
+        hasher.update(piece);
+        if let Some(bytes) = &mut bytes {
+            bytes.extend_from_slice(piece);
+        }
+        Ok(())
+    })?;
+    Ok((hexadecimal(&hasher.finish()), bytes))
 }
 
 impl Documents {
     /// The documents of a certification; nothing is written.
     pub fn of(certification: &Certification) -> Result<Self, Error> {
+        Self::sharing(certification, None)
+    }
+
+    /// The same, but `results.csv` is not held if its rows are just the `shared` counts.
+    #[doc(hidden)]
+    pub fn sharing(certification: &Certification, shared: Option<SharedCounts>) -> Result<Self, Error> {
         let (counts, sums) = in_order(certification)?;
         let (counts, merged) = published(certification, counts)?;
         let findings = secrecy::silence(certification.findings, certification.sources, certification.mappings);
@@ -96,7 +154,7 @@ impl Documents {
             Corrections::by(made, election, &sums, certification.decisions, edition.as_deref())
         };
         let corrections = certification.corrections.map(correct).transpose()?;
-        let mut record = Record {
+        let record = Record {
             format: FORMAT.to_owned(),
             program: certification.program.clone(),
             provisional: certification.provisional,
@@ -126,34 +184,53 @@ impl Documents {
             },
             renewed_from: None,
         };
+        Self::with_stations(
+            record,
+            told,
+            &counts,
+            shared,
+            vec![("findings.csv", findings), ("inputs.sha256", inputs), ("rejected.csv", rejected)],
+        )
+    }
+
+    /// Completes a record and its `files` with all that is made of the rows of stations.
+    fn with_stations(
+        mut record: Record,
+        told: Vec<Finding>,
+        counts: &[Cow<ContestCount>],
+        shared: Option<SharedCounts>,
+        mut files: Vec<(&'static str, Vec<u8>)>,
+    ) -> Result<Self, Error> {
+        let published = counts.iter().map(|count| &raw const **count);
+        let shared = shared.filter(|shared| published.eq((**shared).as_ref().iter().map(std::ptr::from_ref)));
         // The rows of the stations are written three times, and that takes longer than all else.
         let (stations, (results, roots)) = rayon::join(
-            || html::stations(&record, &counts),
+            || html::stations(&record, counts),
             || {
                 rayon::join(
-                    || results_csv::write(certification.election, &counts, &record.sums),
-                    || tree::roots(certification.election, &counts, &record.secrecy.merged),
+                    || results(&record, counts, shared.is_none()),
+                    || tree::roots(&record.election, counts, &record.secrecy.merged),
                 )
             },
         );
-        let (results, roots, stations) = (results?, roots?, stations?);
+        let ((sha256, results), roots, stations) = (results?, roots?, stations?);
         record.roots = roots;
-        record.digests.results_csv = digest::sha256(&results);
+        record.digests.results_csv.clone_from(&sha256);
         if let Some(edition) = &record.edition.law() {
             (record.closeness, record.certainty) = record.nearness(edition);
         }
         let bytes = record.to_bytes()?;
         let page = html::render_with(&record, stations.clone(), &[])?;
-        let files = vec![
-            ("findings.csv", findings),
-            ("inputs.sha256", inputs),
+        files.extend([
             ("record.json", bytes),
-            ("rejected.csv", rejected),
             ("report.html", page),
-            ("results.csv", results),
             ("verify.html", SECOND_PROGRAM.as_bytes().to_vec()),
-        ];
-        Ok(Self { record, told, stations, bundle: Bundle::seal(&ELECTION, files) })
+        ]);
+        let mut bundle = Bundle::seal_with(&ELECTION, files, (RESULTS, sha256));
+        if let Some(results) = results {
+            bundle.files = with_results(bundle.files, results);
+        }
+        Ok(Self { record, told, stations, bundle, rows: shared.map(|counts| Rows { counts, files: OnceLock::new() }) })
     }
 
     /// The record.
@@ -168,12 +245,12 @@ impl Documents {
 
     /// The files by name, in the order of their names.
     pub fn files(&self) -> &[(&'static str, Vec<u8>)] {
-        &self.bundle.files
+        self.rows.as_ref().map_or(&self.bundle.files, |rows| rows.files(&self.record, &self.bundle))
     }
 
     /// The bytes of a file of the result.
     pub fn file(&self, name: &str) -> Option<&[u8]> {
-        self.bundle.file(name)
+        self.bundle.file(name).or_else(|| Some(&self.files().iter().find(|(file, _)| *file == name)?.1))
     }
 
     /// The page for whoever gets no other file of the result.
@@ -287,12 +364,19 @@ pub fn write(out: &Path, certification: &Certification) -> Result<Written, Error
 /// What the results in two folders tell together, as [`Documents::disclosed_with`] says it.
 pub(crate) fn disclosed(former: &Path, out: &Path) -> Result<Option<Disclosed>, Error> {
     match record_at(out) {
-        Ok(record) => disclosed_by(former, &record, &result_file(&out.join("results.csv"))?),
+        Ok(record) => {
+            let results = result_file(&out.join(RESULTS))?;
+            disclosed_by(former, &record, || &results)
+        }
         Err(_) => Ok(None),
     }
 }
 
-fn disclosed_by(former: &Path, record: &Record, results: &[u8]) -> Result<Option<Disclosed>, Error> {
+fn disclosed_by<'r>(
+    former: &Path,
+    record: &Record,
+    results: impl FnOnce() -> &'r [u8],
+) -> Result<Option<Disclosed>, Error> {
     let Ok(before) = record_at(former) else { return Ok(None) };
     let nothing_merged = before.secrecy.merged.is_empty() && record.secrecy.merged.is_empty();
     if before.election.id != record.election.id || nothing_merged {
@@ -301,7 +385,7 @@ fn disclosed_by(former: &Path, record: &Record, results: &[u8]) -> Result<Option
     let path = former.join("results.csv");
     let damaged = |reason| Error::Damaged { path: path.clone(), reason };
     let rows_before = results_csv::read(&result_file(&path)?, &before).map_err(damaged)?;
-    let rows = results_csv::read(results, record).map_err(damaged)?;
+    let rows = results_csv::read(results(), record).map_err(damaged)?;
     Ok(disclosure::of((&before, &rows_before), (record, &rows)))
 }
 
@@ -309,12 +393,16 @@ impl Documents {
     /// The stations whose ballots the result in the folder `out` and this one tell together, though one of them hides them; with what stood in one row
     /// there. Nothing where there is no result of the same election.
     pub fn disclosed_with(&self, out: &Path) -> Result<Option<Disclosed>, Error> {
-        disclosed_by(out, &self.record, self.file("results.csv").unwrap_or_default())
+        disclosed_by(out, &self.record, || self.file(RESULTS).unwrap_or_default())
     }
 
     /// Puts the documents into the folder `out`, as [`write()`] does.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
-        self.bundle.write(out)
+        let (Some(rows), Record { election, sums, digests, .. }) = (&self.rows, &self.record) else {
+            return self.bundle.write(out);
+        };
+        let make = &|out: Pieces| results_csv::write_in_pieces(election, (*rows.counts).as_ref(), sums, out);
+        self.bundle.write_with(out, Some(&Streamed { name: RESULTS, sha256: &digests.results_csv, make }))
     }
 
     /// The refusal that [`write`](Self::write) would give for what is in `out`.

@@ -193,17 +193,18 @@ impl ContestCount {
     pub fn sums(&self) -> Result<ContestSums, Overflow> {
         let mut constituencies = BTreeMap::new();
         let mut regions: BTreeMap<Id, BTreeMap<Id, Count>> = BTreeMap::new();
-        // Most stations stand beside others of their region, and are added to the larger sums together with them.
-        let together = |one: &StationCount, next: &StationCount| {
-            one.constituency == next.constituency && one.region == next.region
-        };
-        for here in self.stations.chunk_by(together) {
-            let [first, rest @ ..] = here else { continue };
-            let mut sum = first.count.clone();
-            rest.iter().try_for_each(|station| sum.add(&station.count))?;
-            add_to(&mut constituencies, &first.constituency, &sum)?;
-            if let Some(region) = &first.region {
-                add_to(regions.entry(first.constituency.clone()).or_default(), region, &sum)?;
+        for here in self.stations.chunk_by(|one, next| one.constituency == next.constituency) {
+            // A station is added to its region alone, and the regions to their constituency.
+            let (constituency, mut parts) = (&here[0].constituency, BTreeMap::new());
+            for run in here.chunk_by(|one, next| one.region == next.region) {
+                let sum = parts.entry(run[0].region.as_ref()).or_insert_with(|| Count::empty(run[0].count.votes.len()));
+                run.iter().try_for_each(|station| sum.add(&station.count))?;
+            }
+            for (region, sum) in parts {
+                add_to(&mut constituencies, constituency, &sum)?;
+                if let Some(region) = region {
+                    add_to(regions.entry(constituency.clone()).or_default(), region, &sum)?;
+                }
             }
         }
         Ok(ContestSums { contest: self.contest.clone(), constituencies, regions, paths: BTreeMap::new() })

@@ -53,7 +53,7 @@ pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
     let mut sums = BTreeMap::new();
     for ((_, contest), stations) in assembled.stations.iter().filter(|((group, _), _)| *group == SourceGroup::Count) {
         for entry in stations {
-            let (source, _) = scope.parts.get_key_value(&inputs.usages[entry.origin?.usage].source)?;
+            let (source, _) = scope.parts.get_key_value(&inputs.usages[entry.origin()?.usage].source)?;
             let (constituency, count) = (&entry.count.constituency, &entry.count.count);
             sums.entry((*contest, source, constituency))
                 .or_insert_with(|| Count::empty(count.votes.len()))

@@ -83,24 +83,30 @@ impl PackedRows {
         self.rows += 1;
     }
 
-    #[inline]
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a few instructions for each of millions of rows")]
     fn put_varints<const N: usize>(&mut self, numbers: [u64; N]) {
         for mut number in numbers {
-            while number >= 0x80 {
+            while number >= 1 << 14 {
                 self.bytes.push(number.to_le_bytes()[0] | 0x80);
                 number >>= 7;
             }
-            self.bytes.push(number.to_le_bytes()[0]);
+            // Whether votes take one byte or two is anybody's guess, so no branch depends on it.
+            let (low, high) = (number.to_le_bytes()[0], (number >> 7).to_le_bytes()[0]);
+            self.bytes.extend_from_slice(&[low | u8::from(high > 0) << 7, high]);
+            self.bytes.truncate(self.bytes.len() - usize::from(high == 0));
         }
     }
 
+    #[inline]
     fn record_choice(&mut self, named: NamedChoice) {
         let choice = named.choice as usize;
         if self.named_last.len() <= choice {
             self.named_last.resize(choice + 1, None);
         }
-        if self.named_last[choice].replace(named) != Some(named) && self.seen.insert(named) {
-            self.named.push(named);
+        if self.named_last[choice] != Some(named) {
+            self.named_last[choice] = Some(named);
+            self.named.extend(self.seen.insert(named).then_some(named));
         }
     }
 
@@ -132,7 +138,8 @@ pub(super) struct RunCursor<'f> {
 
 impl RunCursor<'_> {
     /// Decodes the next row into `figures` and returns its location in the file.
-    #[inline]
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a few instructions for each of millions of rows")]
     pub fn next(&mut self, figures: &mut Vec<Figure>) -> Option<RowPlace> {
         let [head] = self.read_varints()?;
         let is_plain = head & 3 > 0;
@@ -156,10 +163,18 @@ impl RunCursor<'_> {
         Some(self.last)
     }
 
-    #[inline]
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a few instructions for each of millions of rows")]
     fn read_varints<const N: usize>(&mut self) -> Option<[u64; N]> {
         let mut numbers = [0; N];
         for number in &mut numbers {
+            if let rest @ [low, high, ..] = self.bytes.as_slice()
+                && low & high < 0x80
+            {
+                *number = u64::from(low & 0x7f) | (u64::from(*high) * u64::from(low >> 7)) << 7;
+                self.bytes = rest[1 + usize::from(low >> 7)..].iter();
+                continue;
+            }
             let mut shift = 0;
             loop {
                 let byte = *self.bytes.next()?;

@@ -112,8 +112,25 @@ impl<'a> ProtocolBuilder<'a> {
     }
 
     /// Adds a row's figures to the protocol; fails on an unknown choice or a repeated figure.
+    #[inline]
     pub fn take(&mut self, using: usize, located: &Located, figures: &[Figure], origin: Origin) -> Result<(), Reason> {
         self.empty_is_zero |= self.all[using].description.empty_is_zero;
+        // Nearly every row of a long table is the first figure of a known option.
+        if let [Figure { choice, part, number, repeats }] = *figures
+            && let Some((of, on, ProtocolLine::Option(option))) = self.lines[choice as usize]
+            && (of, on) == (using, (located.contest, located.ballot))
+            && let free @ None = &mut self.votes[option]
+        {
+            let row = u32::try_from(self.rows.len()).unwrap_or(u32::MAX);
+            *free = Some(EnteredFigure { number, choice, part, repeats, row });
+            self.rows.push(origin);
+            return Ok(());
+        }
+        self.take_any(using, located, figures, origin)
+    }
+
+    #[inline(never)]
+    fn take_any(&mut self, using: usize, located: &Located, figures: &[Figure], origin: Origin) -> Result<(), Reason> {
         // The table of a runoff may keep zeros for whoever did not reach it.
         let reader = &self.all[using];
         let stands = |figure: &&Figure| figure.number > 0 || reader.resolve_choice(located, figure.choice).is_ok();

@@ -265,7 +265,7 @@ impl StationAssembler<'_> {
                 }
                 let Located { station, region, constituency, .. } = located;
                 let count = StationCount { station, region, constituency, count: Count::of_station(votes, accounts) };
-                entries.push(StationEntry { origin: Some(origin), count });
+                entries.push(StationEntry::of_protocol(origin, count));
             } else {
                 let more = self.station.rows[1..].to_vec();
                 let protocol = Protocol { origin, more, located, version: None, votes, accounts };

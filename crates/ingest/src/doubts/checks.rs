@@ -102,7 +102,7 @@ impl Comparison<'_> {
     }
 
     fn place_of(&self, entry: &StationEntry) -> Option<Place> {
-        entry.origin.map(|origin| place(self.inputs, origin))
+        entry.origin().map(|origin| place(self.inputs, origin))
     }
 
     fn finding(&self, code: Code, severity: Severity, station: &Id, place: Option<Place>) -> Finding {

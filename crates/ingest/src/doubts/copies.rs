@@ -35,18 +35,18 @@ pub(crate) fn check(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Ve
 
 fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[StationEntry]) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let mut rows: Vec<&StationEntry> = entries.iter().filter(|entry| entry.origin.is_some()).collect();
-    rows.sort_by_key(|entry| entry.origin);
+    let mut rows: Vec<&StationEntry> = entries.iter().filter(|entry| entry.origin().is_some()).collect();
+    rows.sort_by_key(|entry| entry.origin());
     let about = |finding: Finding, entry: &StationEntry| {
         let mut finding = finding.about(scope.contest_id(contest)).station(&entry.count.station);
-        finding.place = entry.origin.map(|origin| place(inputs, origin));
+        finding.place = entry.origin().map(|origin| place(inputs, origin));
         finding
     };
     let sums = find_subtotals(&rows);
     let own_name = |row: usize| rows[row].count.station.as_str().rsplit('/').next().unwrap_or_default();
     let numbering = LazyCell::new(|| Numbering::of((0..rows.len()).map(own_name)));
     for (row, others) in &sums {
-        let source = rows[*row].origin.map(|origin| &scope.settings.sources[inputs.usages[origin.usage].source]);
+        let source = rows[*row].origin().map(|origin| &scope.settings.sources[inputs.usages[origin.usage].source]);
         // A station with its number counts, whatever its figures.
         let counts = source.is_some_and(SourceSettings::is_revised) && numbering.has(own_name(*row));
         let finding =

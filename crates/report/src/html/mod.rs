@@ -13,6 +13,7 @@ mod vote;
 
 use std::borrow::Borrow;
 use std::fmt::Write as _;
+use std::sync::Arc;
 
 use askama::Template;
 use saylau_tally::text::{Id, Language, is_control};
@@ -63,7 +64,7 @@ struct Page<'a> {
     /// The style sheets; the last may be the one that prints on every sheet of a result that is not final what it is.
     styles: Vec<String>,
     /// Data of the page: the name of its element, its type, its text.
-    data: Vec<(&'static str, &'static str, String)>,
+    data: Vec<(&'static str, &'static str, Arc<String>)>,
     scripts: &'a [&'static str],
     parts: Vec<String>,
 }
@@ -245,10 +246,10 @@ fn page(
     const JSON: &str = "application/json";
     let (style, scripts, data) = match extra {
         Extra::Stations(stations) if stations.number > 1 => {
-            let names = ("names", JSON, within_script(&stations.names));
+            let names = ("names", JSON, within_script(&stations.names).into());
             (STYLE, &[SCRIPT, STATIONS_SCRIPT][..], vec![names, ("stations", "text/plain", stations.figures)])
         }
-        Extra::Proof(proof) => (PROOF_STYLE, &[][..], vec![("proof", JSON, within_script(&proof))]),
+        Extra::Proof(proof) => (PROOF_STYLE, &[][..], vec![("proof", JSON, within_script(&proof).into())]),
         Extra::Stations(_) | Extra::Nothing => (STYLE, &[SCRIPT][..], Vec::new()),
     };
     let styles: Vec<String> =

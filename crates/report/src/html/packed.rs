@@ -113,25 +113,26 @@ pub(super) fn number(mut number: u64, bytes: &mut Vec<u8>) {
 /// Names as texts of which the beginning that they share with the one before is left out. A name that is the number after the last one, as
 /// most stations are, takes one byte.
 pub(super) fn names<'a>(names: impl Iterator<Item = &'a str>, bytes: &mut Vec<u8>) {
-    let mut last = String::new();
+    let mut last = Vec::new();
     for name in names {
-        if next(&last).as_deref() == Some(name) {
+        if count_up(&mut last) && last == name.as_bytes() {
             number(0, bytes);
         } else {
             number(u64::try_from(name.len()).unwrap_or(0) + 1, bytes);
             bytes.extend_from_slice(name.as_bytes());
         }
-        name.clone_into(&mut last);
+        name.as_bytes().clone_into(&mut last);
     }
 }
 
-/// A name with the number at its end counted up, and as many digits.
-fn next(name: &str) -> Option<String> {
-    let text = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    let digits = &name[text.len()..];
-    let number: u32 = digits.parse().ok().filter(|_| digits.len() < 10)?;
-    let next = format!("{:0width$}", number.checked_add(1)?, width = digits.len());
-    (next.len() == digits.len()).then(|| format!("{text}{next}"))
+/// Counts up the number at the end of a name; `false` if it has none of up to nine digits, or would need one more.
+fn count_up(name: &mut [u8]) -> bool {
+    let digits = name.iter().rev().take_while(|byte| byte.is_ascii_digit()).count();
+    digits < 10
+        && name.iter_mut().rev().take(digits).any(|digit| {
+            *digit = if *digit == b'9' { b'0' } else { *digit + 1 };
+            *digit != b'0'
+        })
 }
 
 #[cfg(test)]
@@ -202,6 +203,6 @@ mod tests {
         let mut bytes = Vec::new();
         names(["AKM-0009", "AKM-0010", "AKM-0012"].into_iter(), &mut bytes);
         assert_eq!(bytes, [b"\x09AKM-0009\x00\x09AKM-0012".as_slice()].concat());
-        assert_eq!((next("99"), next("a"), next("")), (None, None, None));
+        assert_eq!(["99", "a", "", "1000000000"].map(|name| count_up(&mut name.as_bytes().to_vec())), [false; 4]);
     }
 }

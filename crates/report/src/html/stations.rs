@@ -5,6 +5,7 @@
 
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde::ser::{Serialize, Serializer};
 
@@ -54,7 +55,7 @@ pub(crate) struct Stations {
     /// The names, as JSON.
     pub(super) names: String,
     /// The figures: deflated, in Base64.
-    pub(super) figures: String,
+    pub(super) figures: Arc<String>,
     /// How many there are, of all contests the most.
     pub(super) number: u64,
 }
@@ -116,7 +117,7 @@ struct Row<'a> {
     counted: bool,
     /// One more than each account, and 0 where it was not reported.
     accounts: Vec<i64>,
-    votes: Vec<i64>,
+    votes: &'a [u64],
 }
 
 /// The stations of a page; `counts` are the rows of `results.csv`.
@@ -137,7 +138,8 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
     };
     let cannot = |error: serde_json::Error| Error::Document { file: "report.html", reason: error.to_string() };
     // A library without code for special processors, so that the same figures give the same bytes everywhere.
-    let figures = base64::encode(&miniz_oxide::deflate::compress_to_vec(&bytes, 8));
+    bytes = miniz_oxide::deflate::compress_to_vec(&bytes, 8);
+    let figures = base64::encode(&bytes).into();
     Ok(Stations { names: serde_json::to_string(&names).map_err(cannot)?, figures, number: number.unwrap_or(0) })
 }
 
@@ -180,16 +182,17 @@ fn pack(
     let most = contest.constituencies.iter().map(|constituency| constituency.options.len()).max().unwrap_or(0);
     let mut written = packed::Columns::default();
     let columns = (0..3 + accounts.len() + most).map(|place| {
-        let figure = |row: &Row| match place {
+        let cell = |row: &Row| match place {
             0 => row.region,
             1 => row.constituency,
             2 => i64::from(row.counted),
             _ => {
                 let place = place - 3;
-                row.accounts.get(place).or_else(|| row.votes.get(place - accounts.len())).copied().unwrap_or(0)
+                let votes = || row.votes.get(place - accounts.len()).copied().map_or(0, figure);
+                row.accounts.get(place).copied().unwrap_or_else(votes)
             }
         };
-        written.write(rows.iter().map(figure).collect(), bytes)
+        written.write(rows.iter().map(cell).collect(), bytes)
     });
     let columns = columns.collect();
     let merged = record.secrecy.merged.iter().filter(|merged| merged.contest == contest.id);
@@ -206,6 +209,11 @@ fn pack(
     }
 }
 
+/// No figure of a station comes near the numbers that a browser cannot hold.
+fn figure(number: u64) -> i64 {
+    i64::try_from(number.min(1 << 52)).unwrap_or(0)
+}
+
 /// The stations with a protocol and those without, by their names.
 fn rows<'a>(
     contest: &Contest,
@@ -217,8 +225,6 @@ fn rows<'a>(
     let ballots: BTreeMap<&Id, i64> =
         contest.constituencies.iter().map(|constituency| &constituency.id).zip(1..).collect();
     let region = |region: Option<&Id>| region.and_then(|id| regions.get(id)).copied().unwrap_or(0);
-    // No figure of a station comes near the numbers that a browser cannot hold.
-    let figure = |number: u64| i64::try_from(number.min(1 << 52)).unwrap_or(0);
     let counted = count.stations.iter().map(|station| Row {
         station: &station.station,
         region: region(station.region.as_ref()),
@@ -228,7 +234,7 @@ fn rows<'a>(
             .iter()
             .map(|account| station.count.account(*account).map_or(0, |sum| figure(sum) + 1))
             .collect(),
-        votes: station.count.votes.iter().map(|votes| figure(*votes)).collect(),
+        votes: &station.count.votes,
     });
     let missing = missing.iter().map(|station| Row {
         station: &station.station,
@@ -239,7 +245,7 @@ fn rows<'a>(
             .iter()
             .map(|account| station.on_list.filter(|_| *account == Account::OnList).map_or(0, |sum| figure(sum) + 1))
             .collect(),
-        votes: Vec::new(),
+        votes: &[],
     });
     let mut rows: Vec<_> = counted.chain(missing).collect();
     rows.sort_by_key(|row| row.station);
