@@ -100,6 +100,7 @@ def measure(shape, arguments, work):
         "tally": [saylau, "tally", file, *told, "--lang", "en"],
         "certify": [saylau, "certify", file, *told, *election, "--out", str(work / "out" / "result")],
         **{name: [arguments.python, str(HERE / "job.py"), name, file, *columns] for name in PEERS},
+        "copy": ["sh", "-c", 'cp "$0" "$1" && sync "$1"', file, str(work / "out" / "copy")],
     }
     taken, answers = {name: [] for name in commands}, []
     for _ in range(arguments.rounds + 1):
@@ -130,7 +131,7 @@ def main():
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--only", nargs="+", choices=SHAPES, default=list(SHAPES))
     arguments = parser.parse_args()
-    print("| processor seconds (MiB) | MB | `tally` | `certify` | Polars | DuckDB |\n|---|---|---|---|---|---|")
+    print("| processor seconds (MiB) | MB | `tally` | `certify` | Polars | DuckDB | plain copy |\n|---|---|---|---|---|---|---|")
     for shape in arguments.only:
         with tempfile.TemporaryDirectory() as work:
             size, figures = measure(shape, arguments, pathlib.Path(work))

@@ -12,6 +12,8 @@ mod at_once;
 #[cfg(unix)]
 mod changing;
 #[cfg(unix)]
+mod copies;
+#[cfg(unix)]
 mod hindered;
 #[cfg(unix)]
 mod history;

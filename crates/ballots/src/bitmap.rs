@@ -54,6 +54,12 @@ impl Page {
         if !self.note(at, bit, 0, budget) {
             return false;
         }
+        // The page is seldom in this core's cache.
+        if let Seen::Some { bits, .. } = &self.seen {
+            for (at, _) in others.iter().map(word) {
+                crate::scanner::prefetch(&bits[..], at);
+            }
+        }
         // A page that takes the first number takes them all.
         for (at, bit) in others.iter().map(word) {
             match &mut self.seen {

@@ -27,6 +27,8 @@ pub(super) struct Block {
     pub data: Vec<u8>,
     /// The bytes that were read for this block; what stands before them came with the one before.
     pub read: Range<usize>,
+    /// Where those bytes begin in the input.
+    pub offset: u64,
     /// Where the text of the block starts: always the start of a line, or what follows a lone carriage return.
     pub text: usize,
     /// The data rows.
@@ -125,6 +127,7 @@ impl BlockReader {
             index: self.next,
             data,
             read: start..end,
+            offset: self.bytes - read as u64,
             text: text.min(whole),
             rows: row_start..whole,
         };

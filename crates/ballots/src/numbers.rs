@@ -147,6 +147,8 @@ impl Around {
     }
 
     /// The number of a cell of the series.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the hot path of shuffled files")]
     fn read(&mut self, contest: usize, cell: Cell, bare: Cell) -> Option<u64> {
         if !self.may_be(contest, bare) {
             return None;

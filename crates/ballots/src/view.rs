@@ -103,6 +103,12 @@ impl<'d> Cell<'d> {
         self.end.wrapping_sub(self.start)
     }
 
+    /// The index of its first byte in the data.
+    #[inline]
+    pub(super) fn start(self) -> usize {
+        self.view.origin.wrapping_add(self.start).wrapping_sub(FRONT)
+    }
+
     /// Its first 16 bytes; those beyond its end are not its own.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "two loads on the hot path")]

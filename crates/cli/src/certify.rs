@@ -129,7 +129,7 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         let election = election.scanner(arguments.scanner.into());
         let election =
             election.option("provisional", arguments.provisional).option("merge-small", arguments.merge_small);
-        arguments.commission.add_to(election).count()
+        arguments.commission.add_to(election).count_to_write(arguments.out.as_deref())
     });
     let reading = counted.as_ref().map_or_else(Failure::reading, |counted| Some(&counted.reading));
     reading.map_or(Ok(()), |reading| say_reading(reading, arguments, format))?;

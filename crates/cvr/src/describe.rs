@@ -1,12 +1,13 @@
 //! Summarises an export (system, contests, ballot origins) so that an election can be drafted from it.
 
 use csv::{Writer, WriterBuilder};
+use saylau_ballots::groups::{Grouping, Groups};
 
 use super::ballot::{Ballot, CachedRow, Contest, Needs, Take};
 use super::sums::{Beside, Sums, SumsBuilder};
 use super::{ExportFile, ExportInput, System, read_by};
 use saylau_sheets::error::Error;
-use saylau_sheets::folder::ReadFile;
+use saylau_sheets::folder::{Bytes, ReadFile};
 use saylau_sheets::form::Form;
 use saylau_sheets::natural::natural;
 use saylau_sheets::opening::Wanted;
@@ -53,8 +54,8 @@ const NUMBER_HEADER: &str = "№";
 /// Reads a whole export and summarises it, keeping about `most` bytes of the ballots' origin columns. Returns `None` if
 /// the files are not cast vote records.
 pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
-    Ok(run_survey(None, super::export::on_disk(files), wanted, (most, true), &|_, _| Vec::new())?
-        .map(|survey| survey.described))
+    let read = |take: &mut dyn Take| read_by(None, super::export::on_disk(files), wanted, None, take);
+    Ok(run_survey(read, (most, true), &|_, _| Vec::new())?.map(|survey| survey.described))
 }
 
 /// An export's summary together with its ballot count, vote sums and warnings.
@@ -80,14 +81,27 @@ pub fn survey(
     most: u64,
     beside: Beside,
 ) -> Result<Option<Survey>, Error> {
-    run_survey(form, files, wanted, (most, false), beside)
+    run_survey(|take| read_by(form, files, wanted, None, take), (most, false), beside)
+}
+
+/// Like [`survey`], from the scanner's groups of the weighted rows of a `file`. `None` if it has to be read row by row.
+#[doc(hidden)]
+pub fn survey_groups(
+    form: &Form,
+    groups: (&Groups, usize),
+    head: (&Bytes, &Grouping),
+    file: ReadFile,
+    most: u64,
+    beside: Beside,
+) -> Result<Option<Survey>, Error> {
+    let read =
+        |take: &mut dyn Take| Ok(super::read_groups(groups, head, form, take)?.map(|_| (System::List, vec![file])));
+    run_survey(read, (most, false), beside)
 }
 
 /// Implements [`describe`] and [`survey`]: reads all ballots and builds the summary.
 fn run_survey(
-    form: Option<&Form>,
-    files: Vec<ExportInput>,
-    wanted: &Wanted,
+    read: impl FnOnce(&mut dyn Take) -> Result<Option<(System, Vec<ReadFile>)>, Error>,
     (most, needs_digest): (u64, bool),
     beside: Beside,
 ) -> Result<Option<Survey>, Error> {
@@ -107,7 +121,7 @@ fn run_survey(
         summing: SumsBuilder::default(),
         doubts: Vec::new(),
     };
-    let Some((system, read)) = read_by(form, files, wanted, None, &mut surveyor)? else { return Ok(None) };
+    let Some((system, read)) = read(&mut surveyor)? else { return Ok(None) };
     let Surveyor { table, contests, seen_contests, ballots, doubts, summing: SumsBuilder { sums, .. }, .. } = surveyor;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
     let namesakes = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
@@ -235,6 +249,11 @@ impl Take for Surveyor<'_> {
         self.ballots += 1;
         self.summing.again(row);
         Ok(true)
+    }
+
+    fn further_rows(&mut self, rows: u64) {
+        self.ballots += rows;
+        self.summing.further_rows(rows);
     }
 
     fn doubt(&mut self, doubt: Message) {

@@ -25,7 +25,7 @@ const MAX_SCORE_OR_RANK: u64 = 1000;
 
 /// Streams the responses in `file` to `take` as ballots, and returns the file's digest.
 pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut dyn Take) -> Result<ReadFile, Error> {
-    let Opened { text, read_as, stamp } = file.path.stream(&file.name, wanted)?;
+    let Opened { text, read_as, stamp } = file.path.stream_to_count(&file.name, wanted)?;
     if !take.needs_digest() {
         stamp.forgo();
     }
@@ -111,6 +111,7 @@ pub fn read_groups(
         let answers = Ok(cache.answers(&row, |answers| reader.answers(&row, answers)));
         let ballot = Ballot { file: 0, row: &row, column: None, times: group.weight, answers };
         take.ballot(&reader.registry.contests, &ballot)?;
+        take.further_rows(group.rows - 1);
     }
     take.end(&sheet, &reader.registry.contests)?;
     Ok(Some(groups))

@@ -182,7 +182,7 @@ fn read_export(
     if let [file] = files.as_mut_slice()
         && !is_archive(file, wanted)?
     {
-        let opened = file.opened.take().map_or_else(|| file.path.stream(&file.name, wanted), Ok)?;
+        let opened = file.opened.take().map_or_else(|| file.path.stream_to_count(&file.name, wanted), Ok)?;
         let Opened { mut text, read_as, stamp } = opened;
         if !take.needs_digest() {
             stamp.forgo();

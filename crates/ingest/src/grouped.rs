@@ -93,7 +93,11 @@ impl Grouped {
                 progress(so_far.saturating_sub(before));
             }
         };
-        Ok(Self { groups: group(inputs, &settings, &progress).map_err(cannot_count)?, files, unpacked, digests })
+        // Any other file is copied below its unpacking.
+        let begin_copy = |file: &BallotFile| file.head.read_as.is_none().then(|| file.path.begin_copy())?;
+        let copies: Vec<_> = files.iter().map(begin_copy).collect();
+        let copy = |input: usize, offset, bytes: &[u8]| copies[input].iter().for_each(|copy| copy.write(offset, bytes));
+        Ok(Self { groups: group(inputs, &settings, &progress, &copy).map_err(cannot_count)?, files, unpacked, digests })
     }
 
     /// Each file and its input index, by the file's name in the election and its sheet.
@@ -103,7 +107,7 @@ impl Grouped {
     }
 
     /// The digest, length and encoding of the file with this index.
-    pub(crate) fn read(&self, input: usize) -> Result<ReadFile, Error> {
+    pub fn read(&self, input: usize) -> Result<ReadFile, Error> {
         let file = match (&self.unpacked[input], self.groups.digest(input)) {
             (Some(unpacked), _) => unpacked.file(),
             (None, (sha256, length)) => {

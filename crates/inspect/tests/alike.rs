@@ -234,3 +234,28 @@ fn weights_that_are_added_up_in_groups_give_the_count_of_single_rows() {
         assert_eq!(rows(&counted(&text, &by(DraftRule::Plurality), |toml| toml)).0, (ROWS + more) as u64, "{odd}");
     }
 }
+
+#[test]
+fn a_form_with_counts_gets_the_same_draft_and_count_from_its_groups_as_from_its_rows() {
+    let row = |_, station, [one, two, count]: [usize; 3]| {
+        format!(
+            "Polling station number {station} of the Northern Harbour,{},{},{}",
+            NAMES[one],
+            NAMES[two % 2],
+            7 * count
+        )
+    };
+    for odd in
+        ["", "^", "Hall 1,Di Nook,,3", "Hall 1,abstain,invalid,3", "Total,,,900", "Hall 1,Cy Moor,Cy Moor,\"1,000\""]
+    {
+        let dir = folder(&[("ballots.csv", &table("Station,Chair,Treasurer,Count", row, &[odd]))]);
+        let choices = DraftChoices { columns: vec!["weight=4".to_owned()], ..by(DraftRule::Plurality) };
+        let [by_groups, by_rows] = [Scanner::Fastest, Scanner::Csv].map(|scanner| {
+            let options = Options { scanner, ..Options::default() };
+            let (draft, loaded) =
+                settled(&[dir.path().join("ballots.csv")], &InspectOptions::default(), &choices, &options).unwrap();
+            (draft.toml, loaded.unwrap())
+        });
+        assert!(by_groups == by_rows && rows(&by_rows.1).0 >= ROWS as u64, "{odd}");
+    }
+}

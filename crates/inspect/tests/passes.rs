@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use saylau_ingest::Options;
-use saylau_inspect::{DraftChoices, InspectOptions, Request, plan};
+use saylau_inspect::{DraftChoices, DraftRule, InspectOptions, Request, plan};
 use saylau_sheets::input::{ReadAt, Store};
 use saylau_tally::text::Language;
 
@@ -27,16 +27,17 @@ impl ReadAt for Metered {
 }
 
 /// Counts so many ballots, of which only the last names Di Nook. Returns the file's length and the bytes read.
-fn lengths(header: &str, tail: &str, ballots: usize) -> (usize, usize) {
+fn lengths(header: &str, tail: &str, choices: &DraftChoices, ballots: usize) -> (usize, usize) {
     let mut text = format!("{header}\n");
     for ballot in 1..=ballots {
         let name = if ballot == ballots { "Di Nook" } else { ["Ann Hill", "Bo Lake"][ballot % 3 / 2] };
         let tail = tail.replace('#', &(1 + ballot % 9).to_string());
-        writeln!(text, "{ballot},Hall {} of the Northern Harbour and the Meadows,{name}{tail}", ballot / 500).unwrap();
+        let number = if header.starts_with("station") { String::new() } else { format!("{ballot},") };
+        writeln!(text, "{number}Hall {} of the Northern Harbour and the Meadows,{name}{tail}", ballot / 500).unwrap();
     }
     let file = Arc::new(Metered { content: text.into_bytes(), read: AtomicUsize::new(0) });
     let paths = [Store::new([("ballots.csv".into(), file.clone() as Arc<dyn ReadAt>)], false).at("ballots.csv")];
-    let request = Request::new(&paths, &InspectOptions::default(), &DraftChoices::default(), &Options::default());
+    let request = Request::new(&paths, &InspectOptions::default(), choices, &Options::default());
     let loaded = plan(&request).unwrap().count.unwrap();
     let options = &loaded.election.contests[0].constituencies[0].options;
     let late = options.iter().position(|option| option.name.get(Language::English) == "Di Nook").unwrap();
@@ -47,13 +48,18 @@ fn lengths(header: &str, tail: &str, ballots: usize) -> (usize, usize) {
 
 #[test]
 fn plain_and_weighted_ballots_are_read_once_and_ranked_ones_twice_however_late_a_name_comes() {
+    let by_rule = DraftChoices { rule: Some(DraftRule::Plurality), seats: Some(1), ..DraftChoices::default() };
     for (header, tail, passes) in [
         ("ballot,station,choice", "", 1),
         ("ballot,station,choice,weight", ",#", 1),
+        ("station,choice,weight", ",#", 1),
         ("Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice", ",Cy Moor", 2),
     ] {
         // The samples from the beginning of a file are as long in both, so they cancel out.
-        let [(short, read_of_short), (long, read_of_long)] = [40_000, 60_000].map(|rows| lengths(header, tail, rows));
-        assert_eq!(read_of_long - read_of_short, passes * (long - short), "{header}");
+        for choices in [&DraftChoices::default(), &by_rule] {
+            let [(short, read_of_short), (long, read_of_long)] =
+                [40_000, 60_000].map(|rows| lengths(header, tail, choices, rows));
+            assert_eq!(read_of_long - read_of_short, passes * (long - short), "{header}");
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! An election that is counted and decided, before anybody knows whether it has a result.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
@@ -20,7 +21,7 @@ use crate::{Decided, Election, Error, Planned, Reading, guards, replaced};
 /// An election with its count, and what the law makes of it.
 pub struct Counted {
     /// The count and the outcomes.
-    pub decided: Decided,
+    pub decided: Arc<Decided>,
     /// How the files were read; nothing is said of those that a folder had already.
     pub reading: Reading,
     pub(crate) origin: Origin,
@@ -42,14 +43,28 @@ impl Election {
     /// Counts the votes and applies the law.
     #[doc(hidden)]
     pub fn count(&self) -> Result<Counted, Error> {
+        self.count_given(&self.given()?)
+    }
+
+    /// The same for a result that will be written to `out`, or else beside the first file. Long files are copied for the
+    /// election's folder while they are counted.
+    #[doc(hidden)]
+    pub fn count_to_write(&self, out: Option<&Path>) -> Result<Counted, Error> {
         let given = self.given()?;
+        let beside = out.or(given.files.first().map(|first| &**first)).filter(|_| matches!(given.folder(), Ok(None)));
+        let Some(beside) = beside else { return self.count_given(&given) };
+        let folder = beside.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("."));
+        self.count_given(&self.given_in(given.store.clone().copying_to(folder.to_owned()))?)
+    }
+
+    fn count_given(&self, given: &Given) -> Result<Counted, Error> {
         let (decided, reading, origin) = match given.folder()? {
             Some(folder) if given.is_said() => given.of_continued(folder)?,
             Some(folder) => given.of_stored(folder)?,
             None => given.of_files()?,
         };
         let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small);
-        let counted = Counted { decided, reading, origin, is_provisional, merges_small };
+        let counted = Counted { decided: Arc::new(decided), reading, origin, is_provisional, merges_small };
         if merges_small && counted.decided.loaded.min_ballots.iter().all(|bound| *bound == 0) {
             let unbound = say!(
                 "--merge-small needs the bound: write [secrecy] with min_ballots = 10, or another number, into election.toml"

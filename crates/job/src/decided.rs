@@ -28,6 +28,12 @@ pub struct Decided {
     previous: Option<Previous>,
 }
 
+impl AsRef<[ContestCount]> for Decided {
+    fn as_ref(&self) -> &[ContestCount] {
+        &self.loaded.counts
+    }
+}
+
 impl Decided {
     /// Reads the folder and decides every contest by the edition named, else by the one in force on the day of the election.
     pub fn of_folder(folder: &InputPath, edition: Option<&'static Edition>, options: &Options) -> Result<Self, Error> {

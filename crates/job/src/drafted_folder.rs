@@ -116,6 +116,8 @@ impl DraftedFolder {
             _parents: parents,
         };
         if matches!(folder.there, There::TheSame) {
+            // The result may need their room.
+            drop(planned.store.take_copies());
             return Ok(folder);
         }
         let fresh = folder.staging.insert(Staging::of(&folder.place)?).join("folder");

@@ -1,11 +1,14 @@
 //! Writes the folder of a drafted election: whole or not at all, and over nothing that is there.
 
-use std::fs::{self, File, Metadata};
+use std::collections::BTreeMap;
+use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, Read};
 use std::iter;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use saylau_record::staging::{Staging, parent, sync_folder, write_file};
+use saylau_sheets::early_copy::{EarlyCopy, mode};
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 use tempfile::TempPath;
@@ -22,11 +25,13 @@ pub(crate) struct Copies {
     files: Vec<(InputPath, String)>,
     /// Whether they say who voted how.
     are_private: bool,
+    /// The copies that the count has made already.
+    early: BTreeMap<PathBuf, Arc<EarlyCopy>>,
 }
 
 impl Copies {
     pub(crate) fn new(files: Vec<(InputPath, String)>, are_private: bool) -> Self {
-        Self { files, are_private }
+        Self { files, are_private, early: BTreeMap::new() }
     }
 
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
@@ -34,7 +39,7 @@ impl Copies {
     }
 
     pub(crate) fn of(planned: &Planned, files: Vec<(InputPath, String)>) -> Self {
-        Self { files, are_private: planned.plan.names_voters }
+        Self { files, are_private: planned.plan.names_voters, early: planned.store.take_copies() }
     }
 }
 
@@ -121,8 +126,16 @@ fn put_copies(out: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<Vec
 /// Makes a new folder with copies of files and with texts, each under its name, and flushes it to the disk.
 pub(crate) fn fill(fresh: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
     fs::create_dir(fresh).map_err(|error| cannot(&say!("make"), fresh, &error))?;
+    // A file under two names must not become one file with two links.
+    let mut early = copied.early.clone();
     for (from, name) in &copied.files {
         let (unread, to) = (|error| cannot(&say!("read"), from, &error), &fresh.join(name));
+        if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk()) {
+            let kept = fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to));
+            if kept.map_err(|error| cannot(&say!("copy"), from, &error))? {
+                continue;
+            }
+        }
         let done = if from.is_on_disk() {
             let file = File::open(&**from).map_err(unread)?;
             file.metadata().and_then(|original| copy(file, mode(&original), to))
@@ -136,18 +149,6 @@ pub(crate) fn fill(fresh: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Res
             .map_err(|error| cannot(&say!("write"), name.as_ref(), &error))?;
     }
     sync_folder(fresh).map_err(|error| cannot(&say!("write"), fresh, &error))
-}
-
-/// The permissions of a copy. Nobody can read it who cannot read the original, which may say who voted how, and its owner can always correct it.
-#[cfg(unix)]
-fn mode(original: &Metadata) -> u32 {
-    std::os::unix::fs::MetadataExt::mode(original) & 0o666 | 0o600
-}
-
-/// A new file takes the permissions of its folder.
-#[cfg(not(unix))]
-fn mode(_: &Metadata) -> u32 {
-    0
 }
 
 #[cfg_attr(not(unix), expect(unused_variables, reason = "there are no modes"))]

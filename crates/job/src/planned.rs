@@ -55,7 +55,11 @@ impl Election {
         if let Some(wrong) = &self.wrong {
             return Err(wrong.clone().into());
         }
-        let (settings, store) = (&self.settings, input::store(self.inputs.iter().map(|(_, input)| input))?);
+        self.given_in(input::store(self.inputs.iter().map(|(_, input)| input))?)
+    }
+
+    pub(crate) fn given_in(&self, store: Store) -> Result<Given<'_>, Error> {
+        let settings = &self.settings;
         let all = |wanted: Holds| {
             let inputs =
                 self.inputs.iter().filter(|(holds, _)| *holds == wanted).map(|(_, input)| store.at(&input.path));

@@ -37,7 +37,7 @@ impl Counted {
         if self.is_undecided()? {
             return Err(Error::undecided(&certification).with_reading(self.reading));
         }
-        let documents = Documents::of(&certification)?;
+        let documents = Documents::sharing(&certification, Some(self.decided.clone()))?;
         if let Some(correction) = documents.record().correction_of_a_merged_station() {
             let (line, station) = (correction.line, &correction.station);
             return Err(say!(

@@ -111,7 +111,7 @@ impl Folder {
         if !(long..=most).contains(&path.length()?) || opening::has_parts(&head) {
             return None;
         }
-        let opened = path.stream(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
+        let opened = path.stream_to_count(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
         let is_utf8 = opened.read_as.as_ref().is_none_or(|read_as| read_as.encoding.is_none());
         (is_utf8 || wanted.encoding.is_some()).then_some(opened)
     }

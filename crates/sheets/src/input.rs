@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use saylau_tally::digest::{Hasher, hexadecimal};
 
+use crate::early_copy::{EarlyCopies, EarlyCopy};
 use crate::opening::Workbooks;
 
 /// Bytes that are read by ranges, by several threads at once, and that stay the same until the election is written.
@@ -40,6 +41,7 @@ pub struct Store {
     held: Arc<BTreeMap<PathBuf, Arc<dyn ReadAt>>>,
     has_disk: bool,
     workbooks: Arc<Workbooks>,
+    copies: Option<Arc<EarlyCopies>>,
 }
 
 impl Default for Store {
@@ -53,7 +55,18 @@ impl Store {
     /// A store that holds these files. A path that leads to some of them is a folder.
     pub fn new(held: impl IntoIterator<Item = (PathBuf, Arc<dyn ReadAt>)>, has_disk: bool) -> Self {
         let held = held.into_iter().map(|(path, bytes)| (normalised(&path), bytes)).collect();
-        Self { held: Arc::new(held), has_disk, workbooks: Arc::default() }
+        Self { held: Arc::new(held), has_disk, workbooks: Arc::default(), copies: None }
+    }
+
+    /// The same store, whose long files are copied to the disk of `folder` while they are counted.
+    #[must_use]
+    pub fn copying_to(self, folder: PathBuf) -> Self {
+        Self { copies: Some(Arc::new(EarlyCopies::new(folder))), ..self }
+    }
+
+    /// Hands over the whole copies, by the paths of their originals.
+    pub fn take_copies(&self) -> BTreeMap<PathBuf, Arc<EarlyCopy>> {
+        self.copies.as_deref().map(EarlyCopies::take).unwrap_or_default()
     }
 
     /// A path in this store.
@@ -231,6 +244,11 @@ impl InputPath {
             file.consume(length);
         }
         Ok(hexadecimal(&hasher.finish()))
+    }
+
+    /// The copy that whoever counts this file is to fill, if one is wanted.
+    pub fn begin_copy(&self) -> Option<Arc<EarlyCopy>> {
+        self.store.copies.as_ref().filter(|_| self.is_on_disk())?.begin(&self.path, self.length()?)
     }
 
     pub(crate) fn workbooks(&self) -> &Workbooks {

@@ -20,6 +20,8 @@ pub mod alike;
 pub mod blocks;
 pub mod cells;
 pub mod column_name;
+#[doc(hidden)]
+pub mod early_copy;
 pub mod elements;
 pub mod error;
 pub mod excerpt;

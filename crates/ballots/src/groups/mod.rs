@@ -8,12 +8,15 @@ mod days;
 mod table;
 #[cfg(test)]
 mod tests;
+mod usual;
 mod walk;
 
+use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use self::table::{Sums, Table};
+use self::usual::{Own, Rows};
 use self::walk::{Cutter, Number, Row, Visit, Walker};
 use crate::blocks::{Block, count_lines};
 use crate::numbering::{Numbers, Place};
@@ -95,22 +98,26 @@ type Endings = [bool; 2];
 type Initials = [bool; 256];
 
 /// Groups the rows of each input, and compares the ballot numbers of all. `progress` is told how many bytes have been read so far.
+/// `copy` gets every block as it was read, with its input and its offset there.
 pub fn group(
     inputs: Vec<(Input, Grouping)>,
     settings: &Settings,
     progress: &(dyn Fn(u64) + Sync),
+    copy: &(dyn Fn(usize, u64, &[u8]) + Sync),
 ) -> Result<Groups, Error> {
     let (inputs, groupings): (Vec<Input>, Vec<Grouping>) = inputs.into_iter().unzip();
     let shapes = groupings.iter().map(|grouping| (grouping.delimiter, grouping.header_rows)).collect();
     let pass = Pass::new(inputs, shapes, settings, true);
-    let are_weighted: Vec<bool> = groupings.iter().map(|grouping| grouping.weight.is_some()).collect();
+
     let cutters: Vec<Cutter> = groupings.into_iter().map(Cutter::new).collect();
     let (ledger, all) = (Ledger::new(settings), Mutex::new(Table::default()));
     let hand_over = |own: &mut Table| all.lock().unwrap_or_else(PoisonError::into_inner).take(own);
     let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger), [false; 256], [false; 2]);
     let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker, initials, endings), block| {
-        let initials = are_weighted[block.input].then_some(initials);
-        let grouper = Grouper { block: block.index, table: own, marker, initials, endings };
+        copy(block.input, block.offset, &block.data[block.read.clone()]);
+
+        let grouper =
+            Grouper { input: block.input, block: block.index, own: Vec::new(), table: own, marker, initials, endings };
         let figures = walker.walk(block, &cutters[block.input], grouper);
         own.settle();
         marker.end_block()?;
@@ -139,11 +146,12 @@ pub fn group(
 
 /// Adds the rows of a block to their groups.
 struct Grouper<'g, 'l> {
+    input: usize,
     block: usize,
+    own: Vec<Own>,
     table: &'g mut Table,
     marker: &'g mut Marker<'l>,
-    /// Only the count of weights asks for them.
-    initials: Option<&'g mut Initials>,
+    initials: &'g mut Initials,
     endings: &'g mut Endings,
 }
 
@@ -154,11 +162,24 @@ impl Visit for Grouper<'_, '_> {
         let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
         self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
-        self.endings[usize::from(rank & 0xffff == u64::from(u16::from_be_bytes(*b".0")))] = true;
         mark(self.marker, 0, row);
-        if let (Some(initials), Some(number)) = (&mut self.initials, &row.number) {
-            initials[usize::from(number.text().first().copied().unwrap_or(b' '))] = true;
+        match &row.number {
+            Some(number) => self.note_spelling(number.text(), rank),
+            None => self.endings[0] = true,
         }
+    }
+
+    fn visit_usual(&mut self, rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
+        self.take_usual(rows, grouping, key)
+    }
+}
+
+impl Grouper<'_, '_> {
+    /// Notes how a number begins and ends.
+    #[inline]
+    fn note_spelling(&mut self, number: &[u8], rank: u64) {
+        self.initials[usize::from(number.first().copied().unwrap_or(b' '))] = true;
+        self.endings[usize::from(rank & 0xffff == u64::from(u16::from_be_bytes(*b".0")))] = true;
     }
 }
 
@@ -212,7 +233,7 @@ impl Groups {
         self.done[input].lines.iter().sum()
     }
 
-    /// The bytes that ballot numbers begin with, in all inputs whose weights are added up.
+    /// The bytes that ballot numbers begin with.
     pub fn initials(&self) -> impl Iterator<Item = u8> {
         (0..=u8::MAX).filter(|byte| self.initials[usize::from(*byte)])
     }

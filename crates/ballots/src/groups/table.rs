@@ -111,7 +111,7 @@ struct Entry {
 pub(super) struct Sums {
     pub rows: u64,
     pub weight: u64,
-    /// Where the first of them stands: the block, and the byte in it.
+    /// Where the first of them stands: the block, and one of its bytes there.
     pub first: u64,
     /// The lowest rank of their numbers.
     pub lowest: u64,
@@ -244,9 +244,13 @@ impl Table {
             prefetch(&self.text, entry.start as usize);
             prefetch(&self.text, (entry.end as usize).wrapping_sub(1));
         }
-        for other in others {
+        for (other, likely) in others.iter().zip(likely) {
             let (key, hash) = (other.key(text), other.hash);
-            let at = self.look_up(key, hash).unwrap_or_else(|slot| self.insert(key, hash, slot));
+            let at = if likely < self.entries.len() && self.key(likely).is(key) {
+                likely
+            } else {
+                self.look_up(key, hash).unwrap_or_else(|slot| self.insert(key, hash, slot))
+            };
             self.recent[hash as usize % RECENT] = Slot { hash, at: at as u32 };
             self.entries[at].add(other.sums);
         }

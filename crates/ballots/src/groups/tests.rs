@@ -11,7 +11,8 @@ use crate::{Content, Scanner};
 
 fn grouped(text: &str, grouping: &Grouping, settings: &Settings) -> Groups {
     let content = Content::Stream(Box::new(Cursor::new(text.as_bytes().to_vec())));
-    group(vec![(Input { name: "ballots.csv".to_owned(), content }, grouping.clone())], settings, &|_| {}).unwrap()
+    group(vec![(Input { name: "ballots.csv".to_owned(), content }, grouping.clone())], settings, &|_| {}, &|_, _, _| {})
+        .unwrap()
 }
 
 fn rows(text: &[u8]) -> Vec<Vec<String>> {
@@ -115,4 +116,58 @@ fn more_rows_than_may_be_held_are_not_picked() {
     let text = format!("a,b,c,d\n{}", "1,A,x,\n".repeat(100));
     let groups = grouped(&text, &by_number(0, Vec::new()), &Settings { set_aside_limit: 1000, ..Settings::default() });
     assert!(matches!(groups.pick(&[false], &[Some(0)]), Err(Error::TooManyPicked { .. })));
+}
+
+#[test]
+fn long_runs_of_usual_rows_are_grouped_like_single_ones_and_copied_whole() {
+    let (mut text, mut expected) = ("no,station,choice,weight\n".to_owned(), Vec::<(String, u64, u64)>::new());
+    for row in 0..6000_u64 {
+        let number = match row {
+            4321 => "KZ-004320".to_owned(),
+            _ if row % 701 == 0 => format!(" KZ-{row:06}"),
+            _ if row % 5 == 0 => format!("\"KZ-{row:06}\""),
+            _ => format!("KZ-{row:06}"),
+        };
+        // Keys of all lengths that differ in one byte, at any place.
+        let mut choice = vec![b'x'; usize::try_from(row / 80).unwrap()];
+        choice.iter_mut().skip(usize::try_from(row * 7 % 40 * 2).unwrap()).take(1).for_each(|byte| *byte = 0);
+        let (key, weight) = (
+            format!("A,{}", String::from_utf8(choice).unwrap()),
+            row.pow(3) % 10_u64.pow(u32::try_from(row % 11).unwrap()),
+        );
+        text.extend([number.as_str(), ",", &key, ",", &weight.to_string(), if row % 3 == 0 { "\r\n" } else { "\n" }]);
+        match expected.iter_mut().rev().take(80).find(|(known, ..)| *known == key) {
+            Some((_, rows, sum)) => (*rows, *sum) = (*rows + 1, *sum + weight),
+            None => expected.push((key, 1, weight)),
+        }
+    }
+    let grouping = Grouping {
+        weight: Some(PlainWeight { column: 3, decimals: 0, decimal_comma: false }),
+        ..by_number(0, Vec::new())
+    };
+    for (threads, block_size) in [(1, 1 << 18), (3, 5000)] {
+        let input =
+            Input { name: "ballots.csv".to_owned(), content: Content::Stream(Box::new(Cursor::new(text.clone()))) };
+        let copied = Mutex::new(vec![0; text.len()]);
+        let copy = |_, offset, bytes: &[u8]| {
+            copied.lock().unwrap()[usize::try_from(offset).unwrap()..][..bytes.len()].copy_from_slice(bytes);
+        };
+        let groups = group(
+            vec![(input, grouping.clone())],
+            &Settings { threads, block_size, ..Settings::default() },
+            &|_| {},
+            &copy,
+        )
+        .unwrap();
+        let (counted, one_of_each) = groups.of(0);
+        let found = rows(&one_of_each)
+            .into_iter()
+            .zip(counted)
+            .map(|(row, group)| (row[1..3].join(","), group.rows, group.weight));
+        assert_eq!(found.collect::<Vec<_>>(), expected);
+        let twice = groups.pick(&vec![false; groups.len()], &vec![Some(0); groups.len()]).unwrap();
+        assert_eq!(twice.iter().map(|row| row.line).collect::<Vec<_>>(), [4322, 4323]);
+        assert_eq!(groups.initials().collect::<Vec<_>>(), b"K");
+        assert!(copied.into_inner().unwrap() == text.as_bytes());
+    }
 }

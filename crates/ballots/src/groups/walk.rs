@@ -8,6 +8,7 @@ use std::ops::Range;
 use super::Grouping;
 use super::days::{Counts, Days};
 use super::table::Key;
+use super::usual::Rows;
 use crate::blocks::{Block, count_lines};
 use crate::records::{Extent, next_record, unquote};
 use crate::rows::Figures;
@@ -34,6 +35,11 @@ pub(super) struct Row<'r> {
 /// Takes rows. Where every instruction counts it is no closure, for those cannot be made a part of the loop.
 pub(super) trait Visit {
     fn visit(&mut self, row: &Row);
+
+    /// May take the first of some rows together, and says how many. Their `key` is a run of columns.
+    fn visit_usual(&mut self, _rows: Rows, _grouping: &Grouping, _key: Range<usize>) -> usize {
+        0
+    }
 }
 
 impl<F: FnMut(&Row)> Visit for F {
@@ -199,7 +205,9 @@ impl Walker {
             });
             let from = at;
             if let Some((rows, view)) = rows.zip(View::new(data, span.origin)) {
-                self.by_separators(block, cutter, view, rows, &mut each);
+                let all = Rows { view, separators: rows, width: *width, has_returns: found.returns };
+                let taken = self.by_columns(cutter, all, &mut each);
+                self.by_separators(block, cutter, view, &rows[taken * width..], &mut each);
                 at = view.at(rows[rows.len() - 1]) + 1;
                 let more = if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
                 self.has_long_rows |= more > found.rows as u64;
@@ -216,6 +224,20 @@ impl Walker {
             days.hand_over(block.input, *column, &mut self.days);
         }
         Figures { lines, ..Figures::default() }
+    }
+
+    /// Takes the usual rows at the start of a window, and says how many.
+    fn by_columns(&mut self, Cutter { grouping, run, .. }: &Cutter, mut rows: Rows, each: &mut impl Visit) -> usize {
+        // With one column, a line may be empty.
+        let Some(key) = run.clone().filter(|_| rows.width > 1) else { return 0 };
+        for column in &grouping.left_out {
+            rows = rows.first(rows.column(*column).take_while(|cell| is_text(cell.text())).count());
+        }
+        let taken = each.visit_usual(rows, grouping, key);
+        for (days, column) in self.in_block.iter_mut().zip(&grouping.left_out) {
+            rows.first(taken).column(*column).for_each(|cell| days.add(cell.text()));
+        }
+        taken
     }
 
     /// Takes rows that all have the right number of cells. The first of the separators stands before them.

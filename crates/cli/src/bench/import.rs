@@ -11,10 +11,9 @@ use super::measure::{Rounds, seconds, whole};
 
 #[derive(Default)]
 pub(super) struct Import {
-    /// The digest is taken of the blocks that are being counted, so its cost shows only beside a count without it.
+    /// The digest and the copy are made of the blocks that are being counted, so each shows only beside a count without it.
     pub(super) without_digest: Rounds,
     pub(super) with_digest: Rounds,
-    pub(super) copy: Rounds,
     bare_digest: Rounds,
     bare_copy: Rounds,
 }
@@ -35,26 +34,27 @@ impl Import {
     }
 
     /// The name and the nanoseconds of each stage, and those of its bare operation.
-    fn stages(&self, read: &Rounds) -> [(&'static str, u128, &'static str, u128); 3] {
-        let both = self.with_digest.median();
+    fn stages(&self, whole_import: &Rounds, read: &Rounds) -> [(&'static str, u128, &'static str, u128); 3] {
+        let all = whole_import.median();
+        let both = self.with_digest.median().min(all);
         let count = self.without_digest.median().min(both);
         [
             ("count", count, "reading the files", read.median()),
             ("digest", both - count, "SHA-256 on one thread", self.bare_digest.median()),
-            ("copy", self.copy.median(), "a plain copy, flushed to the disk", self.bare_copy.median()),
+            ("copy", all - both, "a plain copy, flushed to the disk", self.bare_copy.median()),
         ]
     }
 
-    pub(super) fn print(&self, read: &Rounds, out: &mut impl Write) -> io::Result<()> {
+    pub(super) fn print(&self, whole_import: &Rounds, read: &Rounds, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "\nThe first part, beside the bare operations on this machine:")?;
         writeln!(out, "{:<8}{:>10}{:>10}", "stage", "seconds", "bare")?;
-        self.stages(read).into_iter().try_for_each(|(stage, own, operation, bare)| {
+        self.stages(whole_import, read).into_iter().try_for_each(|(stage, own, operation, bare)| {
             writeln!(out, "{stage:<8}{:>10}{:>10}  {operation}", seconds(own), seconds(bare))
         })
     }
 
-    pub(super) fn json(&self, read: &Rounds) -> Vec<Value> {
+    pub(super) fn json(&self, whole_import: &Rounds, read: &Rounds) -> Vec<Value> {
         let json = |(stage, own, _, bare)| json!({ "stage": stage, "nanoseconds": whole(own), "bare_nanoseconds": whole(bare) });
-        self.stages(read).map(json).into()
+        self.stages(whole_import, read).map(json).into()
     }
 }

@@ -65,10 +65,13 @@ impl Job {
         let scratch = Staging::of(&self.files[0]).or_else(|_| super::temporary())?;
         let (files, size, end) = if is_election || self.drafting.by.elects() {
             let mut stages = self.stages.take().unwrap_or_default();
-            let done = self.certify(&scratch.join("result"), &mut stages, counts)?;
+            let done = self.certify(&scratch.join("result"), counts)?;
+            // A fresh copy is not kept in memory, and the bare operations are to find it there.
+            done.0.iter().try_for_each(|file| read_and_add(file, self.threads).map(drop))?;
             if !is_election {
                 let election = self.drafting.election(&self.files).option("provisional", true);
                 stages.without_digest.time(counts, || election.plan(Purpose::Result, Digests::Unseen))?;
+                stages.with_digest.time(counts, || election.count())?;
                 stages.run_bare(&done.0, &scratch.join("copies"), counts)?;
                 self.stages = Some(stages);
             }
@@ -91,18 +94,18 @@ impl Job {
         Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, End::Sums))
     }
 
-    fn certify(&mut self, out: &Path, stages: &mut Import, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
+    fn certify(&mut self, out: &Path, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
         let (counted, folder) = self.import.of(counts, || {
             let election = self.drafting.election(&self.files).option("provisional", true);
-            let counted = stages.with_digest.time(counts, || election.count())?;
-            let folder = stages.copy.time(counts, || counted.keep_undecided(out))?;
+            let counted = election.count_to_write(Some(out))?;
+            let folder = counted.keep_undecided(out)?;
             Ok::<_, Failure>((counted, folder))
         })?;
         let (decided, are_ballots) =
             (&counted.decided, counted.drafted().is_some_and(|planned| planned.plan.are_ballots()));
         let is_provisional = !decided.certification(false)?.can_be_certified();
         let certification = decided.certification(is_provisional)?;
-        let documents = self.report.of(counts, || Documents::of(&certification))?;
+        let documents = self.report.of(counts, || Documents::sharing(&certification, Some(decided.clone())))?;
         self.write.of(counts, || documents.write(out))?;
         let files = decided.loaded.sources.iter().map(|source| folder.join(&source.path)).collect();
         Ok((
@@ -165,7 +168,7 @@ impl Job {
         }
         let megabytes = quotient(u128::from(size.bytes), 1_000_000);
         writeln!(out, "Only reading the {megabytes} MB takes {} seconds: no count can be faster.", seconds(read))?;
-        self.stages.iter().try_for_each(|stages| stages.print(&self.read, out))
+        self.stages.iter().try_for_each(|stages| stages.print(&self.import, &self.read, out))
     }
 
     pub(super) fn json(&self) -> Option<Value> {
@@ -185,7 +188,7 @@ impl Job {
             "memory_bytes": memory,
             "read_nanoseconds": whole(self.read.median()),
             "parts": parts,
-            "import": self.stages.as_ref().map(|stages| stages.json(&self.read)).unwrap_or_default(),
+            "import": self.stages.as_ref().map(|stages| stages.json(&self.import, &self.read)).unwrap_or_default(),
         }))
     }
 }

@@ -86,6 +86,11 @@ impl<'a> Selection<'a> {
 
 /// Counts the rows of a file that at least one usage reads, given each usage's row count and selection mask.
 pub(crate) fn rows_read(uses: &[(u64, Option<&Vec<bool>>)]) -> u64 {
+    if let [(_, Some(only))] = uses
+        && only.iter().fold(true, |all, is_own| all & is_own)
+    {
+        return only.len() as u64;
+    }
     let whole = uses.iter().filter(|(_, selected)| selected.is_none()).map(|(rows, _)| *rows).max();
     whole.unwrap_or_else(|| {
         let parts = || uses.iter().filter_map(|(_, selected)| *selected);

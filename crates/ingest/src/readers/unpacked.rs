@@ -43,7 +43,7 @@ impl Unpacked {
         let found = Arc::new(Self::default());
         let (name, wanted, told) = (name.to_owned(), wanted.clone(), Arc::clone(&found));
         let open = move || -> io::Result<Box<dyn Read + Send>> {
-            let opened = path.stream(&name, &wanted).map_err(io::Error::other)?;
+            let opened = path.stream_to_count(&name, &wanted).map_err(io::Error::other)?;
             if digests == Digests::Unseen {
                 opened.stamp.forgo();
             }

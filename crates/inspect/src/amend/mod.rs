@@ -248,7 +248,7 @@ impl<'r> Election<'r> {
 impl Plan {
     /// Counts its files by the text of an `election.toml`.
     fn count_by(&self, toml: &str, request: &Request) -> Result<Loaded, Error> {
-        count_by(toml, &self.inputs(&request.store), self.groups.as_ref(), request)
+        count_by(toml, &self.inputs(&request.store), self.groups.as_ref().or(self.form_groups.as_ref()), request)
     }
 
     /// Names the result that this one replaces by the digest of its `record`, and counts again.

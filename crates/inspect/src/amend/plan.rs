@@ -38,6 +38,8 @@ pub struct Plan {
     pub(crate) is_stored: bool,
     /// The ballots as grouped by the scanner, cached so that a change to the draft does not reread them.
     pub(crate) groups: Option<Grouped>,
+    /// The same for a form with weights.
+    pub(crate) form_groups: Option<Grouped>,
     /// The number of decimal places of the ballot weights, if ballots are weighted.
     pub(crate) weight_decimals: Option<u8>,
     /// The candidates table, as matched against the files.
@@ -62,6 +64,7 @@ impl Plan {
             names_voters: false,
             is_stored: false,
             groups: None,
+            form_groups: None,
             weight_decimals: None,
             listed: None,
             is_closed: None,

@@ -28,7 +28,7 @@ pub(crate) fn reading(election: &Election, all: &[BallotSet], within: &[Vec<usiz
     let mut shown = Shown::default();
     for (at, read) in all.iter().enumerate() {
         shown.append(match &read.survey {
-            Some(Survey { export, members: Some(members) }) => explain::export(export, members, &|column| {
+            Some(Survey { export, members: Some(members), .. }) => explain::export(export, members, &|column| {
                 let roles = read.roles_of(column, at, election, &within[at]);
                 roles.first().map(|(role, _)| *role)
             }),

@@ -11,10 +11,11 @@ use saylau_columns::column::Column;
 use saylau_columns::matrix::{At, CELLS_HELD, Matrix};
 use saylau_columns::rows::Rows;
 use saylau_columns::words::{self, Word};
-use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey};
+use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey, survey_groups};
 use saylau_cvr::sums::{Beside, Sums};
 use saylau_cvr::words::list_ballots_alone;
 use saylau_cvr::{Described, ExportInput, System};
+use saylau_ingest::grouped::Grouped;
 use saylau_sheets::error::Error;
 use saylau_sheets::form::Form;
 use saylau_sheets::input::InputPath;
@@ -101,15 +102,24 @@ impl Export {
     }
 
     /// Reads the responses to a form, summing the votes grouped by `columns`. Each is a column index and whether all
-    /// its values are kept.
+    /// its values are kept. A file that is `grouped`, as the input of this index, is not read again if its groups will do.
     pub(crate) fn open_form(
         path: &InputPath,
         wanted: &Wanted,
         form: &Form,
         columns: &[(usize, bool)],
+        grouped: Option<(&Grouped, usize)>,
     ) -> Result<Option<Self>, Error> {
         let within =
             |headers: &[String], _: &[usize]| columns.iter().copied().filter(|(at, _)| *at < headers.len()).collect();
+        if let Some((grouped, input)) = grouped {
+            let (file, read) = (&grouped.files[input], grouped.read(input)?);
+            let (groups, head) = ((&grouped.groups, input), (&file.head, &file.grouping));
+            // An error has its line only if the rows are read.
+            if let Ok(Some(survey)) = survey_groups(form, groups, head, read, MEMBER_SAMPLE_BYTES, &within) {
+                return Ok(Some(Self::of_survey(survey, &[path], wanted, Some(form))));
+            }
+        }
         Self::read(&[path], wanted, Some(form), &within)
     }
 
@@ -131,11 +141,13 @@ impl Export {
     fn read(paths: &[&InputPath], wanted: &Wanted, form: Option<&Form>, beside: Beside) -> Result<Option<Self>, Error> {
         let file =
             |path: &&InputPath| ExportInput { name: path.display().to_string(), path: (*path).clone(), opened: None };
-        let Some(Survey { described: Described { system, mut contests, members, read }, ballots, sums, names, doubts }) =
-            survey(form, paths.iter().map(file).collect(), wanted, MEMBER_SAMPLE_BYTES, beside)?
-        else {
-            return Ok(None);
-        };
+        let survey = survey(form, paths.iter().map(file).collect(), wanted, MEMBER_SAMPLE_BYTES, beside)?;
+        Ok(survey.map(|survey| Self::of_survey(survey, paths, wanted, form)))
+    }
+
+    fn of_survey(survey: Survey, paths: &[&InputPath], wanted: &Wanted, form: Option<&Form>) -> Self {
+        let Survey { described: Described { system, mut contests, members, read }, ballots, sums, names, doubts } =
+            survey;
         // In a hand-typed table, any column with repeated values looks like a contest.
         let is_beside = |name: &str| {
             Word::Poll.is(name)
@@ -161,7 +173,7 @@ impl Export {
         let part =
             Part { paths: paths.iter().copied().cloned().collect(), wanted: wanted.clone(), sums, names, doubts };
         let (files, members, parts) = (files.collect(), vec![(0, members)], vec![part.into()]);
-        Ok(Some(Self { system, contests, files, members, parts }))
+        Self { system, contests, files, members, parts }
     }
 
     pub(crate) fn paths(&self) -> impl Iterator<Item = InputPath> {

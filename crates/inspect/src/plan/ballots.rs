@@ -204,7 +204,7 @@ fn plan_grouped(
             &|choices| from_ballots(&found, choices, hints),
             &choices.without_rule(),
             &caveats,
-            grouped.as_ref(),
+            grouped.as_ref().or(all[0].form_groups()),
             request,
         )
     };
@@ -232,6 +232,7 @@ fn plan_grouped(
         names_voters,
         listed: election.listed,
         groups: grouped,
+        form_groups: all[0].survey.as_mut().and_then(|survey| survey.grouped.take()),
         weight_decimals: all.iter().find_map(|read| Some(read.files.voters.weight?.decimals)),
         forms: all
             .iter()

@@ -43,6 +43,7 @@ pub(crate) use self::workbook::Workbooks;
 #[doc(hidden)]
 pub use self::workbook::unseen::Unseen;
 use self::zstd::Frames;
+use crate::early_copy::{Copying, EarlyCopy};
 use crate::error::{Error, ErrorKind};
 use crate::input::{Entry, InputPath, Seekable};
 pub(crate) use crate::opening::workbook::text::reference;
@@ -162,7 +163,19 @@ pub fn refuse_long(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error
 impl InputPath {
     /// Does what [`stream`] does.
     pub fn stream(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
-        let file = self.open().map_err(|error| explain(name, error))?;
+        self.stream_into(None, name, wanted)
+    }
+
+    /// The same for a reader that goes to the end, so that the file can be copied on the way.
+    pub fn stream_to_count(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        self.stream_into(self.begin_copy(), name, wanted)
+    }
+
+    fn stream_into(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        let mut file = self.open().map_err(|error| explain(name, error))?;
+        if let Some(copy) = copy {
+            file = Box::new(Copying::new(file, copy));
+        }
         match self.metadata().map_err(|error| explain(name, error))? {
             (Entry::Folder, _) => Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a file"))),
             (Entry::File, length) => of_seekable(name, file, length, wanted, self.workbooks()),

@@ -1,8 +1,11 @@
 //! Counts weighted ballots from the groups that drafting made of them, so that their files are read only once.
 
+use std::collections::BTreeMap;
+
 use saylau_ballots::Scanner;
 use saylau_ballots::seen::Twice;
 use saylau_cvr::read_groups;
+use saylau_sheets::folder::Folder;
 
 use super::Counted;
 use super::counting::{CvrCounter, require_named_contests};
@@ -16,6 +19,7 @@ use crate::scope::Scope;
 /// with its line: a repeated number, a row that is skipped or set aside, or an error.
 pub(super) fn count(
     scope: &Scope,
+    folder: &Folder,
     inputs: &Inputs,
     sources: &[usize],
     grouped: &Grouped,
@@ -24,13 +28,16 @@ pub(super) fn count(
     if grouped.groups.has_repeats() {
         return None;
     }
-    let (known, no_repeats, mut all) = (grouped.by_name(), Twice::default(), Vec::new());
+    // A form is grouped before its files have their names in the election.
+    let files = grouped.files.iter().enumerate();
+    let known: BTreeMap<_, _> = files.map(|(input, file)| ((&file.path, &file.opening.sheet), (input, file))).collect();
+    let (no_repeats, mut all) = (Twice::default(), Vec::new());
     for &source in sources {
         let (settings, mut found) = (&scope.settings.sources[source], Vec::new());
         let form = settings.ballots.form.as_ref()?;
         for usage in inputs.usages_of(source) {
             let file = inputs.file(usage);
-            let &(input, file) = known.get(&(&file.path, &file.opening.sheet))?;
+            let &(input, file) = known.get(&(&folder.input(&file.path).ok()?, &file.opening.sheet))?;
             let numbers = NumberFilter::new(NumberRetention::Repeated(&no_repeats), 0);
             let mut counting =
                 CvrCounter::new(scope, settings, inputs, &[usage], numbers, (grouped.digests, scanner)).ok()?;

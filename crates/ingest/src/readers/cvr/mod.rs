@@ -49,7 +49,9 @@ pub(crate) fn count(
     if sources.is_empty() || scope.settings.sources.iter().any(is_other) {
         return all(NumberRetention::All, options);
     }
-    if let Some(counted) = drafted.grouped.and_then(|all| groups::count(scope, inputs, sources, all, options.scanner)) {
+    if let Some(counted) =
+        drafted.grouped.and_then(|all| groups::count(scope, folder, inputs, sources, all, options.scanner))
+    {
         return Ok(counted);
     }
     let seen = Seen::new(&Settings { memory_limit: NUMBERS_IN_MEMORY, ..Settings::default() });

@@ -111,6 +111,8 @@ impl BallotSet {
         let mut days: Vec<(usize, Days)> =
             (0..files.headers.len()).filter(is_timed).map(|at| (at, Days::new())).collect();
         let mut pointed = BTreeSet::new();
+        // The groups of a form know no days.
+        let grouped = grouped.or(self.form_groups().filter(|_| days.is_empty()));
         for file in 0..files.paths.len() {
             match grouped.filter(|grouped| !self.has_odd_rows(file, grouped)) {
                 Some(grouped) => {

@@ -2,11 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use rustc_hash::FxHashSet;
+use saylau_ballots::Scanner;
 use saylau_ballots::groups::Grouping;
 use saylau_ballots::weight::PlainWeight;
 use saylau_ingest::grouped::{BallotFile, Grouped};
 use saylau_sheets::error::Error;
-use saylau_sheets::form::Weight;
+use saylau_sheets::folder::Bytes;
+use saylau_sheets::form::{Form, Weight};
 
 use crate::Role;
 use crate::open::folder::name_ballot_files;
@@ -17,6 +20,8 @@ use crate::request::Request;
 /// Identical files with more bytes than this below the header are duplicates; those of two tiny stations may match by
 /// chance.
 const DUPLICATE_BYTES: u64 = 200;
+/// With fewer rows in a group, the reader of forms is as fast as the scanner and needs less memory.
+const ROWS_PER_GROUP: usize = 4;
 
 /// Scans the files and groups identical rows. Each file gets a name in the election folder that is not yet `taken`.
 ///
@@ -64,6 +69,44 @@ pub(crate) fn scan(
     let grouped = Grouped::of(inputs, &request.options, request.digests)?;
     reject_duplicate_files(&grouped)?;
     Ok((sets, grouped))
+}
+
+/// Groups the rows of a long form that differ only in their weights and numbers, so that neither the search for names
+/// nor the count has to read them. `None` if the form is not like that.
+pub(super) fn scan_form(files: &FileSet, form: &Form, heads: &[Head], request: &Request) -> Option<Grouped> {
+    let (weight, number) = (plain_weight(files, request)?, files.serial.number);
+    let is_kept = |at: &usize| *at != weight.column && Some(*at) != number;
+    let keys = files.rows.iter().map(|row| (0..row.len()).filter(is_kept).map(|at| &row[at]).collect::<Vec<_>>());
+    let fits = form.voter.is_empty()
+        && form.not_ballots.is_empty()
+        && form.keep.is_none()
+        && files.within.is_none()
+        && request.options.scanner != Scanner::Csv
+        && heads.iter().all(|head| head.dialect.has_header && head.headers.len() == files.headers.len())
+        && ROWS_PER_GROUP * keys.collect::<FxHashSet<_>>().len() <= files.rows.len();
+    let file = |head: &Head| BallotFile {
+        path: head.path.clone(),
+        opening: head.opening.clone(),
+        head: Bytes {
+            path: head.text.path.clone(),
+            content: head.text.content[..head.length].to_vec(),
+            read_as: head.text.read_as.clone(),
+            ..Bytes::default()
+        },
+        grouping: Grouping {
+            delimiter: head.dialect.delimiter,
+            header_rows: head.above(),
+            width: head.headers.len(),
+            number,
+            keeps_words: true,
+            left_out: Vec::new(),
+            weight: Some(weight),
+        },
+    };
+    // The reader of forms has the last word on what is wrong with one, and on line ends within quotes.
+    let grouped =
+        fits.then(|| Grouped::of(heads.iter().map(file).collect(), &request.options, request.digests))?.ok()?;
+    (!grouped.groups.has_long_rows()).then_some(grouped)
 }
 
 /// The weight column, if the scanner can add it up. Otherwise a long file would have nearly as many groups as rows.

@@ -6,11 +6,13 @@ use std::collections::BTreeMap;
 use saylau_cvr::ballot::folded;
 use saylau_cvr::describe::FileContest;
 use saylau_cvr::{System, votes_in};
+use saylau_ingest::grouped::Grouped;
 use saylau_sheets::form::{Form, Holds, Keep};
 use saylau_statement::compile::{ColumnSource, CsvDialect, visible};
 use saylau_tally::message::{Message, say};
 
 use super::BallotSet;
+use super::groups::scan_form;
 use super::roles::Roles;
 use super::table::{Column, Table};
 use crate::Role;
@@ -30,6 +32,8 @@ pub(crate) struct Survey {
     pub export: Export,
     /// The metadata fields of an export's ballots, such as the precinct; `None` for a form.
     pub members: Option<Members>,
+    /// The rows of a form with weights, if the scanner has grouped them.
+    pub grouped: Option<Grouped>,
 }
 
 impl BallotSet {
@@ -46,20 +50,23 @@ impl BallotSet {
         };
         let columns: Vec<(usize, bool)> =
             (0..files.headers.len()).filter(is_summed).map(|at| (at, is_wanted(at))).collect();
+        let grouped = scan_form(&files, &guess.form, heads, request);
         let surveyed = |form: &Form| {
-            let one = |head: &Head| {
+            let one = |(input, head): (usize, &Head)| {
                 Export::open_form(
                     &head.path,
                     &head.opening,
                     &Form { delimiter: head.dialect.delimiter, ..form.clone() },
                     &columns,
+                    grouped.as_ref().map(|grouped| (grouped, input)),
                 )
             };
-            let all =
-                heads.iter().map(one).collect::<Result<Vec<_>, _>>()?.into_iter().flatten().reduce(|mut all, one| {
+            let all = heads.iter().enumerate().map(one).collect::<Result<Vec<_>, _>>()?.into_iter().flatten().reduce(
+                |mut all, one| {
                     all.add(one);
                     all
-                });
+                },
+            );
             all.ok_or(TallyError::from(DraftError::NothingToCount))
         };
         let mut export = surveyed(&guess.form)?;
@@ -76,7 +83,7 @@ impl BallotSet {
         }
         export.contests.iter_mut().for_each(|contest| fit_paper(contest, &guess.form, &guess.votes_each));
         files.form = Some(guess);
-        Ok(Self::from_survey(files, Survey { export, members: None }, request))
+        Ok(Self::from_survey(files, Survey { export, members: None, grouped }, request))
     }
 
     /// Groups the ballots of a voting system's export, or of a hand-typed list.
@@ -122,7 +129,7 @@ impl BallotSet {
         if !wanted.is_empty() {
             export.sum_by(&wanted)?;
         }
-        Ok(Self::from_survey(files, Survey { export, members: Some(members) }, request))
+        Ok(Self::from_survey(files, Survey { export, members: Some(members), grouped: None }, request))
     }
 
     /// Builds the table and roles from a reader's summary, keeping only the contests that the rule can count.
@@ -150,6 +157,10 @@ impl BallotSet {
         let stations = (!station.is_empty()).then(|| table.join(&station));
         let roles = Roles { station, stations, region, places, paper, choices, ..Roles::default() };
         Self { files, table, roles, survey: Some(survey) }
+    }
+
+    pub(crate) fn form_groups(&self) -> Option<&Grouped> {
+        self.survey.as_ref()?.grouped.as_ref()
     }
 
     pub(crate) fn is_export(&self) -> bool {
