@@ -4,6 +4,8 @@
 
 use saylau_sheets::sheet::whole_number;
 
+use crate::headers::{self, Says};
+
 /// The format of a cell's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Written {
@@ -141,6 +143,17 @@ pub fn is_spreadsheet_error(cell: &str) -> bool {
         || ["Err:", "Ошибка:"]
             .iter()
             .any(|word| cell.strip_prefix(word).is_some_and(|code| code.parse::<u16>().is_ok()))
+}
+
+/// Whether a row has nothing but a label and a day, as `Date,04.12.2005` above a table has.
+#[doc(hidden)]
+pub fn is_date_line<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
+    let [label, day] = cells.filter(|cell| !cell.is_empty()).take(3).collect::<Vec<_>>()[..] else { return false };
+    let is_day = |word: &str| headers::read(word) == Some(Says::Day);
+    day.contains(char::is_numeric)
+        && day.matches(['.', '/', '-', ' ']).count() > 1
+        && !day.starts_with(char::is_alphabetic)
+        && label.split(' ').any(is_day)
 }
 #[cfg(test)]
 mod tests {

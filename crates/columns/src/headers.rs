@@ -162,6 +162,13 @@ pub fn keywords(meaning: &str) -> &'static str {
     rule.and_then(|rule| rule.split(" ! ").next()).unwrap_or_default()
 }
 
+/// Whether the label of a row says that its figures are percentages.
+#[doc(hidden)]
+pub fn labels_shares(label: &str) -> bool {
+    !label.contains(char::is_numeric)
+        && (label.contains('%') || (Word::Share.is_in(label) && read(label) == Some(Says::Beside)))
+}
+
 /// Whether a header just means "votes", in any known wording. Next to a candidate column, it holds their votes.
 pub fn counts_votes(header: &str) -> bool {
     words::header(header) == Some(Header::Votes) || read(header) == Some(Says::Votes)

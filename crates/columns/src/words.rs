@@ -260,8 +260,25 @@ pub fn header_account(header: &str) -> Option<Account> {
     let known = lookup_variants(header).filter(|said| !said.is_empty()).find_map(|said| account_of(&said));
     known.or_else(|| match phrase_meaning(&norm(header)) {
         Some(PhraseMeaning::Account(account)) => Some(account),
-        _ => None,
+        Some(PhraseMeaning::Votes) => None,
+        None => account_by_keywords(header),
     })
+}
+
+/// The account of an inflected phrase, which only the rules for headers know. A name would have further capitals, and
+/// `Союз избирателей` says nothing of a list.
+fn account_by_keywords(header: &str) -> Option<Account> {
+    let (_, rest) = header.split_once(' ').filter(|_| header.contains(|letter| ('а'..='я').contains(&letter)))?;
+    if rest.contains(|sign: char| sign.is_uppercase() || "«\"“".contains(sign)) || Word::Remark.begins(header) {
+        return None;
+    }
+    match headers::read(header)? {
+        Says::Account(count::Account::OnList) if ["спис", "тізім"].iter().any(|list| norm(header).contains(list)) => {
+            Some(Account::Electors)
+        }
+        Says::Account(count::Account::Invalid) => Some(Account::Invalid),
+        _ => None,
+    }
 }
 
 /// Whether a whole text is a known header word that keeps its meaning above numbers, where others may be names.

@@ -1882,4 +1882,7 @@ saylau_tally::message::texts! {
     "{note}; if these are two stations, give each table a column with its number"
         "{note}; бұлар екі бөлек учаске болса, әр кестеге учаске нөмірі жазылған баған қосыңыз"
         "{note}; если это два разных участка, добавьте в каждую таблицу столбец с номером участка"
+    "If the rows without whole numbers are only notes, add {}"
+        "Бүтін саны жоқ жолдар жай ескертпе болса, мынаны қосыңыз: {}"
+        "Если строки без целых чисел – только примечания, добавьте {}"
 }

@@ -80,6 +80,12 @@ impl Table {
         (self.files.len() > 1).then(|| self.columns.iter().rfind(|column| column.name == FILE_HEADER))?
     }
 
+    /// The added column of the titles of stacked tables.
+    #[doc(hidden)]
+    pub fn title_column(&self) -> Option<&Column> {
+        self.columns.get(self.head.last().map_or(0, Vec::len)..)?.iter().rfind(|column| column.name == "title")
+    }
+
     fn offset_lines(&mut self, lines: u64) {
         self.lines.iter_mut().for_each(|line| *line += lines);
         self.others.iter_mut().for_each(|(line, _)| *line += lines);

@@ -1,6 +1,7 @@
 //! Turns the raw cells of a file into a table: typed columns of data, and a class for every other line.
 
 mod names;
+mod shares;
 mod sorting;
 mod uneven;
 

@@ -1,7 +1,7 @@
 //! Sheets that are laid out for printing. Ash has 52 of 106 ballots in each, so a lost figure would elect her.
 
 use super::protocols::SIGNED;
-use super::{Election, PRESIDENT};
+use super::{Election, MAJORITY, PRESIDENT};
 
 const REFERENDUM: [&str; 3] = ["--kind=referendum", "--date=2024-10-06", "--amends-constitution=no"];
 
@@ -73,4 +73,116 @@ fn the_place_of_the_seal_is_no_ballot() {
     let sheet = format!("№ кв.;ФИО собственника;За;Против\n{}Секретарь;____;;\nМ.П.;;;\n", rows.concat());
     let run = Election::of(&REFERENDUM, &sheet).certify(&["--voters=20"]).run;
     assert!(run.code == Some(0) && run.said().contains("12 of 20 voters"), "{}", run.said());
+}
+
+#[test]
+fn the_voters_are_not_elected_under_an_unknown_word() {
+    let table = |header: &str| {
+        Election::of(
+            &MAJORITY,
+            &format!(
+                "Класс;{header};Ash A.;Elm B.;Oak C.;Против всех;Недействительных\n7а;73;44;4;6;1;0\n8а;66;34;6;7;2;2\n9а;66;42;4;5;2;1\nИтого;205;120;14;18;5;3\n"
+            ),
+        )
+    };
+    for header in ["Оқушылар саны", "Кол-во детей", "Всего человек"] {
+        table(header).asks(&[], "--column none=2");
+    }
+    for header in ["Учащихся", "Состоит на учете"] {
+        table(header).finds(&[], "if this column counts voters");
+    }
+}
+
+#[test]
+fn unknown_figures_around_a_table_are_no_votes() {
+    for sheet in [
+        "Избрано делегатов;155\nРоздано бюллетеней;106\nиз них недействительных;6\n;\nКандидат;Голосов\nAsh;52\nElm;30\nOak;18\n",
+        "№ в бюллетене;Кандидат;Голосов избирателей;Доля\n2;Ash;52;0.52\n3;Elm;30;0.3\n1;Oak;18;0.18\n;;;\n;недействительных бюллетеней;6;\n",
+        "Содержание;Число\nБюллетеней выдано в помещении;100\nБюллетеней выдано вне помещения;6\nНедействительных бюллетеней;6\nAsh;52\nElm;30\nOak;18\n",
+        "Участок;Ash;Elm;Oak;Недействительных\n1;22;20;8;4\n2;30;10;10;2\n;;;;\nНаблюдатель;;Ким А.;;\nСекретарь;;Ли В.;;\n",
+    ] {
+        is_runoff(sheet, &[]);
+    }
+}
+
+#[test]
+fn the_numbers_of_the_columns_are_no_station_on_a_second_page() {
+    let header = "Участок;Ash;Elm;Oak;Недействительных\n1;2;3;4;5\n";
+    for title in ["", "Продолжение;;;;\n"] {
+        is_runoff(
+            &format!(
+                "Итоги;;;;\n{header}41;12;10;3;1\n42;10;10;5;2\n{title}{header}43;19;4;4;1\n44;11;6;6;2\nИтого;52;30;18;6\n"
+            ),
+            &[],
+        );
+    }
+}
+
+#[test]
+fn rounds_under_their_titles_are_never_added_up() {
+    for more in ["", ";"] {
+        let sheet =
+            "Первый тур;\nКандидат;Голосов\nAsh;50\nElm;40\nOak;30\n;\nВторой тур;\nКандидат;Голосов\nAsh;58\nElm;62\n"
+                .replace('\n', &format!("{more}\n"));
+        let election = Election::of(&PRESIDENT, &sheet);
+        election.asks(&[], "--second-date");
+        let run = election.certify(&["--second-date=1999-01-24"]).run;
+        assert!(run.said().contains("Elm is elected"), "{}", run.said());
+        Election::of(&PRESIDENT, &sheet.replace("Первый тур", "Итоги")).asks(&[], "Each round is counted by itself");
+    }
+}
+
+#[test]
+fn sheets_of_a_referendum_are_stations_by_their_titles() {
+    let sheet =
+        |station: u8, yes: u8| format!("Polling station no. {station}\nanswer,votes\nYes,{yes}\nNo,24\ninvalid,3");
+    let run =
+        Election::of_sheets(&REFERENDUM, &[("7", &sheet(7, 40)), ("8", &sheet(8, 12))]).certify(&["--voters=150"]).run;
+    assert!(run.code == Some(0) && run.said().contains("52 of 106"), "{}", run.said());
+}
+
+#[test]
+fn days_percentages_and_districts_are_no_damaged_rows() {
+    for sheet in [
+        "Участок;Ash;Elm;Oak;Недействительных\n1;22;20;8;4\n2;30;10;10;2\nИтого;52;30;18;6\n%;49,1;28,3;17;\n",
+        "Дата;10.01.1999\nПоказатель;Значение\nВключено в списки;180\nЯвка, чел.;106\nЯвка, %;58,9\nв т.ч. вне помещения;70\nПризнано недействительными;6\nAsh;52\nElm;30\nOak;18\n",
+        "Участок;Ash;Elm;Oak;Недействительных\nСтепной район\n1;12;10;3;1\n2;10;10;5;2\nЛесной район\n3;19;4;4;1\n4;11;6;6;2\n",
+    ] {
+        is_runoff(sheet, &[]);
+    }
+}
+
+#[test]
+fn a_row_of_text_can_be_left_out() {
+    let table = "station;Ash;Elm;Oak;invalid\n1;22;20;8;4\n2;30;10;10;2\n";
+    let sheet = format!("{table}Result;leads;second;third;\n");
+    Election::of(&PRESIDENT, &sheet).stops(&[], "--skip station=Result");
+    is_runoff(&sheet, &["--skip=station=Result"]);
+    is_runoff(&format!("{table};;;;\nChair;Kim;;;\n11 January 1999;;;;\n"), &[]);
+}
+
+#[test]
+fn the_offices_of_a_society_are_not_gathered_into_one() {
+    let sheet = "Должность;Кандидат;Голосов\nПредседатель;Ash;52\nПредседатель;Elm;30\nКазначей;Oak;48\nКазначей;Yew;34\n;;\nНедействительных бюллетеней: 6;;\n";
+    let run = Election::of(&MAJORITY, sheet).certify(&[]).run;
+    assert!(["Ash is elected", "Oak is elected"].iter().all(|outcome| run.said().contains(outcome)), "{}", run.said());
+}
+
+#[test]
+fn remarks_biographies_and_units_are_no_names() {
+    for sheet in [
+        "Число избирателей;180\nНедействительных;6\nИтоги тайного голосования:\nAsh;52\nElm;30\nOak;18\n;\nЖалоб не поступало;\n",
+        "ФИО;Год рождения;Кем выдвинут;Голосов\nAsh;1950;сам;52\nElm;1961;партией;30\nOak;1948;сам;18\nНедействительных;;;6\nВсего избирателей;;;180\n",
+        "ФИО кандидата;Уч. 1;Уч. 2;Уч. 3\nAsh;20;12;20\nElm;9;11;10\nOak;6;4;8\nНедействительные;1;2;3\nИзбирателей по спискам;60;55;70\n",
+    ] {
+        is_runoff(sheet, &[]);
+    }
+}
+
+#[test]
+fn a_line_that_is_said_to_be_invalid_is() {
+    is_runoff(
+        "station,candidate,votes\n1,Ash,52\n1,Elm,30\n1,Oak,18\n1,Утрачено при подсчете,6\n",
+        &["--invalid=Утрачено при подсчете"],
+    );
 }

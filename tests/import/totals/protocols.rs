@@ -9,7 +9,7 @@ use super::{DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT, SENATE};
 pub(super) const SIGNED: &str = "\nПредседатель комиссии;Жуков А.А.\nСекретарь;Ли В.П.\n";
 
 impl Election {
-    fn of_sheets(kind: &[&str], sheets: &[(&str, &str)]) -> Self {
+    pub(super) fn of_sheets(kind: &[&str], sheets: &[(&str, &str)]) -> Self {
         let mut election = Self::of(kind, "");
         let (names, parts): (Vec<&str>, Vec<Vec<String>>) =
             sheets.iter().map(|(name, text)| (*name, text.lines().map(str::to_owned).collect())).unzip();

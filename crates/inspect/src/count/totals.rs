@@ -19,6 +19,7 @@ use crate::count::Attempt;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::sheets::are_places;
+use crate::propose::totals::sheets::are_stations;
 use crate::request::Request;
 
 /// Drafts and counts an election that reads the tables in place; `None` if `election.toml` cannot describe them.
@@ -122,7 +123,7 @@ pub(crate) fn count_copy(
     let mut figures = Figures::from_tables(results);
     if are_places(results, &request.choices) {
         let labels: Vec<String> = results.iter().map(label).collect();
-        figures.merge_sheets(&labels, request.choices.answers() && !words::Word::Poll.begins(&labels[0]));
+        figures.merge_sheets(&labels, request.choices.answers() && !are_stations(results));
     }
     let request = &Request { digests: Digests::Wanted, ..request.clone() };
     let attempt = Attempt::run(

@@ -237,7 +237,7 @@ fn layout_heading(taken: &TableReading) -> Message {
         _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
         (true, true) => say!("{file}: each column is a place. Its rows:"),
         (true, false) => say!("{file}: each row is a place. Its columns:"),
-        (false, _) if taken.open.is_rearranged => {
+        (false, _) if taken.open.is_rearranged && taken.open.statement.is_none() => {
             say!("{file}: each row has several choices, which are read as rows with these columns:")
         }
         (false, _) => say!("{file}: each row has the votes of one choice. Its columns:"),

@@ -4,6 +4,7 @@ use std::hash::BuildHasher;
 use std::io::{Cursor, Read};
 
 use rustc_hash::FxBuildHasher;
+use saylau_columns::cell::is_date_line;
 use saylau_columns::headers::counts_votes;
 use saylau_columns::words::Word;
 use saylau_cvr::ExportInput;
@@ -71,7 +72,11 @@ impl Head {
         let rows: Vec<(usize, Vec<String>)> = rows(first, delimiter).take(HEADER_SEARCH_ROWS).collect();
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
         let most = rows.iter().map(|(_, row)| filled(row)).max().unwrap_or(0);
-        let Some(at) = rows.iter().position(|(_, row)| 2 * filled(row) > most) else { return Ok(None) };
+        let Some(at) =
+            rows.iter().position(|(_, row)| 2 * filled(row) > most && !is_date_line(row.iter().map(String::as_str)))
+        else {
+            return Ok(None);
+        };
         let (end, first) = &rows[at];
         // The first row is a header if the rows below do not repeat its cells.
         let comes_again = |(column, cell): (usize, &String)| {

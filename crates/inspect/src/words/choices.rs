@@ -10,6 +10,7 @@ use saylau_tally::text::Id;
 
 use super::near::in_brackets;
 use super::{Spoilt, abbreviates, has};
+use crate::words::is_all;
 
 /// Whether the name of a choice means an abstention or a blank ballot.
 pub(crate) fn abstains(name: &str) -> bool {
@@ -88,6 +89,26 @@ pub(crate) fn is_mostly_known(heading: &str) -> bool {
     2 * all.iter().filter(|word| is_known(word)).count() > all.len()
 }
 
+/// Whether a label says that it counts people or ballots, as `Number of pupils` does. A name would have
+/// further capitals or quotation marks.
+pub(crate) fn is_head_count(label: &str) -> bool {
+    if label.len() > LONGEST_LINE
+        || label.chars().skip(1).any(|sign| sign.is_uppercase() || sign.is_numeric() || "«\"“".contains(sign))
+    {
+        return false;
+    }
+    let Some(((first, _), (_, last))) = label.split_once(' ').zip(label.rsplit_once(' ')) else { return false };
+    let says_number = is_all(first, "how-many")
+        || is_all(last, "how-many")
+        || label.to_lowercase().starts_with("number of ")
+        || words::begins_total(label);
+    let has_votes = label.split(' ').any(|word| words::header(word) == Some(words::Header::Votes));
+    (says_number || headers::read(label) == Some(Says::Ballots))
+        && !has_votes
+        && !words::names_choice(label)
+        && role(label).is_none()
+}
+
 /// Whether a name seems to be an account of the protocol, or a subset of the votes such as "of which by post", rather
 /// than a candidate.
 pub(crate) fn is_account_name(name: &str) -> bool {
@@ -96,6 +117,7 @@ pub(crate) fn is_account_name(name: &str) -> bool {
         || (Word::Remark.begins(name) && has(name, "of-which"))
         || counts_voting_method(&name.to_lowercase())
         || abbreviates(name, "spoilt")
+        || is_head_count(name)
 }
 
 /// Whether a line of totals has a word that ballots have in place of a vote, and that no protocol has for more.
@@ -136,6 +158,8 @@ pub(crate) fn is_protocol_line(label: &str) -> bool {
             !rest.contains(char::is_uppercase)
                 && !rest.contains(['»', '"', '”'])
                 && (counts(words::header_account(label))
+                    || (is_account_name(label) && !abbreviates(label, "spoilt") && words::account(label).is_none())
+                    || has(label, "turnout")
                     || (begins_so && is_account(label) && !words::names_choice(label)))
         })
     };

@@ -11,11 +11,13 @@ use crate::words::near::in_brackets;
 /// Whether a cell is meant as a figure, sound or mistyped, and not as a day, a time or a share.
 pub(crate) fn is_figure(cell: &str) -> bool {
     let digits = in_brackets(cell).map_or(cell, |(digits, _)| digits);
+    let is_share = digits.rsplit_once(['.', ',']).is_some_and(|(_, last)| ![0, 3].contains(&last.len()));
     let is_day = digits.matches(['.', '/', '-']).count() > 1;
     (has_digit(digits)
         && digits.matches(char::is_alphabetic).count() < 2
         && !digits.contains([':', '%', '№'])
-        && !is_day)
+        && !is_day
+        && !is_share)
         || is_spreadsheet_error(cell)
 }
 

@@ -290,6 +290,10 @@ pub(crate) fn whole_number(text: &str) -> Option<u64> {
     whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
+/// Whether some of these titles name the first round, and some the second.
+pub(crate) fn name_both_rounds<'t>(titles: impl Iterator<Item = &'t str>) -> bool {
+    titles.filter(|title| has(title, "round")).filter_map(is_second).collect::<BTreeSet<_>>().len() == 2
+}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -170,6 +170,10 @@ const SMALL_FIGURE: u64 = 20;
 
 /// Objects if the rows of a supposed wide table are candidates or parties rather than places.
 pub(crate) fn rows_of_people(table: &Table, proposal: &Proposal) -> Option<Message> {
+    // The corner of a transposed table heads what are now the columns.
+    if table.turned {
+        return None;
+    }
     let rows = table.rows();
     let repeats = |column: &Column| {
         2 * (1..rows)

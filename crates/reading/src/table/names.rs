@@ -73,8 +73,9 @@ fn unnumbered(name: &str) -> &str {
 fn by_way(names: &[&str]) -> bool {
     let is_sum =
         |name: &str| words::account(name) == Some(words::Account::Total) || words::header(name) == Some(Header::Votes);
-    // The one word that goes with a percentage is a unit.
+    // The one word that goes with a percentage is a unit. The voters may have another.
     matches!(names, ["%", _])
+        || matches!(names, ["%", one, other] if is_sum(one) != is_sum(other) && !names.concat().contains(char::is_uppercase))
         || (names.len() > 1
             && names.iter().all(|name| words::is_way(name) || is_sum(name) || *name == "%" || Word::Share.is(name)))
 }

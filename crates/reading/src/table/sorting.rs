@@ -3,13 +3,16 @@
 use std::ops::Range;
 
 use rayon::prelude::*;
+use saylau_columns::cell::is_date_line;
 use saylau_columns::column::is_mark;
+use saylau_columns::headers::{self, Says};
 use saylau_tally::titles::titled;
 
 use super::uneven::stepped_widths;
-use crate::grid::{Aside, Class, ColumnBuilder, Grid};
-use crate::tolerance::{ALL_BUT_NEGLIGIBLE, FEW, FIFTH, HALF, Ratio, TWO_THIRDS, percent, ratio};
-use crate::{ROWS, words};
+use crate::ROWS;
+use crate::grid::{Aside, Class, Grid};
+use crate::tolerance::{ALL_BUT_NEGLIGIBLE, FEW, FIFTH, HALF, Ratio, percent, ratio};
+use crate::words::{self, Word};
 
 /// The state of classifying the rows of a grid.
 pub(super) struct RowClassifier<'g> {
@@ -119,6 +122,7 @@ impl<'g> RowClassifier<'g> {
     /// Removes titles, header rows and percentage rows from `body`. Returns the header rows and the numeric columns.
     pub(super) fn take_header(&mut self, body: &mut Vec<usize>) -> (Vec<usize>, Vec<usize>) {
         self.without_shares(body);
+        self.without_labelled_shares(body);
         let numeric = numeric(self.grid, body, self.width);
         self.with_long_remarks(body, &numeric);
         let mut head = self.head(body, &numeric);
@@ -126,30 +130,6 @@ impl<'g> RowClassifier<'g> {
             head.extend(body.first().and_then(|first| self.uneven_head(*first, &numeric)));
         }
         (head, numeric)
-    }
-
-    /// Removes from `body` the rows that hold only percentages, unless most rows do.
-    fn without_shares(&mut self, body: &mut Vec<usize>) {
-        let is_share = |cell: &str| {
-            cell.strip_suffix('%').is_some_and(|number| number.trim_end().ends_with(|last: char| last.is_ascii_digit()))
-        };
-        let stores = &self.grid.stores[..self.width.min(self.grid.stores.len())];
-        // Test each distinct text once rather than in every row.
-        let of_store = |store: &ColumnBuilder| store.texts.iter().map(|text| is_share(text)).collect::<Vec<bool>>();
-        let texts: Vec<Vec<bool>> = stores.iter().map(of_store).collect();
-        if !texts.iter().flatten().any(|share| *share) {
-            return;
-        }
-        let holds = |row: &usize| {
-            let cells = stores.iter().zip(&texts).map(|(store, texts)| texts.get(store.code(*row) as usize));
-            let shares = cells.filter(|share| *share == Some(&true)).count();
-            shares > 1 && shares + 2 >= self.filled[*row] as usize
-        };
-        let shares: Vec<usize> = body.iter().copied().filter(holds).collect();
-        if ratio(shares.len(), body.len()) <= TWO_THIRDS {
-            self.others.extend(shares.iter().map(|&row| (self.grid.line(row), Class::Shares)));
-            body.retain(|row| shares.binary_search(row).is_err());
-        }
     }
 
     /// Removes the leading notes and the header from `body`, and returns the header rows: those with text above the
@@ -161,6 +141,7 @@ impl<'g> RowClassifier<'g> {
         while self.width > 1
             && next + 1 < body.len()
             && (next < preamble
+                || is_date_line(self.grid.row(body[next], self.width).into_iter())
                 || (self.filled[body[next]] <= few && !self.is_spanning_header(body[next], body[next + 1], numeric)))
         {
             self.others.push((self.grid.line(body[next]), Class::Note));
@@ -231,7 +212,7 @@ impl<'g> RowClassifier<'g> {
         // A header may contain numbers, such as of lists, if it also has two words above numeric columns, or if they
         // are years.
         let heads_stations =
-            || numeric.iter().any(|at| words::Word::Poll.heads(cells[*at]) && !cells[*at].contains(char::is_numeric));
+            || numeric.iter().any(|at| Word::Poll.heads(cells[*at]) && !cells[*at].contains(char::is_numeric));
         let years = || {
             above.is_empty() && (heads_stations() || self.are_years(rows, numeric) || heads_names() || heads_sizes())
         };
@@ -303,6 +284,13 @@ impl<'g> RowClassifier<'g> {
         numeric: &[usize],
     ) -> (Vec<usize>, Vec<(usize, String)>) {
         let grid = self.grid;
+        // The numbers of the columns are repeated with the header.
+        let headers: Vec<usize> = self
+            .others
+            .iter()
+            .filter(|(_, class)| *class == Class::Header)
+            .map(|(line, _)| grid.row_in(*line))
+            .collect();
         let is_head = |row: usize| {
             let same =
                 |header: usize| (0..self.width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(header));
@@ -311,28 +299,37 @@ impl<'g> RowClassifier<'g> {
                 numeric.iter().all(|at| !looks_like_number(grid.stores[*at].text(row)))
                     && numeric.iter().any(|at| {
                         (words::speaks_of_votes(grid.stores[*at].text(row))
-                            && words::Word::Number.is_in(grid.stores[*at].text(row)))
+                            && Word::Number.is_in(grid.stores[*at].text(row)))
                             || words::header(grid.stores[*at].text(row)) == Some(words::Header::Votes)
                     })
                     && !grid.row(row, self.width).concat().contains(char::is_numeric)
             };
             self.width > 0
-                && (head.iter().any(|&header| same(header))
+                && (headers.iter().any(|&header| same(header))
                     || (head.is_empty() && !numeric.is_empty() && heads_votes()))
         };
-        // A station above a repeated header is the title of that table, unless it has seats or stations of its own.
+
         let is_above_head = |row: usize| {
             self.filled[row] == 1
-                && !head.is_empty()
-                && head[0] > 0
-                && words::Word::Poll.is_in(grid.stores[0].text(row))
-                && !words::Word::Seats.is_in(grid.stores[0].text(row))
-                && !head.iter().any(|header| words::Word::Poll.heads(grid.stores[0].text(*header)))
+                && may_head_part(grid, row, head)
                 && (row + 1..grid.rows()).find(|next| self.filled[*next] > 0).is_some_and(is_head)
         };
-        let short = self.others.extract_if(.., |(line, class)| {
-            *class == Class::SetAside(Aside::Cells) && is_above_head(grid.row_in(*line))
-        });
+        // Above numbered stations, the name of a district cannot be a row that is cut short.
+        let is_district = |row: usize| {
+            self.filled[row] == 1
+                && self.width > 2
+                && numeric.first() == Some(&0)
+                && !grid.stores[0].text(row).contains(char::is_numeric)
+                && matches!(headers::read(grid.stores[0].text(row)), Some(Says::Place | Says::Region))
+        };
+        let is_heading = |row: usize| {
+            is_above_head(row)
+                || is_district(row)
+                || (self.width == 2 && self.filled[row] == 1 && grid.stores[0].text(row).ends_with(':'))
+        };
+        let short = self
+            .others
+            .extract_if(.., |(line, class)| *class == Class::SetAside(Aside::Cells) && is_heading(grid.row_in(*line)));
         for row in short.map(|(line, _)| grid.row_in(line)) {
             body.insert(body.partition_point(|other| *other < row), row);
         }
@@ -445,5 +442,17 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
 
 /// Whether a label only announces the lines below it, as `Votes for each candidate:` does.
 fn introduces_lines(label: &str) -> bool {
-    label.ends_with(':') && (words::speaks_of_votes(label) || words::Word::Remark.begins(label))
+    label.ends_with(':') && (words::speaks_of_votes(label) || Word::Remark.begins(label))
+}
+
+/// Whether a text above a repeated header may be the title of a part of the same election: a round, or a station
+/// that has no seats or stations of its own. The first table needs a title too.
+fn may_head_part(grid: &Grid, row: usize, head: &[usize]) -> bool {
+    let text = |row: usize| grid.stores[0].text(row);
+    let is_station = || {
+        Word::Poll.is_in(text(row))
+            && !Word::Seats.is_in(text(row))
+            && !head.iter().any(|header| Word::Poll.heads(text(*header)))
+    };
+    head.first() > Some(&0) && (Word::Round.is_in(text(row)) || is_station())
 }

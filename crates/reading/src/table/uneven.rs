@@ -49,8 +49,15 @@ impl RowClassifier<'_> {
     /// Removes the signature block from `body`: everything from the first signature below the last figures.
     pub(super) fn without_signatures(&mut self, body: &mut Vec<usize>, numeric: &[usize]) {
         let grid = self.grid;
+        // The day may stand alone below the signatures.
         let has_figures = |row: &usize| {
-            numeric.iter().any(|&at| grid.stores[at].text(*row).starts_with(|first: char| first.is_ascii_digit()))
+            let is_figure = |cell: &str| {
+                cell.starts_with(|first: char| first.is_ascii_digit())
+                    && (self.filled[*row] > 1
+                        || cell.matches(['.', ' ']).count() < 2
+                        || cell.replace(' ', "").parse::<u64>().is_ok())
+            };
+            numeric.iter().any(|&at| is_figure(grid.stores[at].text(*row)))
         };
         let Some(last) = (0..grid.rows()).rfind(has_figures) else { return };
         // A secretary may also be an elected office; then the word occurs in the data above too.
@@ -60,6 +67,15 @@ impl RowClassifier<'_> {
             })
         };
         let Some(first) = (last + 1..grid.rows()).find(signs) else { return };
+        // Below an empty row, the block may begin with an office that is not known.
+        let is_apart = |row: &usize| self.filled[row - 1] == 0 || grid.line(row - 1) + 1 < grid.line(*row);
+        let first = (last + 1..=first)
+            .rfind(is_apart)
+            .filter(|top| {
+                (*top..first)
+                    .all(|row| self.filled[row] > 1 && !grid.row(row, self.width).concat().contains(char::is_numeric))
+            })
+            .unwrap_or(first);
         body.retain(|row| *row < first);
         self.others.retain(|(line, _)| *line < grid.line(first));
         self.others.extend(

@@ -22,7 +22,7 @@ pub(crate) fn asks(text: &str, about: &str) {
 fn the_voters_are_not_elected() {
     let rows = "\n1;900;300;200;4\n2;1100;350;310;6\n3;950;280;290;3\n";
     is(&leaders(&format!("Учаске;По списку;Әбенов;Серіков;Жарамсыз{rows}")), &[("", "Әбенов", 930)]);
-    asks(&format!("Учаске;Граждан по спискам;Әбенов;Серіков;Жарамсыз{rows}"), "may count voters");
+    asks(&format!("Учаске;Списочный избирательский корпус;Әбенов;Серіков;Жарамсыз{rows}"), "may count voters");
 }
 
 #[test]

@@ -86,7 +86,12 @@ impl Names<'_> {
                 (say!("programs write it for an empty cell"), is_lenient || !choices.decides())
             }
             None if in_totals && is_account_name(name) => {
-                (say!("it sounds like a line of the protocol"), !choices.decides() || !self.depends_on_figures_of(name))
+                // Beside a second capital, an abbreviation may be a party's.
+                let is_spoilt = abbreviates(name, "spoilt") && name.matches(char::is_uppercase).count() < 2;
+                (
+                    say!("it sounds like a line of the protocol"),
+                    !choices.decides() || !(is_spoilt || self.depends_on_figures_of(name)),
+                )
             }
             None if self.is_protocol && self.is_sentence(name) && self.depends_on_figures_of(name) => {
                 (say!("it sounds like a line of the protocol"), false)

@@ -61,6 +61,8 @@ pub(crate) fn check(
         if request.choices.decides() {
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, ledger);
+            rows::check_text_rows(taken, ledger);
+            rows::check_rounds(taken, ledger);
             sums::check_places(taken, ledger);
             sums::check_ways(taken, ledger);
         }

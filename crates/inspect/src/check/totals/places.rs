@@ -19,10 +19,10 @@ use crate::check::copies::{self, Report, Suspicion};
 use crate::check::law::sum;
 use crate::propose::totals::accounts::row_sum;
 use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::stations::station_in_title;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
-use crate::words::has;
 use crate::words::wording::{joined, sanitized};
 
 /// Two stations hardly have identical figures by chance if at least two of the figures are this large.
@@ -45,8 +45,6 @@ const MAX_OFFERED: usize = 12;
 const MAX_NAMED: usize = 5;
 /// Among more places than this, two may well have the same pair of figures by chance.
 const FEW_PLACES: usize = 10;
-/// The most words in the name of a station or its commission, up to and with its number.
-const TITLE_WORDS: usize = 5;
 
 /// Checks the places of `paper` for duplicates and missing rows.
 pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
@@ -60,7 +58,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
 }
 
 /// Whether the place's table states a number of ballots, against which the engine checks the votes.
-fn has_ballots(place: &PlaceResult) -> bool {
+pub(super) fn has_ballots(place: &PlaceResult) -> bool {
     let is_sum = |account| matches!(account, words::Account::Ballots | words::Account::Valid | words::Account::Total);
     let PlaceResult { taken, row, .. } = place;
     let figure = |account| row_sum(taken.table, taken.accounts.get(&account)?, *row);
@@ -102,7 +100,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         let same_figures: &PlaceResult = by_figures.entry((figures, place.invalid, place.on_list)).or_insert(place);
         let is_file = station.is_empty() && place.figures.len() > 1 && place.votes() >= MIN_DISTINCTIVE_VOTES;
         // A corrected protocol has other votes than the first, in a file of another name.
-        let corrected: &PlaceResult = match (is_file.then(|| station_in_title(place)), place.on_list) {
+        let corrected: &PlaceResult = match (is_file.then(|| station_in_title(place.taken, place.row)), place.on_list) {
             (Some(Some(title)), _) => by_title.entry(title).or_insert(place),
             (Some(None), Some(voters)) => {
                 by_turnout.entry((voters, sum([place.votes(), place.invalid]))).or_insert(place)
@@ -136,7 +134,8 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         .any(|dropped| paper.depends_on(|place, _| dropped.contains(&std::ptr::from_ref(place))));
     if !decides && !pairs.iter().any(is_repeated) {
         if again.station().is_empty()
-            && station_in_title(again).is_some_and(|title| station_in_title(first) == Some(title))
+            && station_in_title(again.taken, again.row)
+                .is_some_and(|title| station_in_title(first.taken, first.row) == Some(title))
         {
             ledger.remark(copies::both_counted(&first.called(), &again.called()));
         }
@@ -171,22 +170,6 @@ impl Report for (&Paper<'_>, &PlaceResult<'_>) {
     fn as_its_own(&self) -> Option<Argument> {
         self.1.station().pop().map(|cell| Argument::same(cell, cell))
     }
-}
-
-/// The number of the station that the lines above the table of a file name, as in `Polling station no. 62`.
-fn station_in_title(place: &PlaceResult) -> Option<u64> {
-    let (table, (file, first)) = (place.taken.table, place.line());
-    let above = table
-        .others
-        .iter()
-        .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
-    place.taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| {
-        let title = words::norm(&row.text);
-        let all: Vec<&str> = title.split(' ').collect();
-        let at = all.iter().position(|word| words::Word::Poll.has(word) || has(word, "station"))?;
-        // In Kazakh the number comes first.
-        all[at..].iter().take(TITLE_WORDS).chain(all[..at].iter().rev().take(2)).find_map(|word| word.parse().ok())
-    })
 }
 
 /// Asks about the only place without a number if it outvotes all stations together, as their total does when one of

@@ -1,6 +1,7 @@
 //! Finds rows and cells of a table that may hide votes.
 
 use std::cell::LazyCell;
+use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 use saylau_reading::Reading;
@@ -20,9 +21,16 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
+use crate::state::rows::values;
+use crate::words::figures::is_figure;
 use crate::words::heads_weight;
+use crate::words::is_second;
 use crate::words::wording::sanitized;
+use crate::words::wording::value_counts;
 use crate::words::{has, is_address};
+
+/// The most rows for which options are suggested.
+const MAX_OFFERED: usize = 6;
 
 /// The most characters of a row that a question quotes.
 const MAX_QUOTED_CHARS: usize = 60;
@@ -220,5 +228,53 @@ pub(super) fn check_notes(taken: &TableReading, ledger: &mut Ledger) {
             "the invalid ballots in “{}” are not counted; give their number a cell of its own, beside the votes",
             visible(&note)
         ));
+    }
+}
+
+/// Asks which of the stacked tables is meant, where a runoff would be added to its first round as a place.
+pub(super) fn check_rounds(TableReading { open, table, reading, .. }: &TableReading, ledger: &mut Ledger) {
+    let Some(column) = table.title_column().filter(|titles| !reading.roles.contests.contains(&titles.at)) else {
+        return;
+    };
+    let titles = values(column);
+    let (runoff, others): (Vec<&str>, Vec<&str>) =
+        titles.iter().map(|(title, _)| *title).partition(|title| has(title, "round") && is_second(title) == Some(true));
+
+    if others.contains(&column.text(0)) && !runoff.is_empty() {
+        let answers = [others, runoff].map(|titles| {
+            Answer::new(
+                titles.iter().map(|title| filter_option(&open.headers, column.at, title, RowFilter::only)),
+                say!("count this one"),
+            )
+        });
+        let (header, values) = (&column.name, value_counts(&titles));
+        ledger.ask(
+            &open.called(),
+            say!("“{header}” has {values}. Each round is counted by itself. Which is meant?"),
+            answers,
+        );
+    }
+}
+
+/// Names the options that leave out the rows which stop the count and have no figure at all, not even a mistyped one.
+pub(super) fn check_text_rows(taken: &TableReading, ledger: &mut Ledger) {
+    let TableReading { open, table, reading, .. } = taken;
+    let votes = table.at(if taken.is_wide() { &reading.roles.choices } else { &reading.roles.votes });
+    let rows = taken.set_aside().into_iter().filter_map(|(line, _)| table.lines.binary_search(&line).ok());
+    let texts: BTreeSet<usize> = rows.filter(|row| !votes.iter().any(|column| is_figure(column.text(*row)))).collect();
+    let option = |row: &usize| {
+        let is_own = |column: &&Column| {
+            column.cells[*row] > 0
+                && (0..table.rows()).all(|other| column.cells[other] != column.cells[*row] || texts.contains(&other))
+        };
+        let column = table.columns.iter().find(is_own).filter(|column| !is_address(column.text(*row)))?;
+        Some(filter_option(&open.headers, column.at, column.text(*row), RowFilter::skip))
+    };
+    let options = Vec::from_iter(texts.iter().take(MAX_OFFERED).filter_map(option).collect::<BTreeSet<_>>());
+    if !options.is_empty() && !reading.facts.ballots {
+        ledger.tell(sanitized(&say!(
+            "If the rows without whole numbers are only notes, add {}",
+            Argument::typed(&options)
+        )));
     }
 }

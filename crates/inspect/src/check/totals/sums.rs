@@ -10,6 +10,7 @@ use saylau_tally::message::say;
 
 use super::names::exclude_option;
 use super::papers::{Paper, PlaceResult};
+use super::places::has_ballots;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
@@ -18,6 +19,8 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::column_word;
+use crate::words::choices::role;
+use crate::words::has;
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
 
@@ -32,20 +35,40 @@ pub(super) fn check_candidates(paper: &Paper, request: &Request, ledger: &mut Le
     let leader = (0..paper.names.len()).max_by_key(|name| paper.votes[*name]);
     let has_rivals = paper.votes.iter().filter(|votes| **votes > 0).count() > 2;
     let is_stated = paper.places[0].taken.open.statement.is_some();
-    let Some(at) = leader.filter(|at| is_stated && has_rivals && !request.hints.explains(paper.names[*at])) else {
+    let Some(at) = leader.filter(|at| has_rivals && !request.hints.explains(paper.names[*at])) else {
         return;
     };
     let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
     // In a single place that is just half of the votes, and a total would stand last.
-    if is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
+    if is_stated && is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
         ledger.remark(sanitized(&say!(
             "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
         )));
-    } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader) {
+    } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader) || may_be_voters(paper, at, request) {
         ledger.warn(sanitized(&say!(
             "“{name}” leads by far in every place; if this column counts voters or ballots, {option} leaves it out"
         )));
     }
+}
+
+/// Whether a name may be a word for the voters: no place has more ballots, and it is not written like its rivals.
+fn may_be_voters(paper: &Paper, name: usize, request: &Request) -> bool {
+    let is_full_name =
+        |name: &str| name.split([' ', '.']).filter(|part| part.starts_with(char::is_uppercase)).count() > 1;
+    let own = paper.names[name];
+    let mut rivals = paper.names.iter().filter(|other| **other != own && role(other).is_none()).peekable();
+    let is_unlike = !is_full_name(own)
+        && (has(own, "members")
+            || (!paper.law.are_lists && rivals.peek().is_some() && rivals.all(|rival| is_full_name(rival))));
+    let holds_the_others = |place: &PlaceResult| {
+        let own = sum(place.figures.iter().filter(|one| one.name == name).map(|one| one.votes));
+        own >= place.votes() - own && !has_ballots(place)
+    };
+    request.choices.decides()
+        && request.hints.candidates.is_none()
+        && role(own).is_none()
+        && is_unlike
+        && paper.places.iter().all(holds_the_others)
 }
 
 /// Asks about a total that is below the votes of its place: it may stand where a candidate's name should.

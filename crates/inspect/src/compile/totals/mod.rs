@@ -65,15 +65,20 @@ impl TotalsLayout {
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
         let side_by_side = taken.open.is_rearranged || (roles.contests.is_empty() && reading.facts.contests.len() > 1);
-        // The file name column is virtual, so no skip rule can refer to it.
-        let skips_files =
-            table.file_column().is_some_and(|file| taken.open.applied.skipped.contains_key(&(file.at + 1)));
+        // The columns of file names and titles are virtual, so no skip rule can refer to them.
+        let skips_files = table
+            .file_column()
+            .into_iter()
+            .chain(table.title_column())
+            .any(|added| taken.open.applied.skipped.contains_key(&(added.at + 1)));
         // `election.toml` has spellings for names only, not for constituencies.
         let is_split = table.columns.iter().any(|column| {
             let is_added_up = roles.places.contains(&column.at) && !choices.kind.in_constituencies();
             column.header == Some(Header::Contest) && !is_added_up && is_spelt_twice(column)
         });
-        if reading.facts.ballots || several_counts || side_by_side || skips_files || is_split {
+        // Stacked tables are found by their header.
+        let lacks_header = table.head.is_empty() && table.title_column().is_some();
+        if reading.facts.ballots || lacks_header || several_counts || side_by_side || skips_files || is_split {
             return None;
         }
         let positions = |columns: &[usize]| columns.iter().map(|at| at + 1).collect::<Vec<_>>();
@@ -178,9 +183,7 @@ impl TotalsLayout {
                 self.source.drop.entry(at + 1).or_default().insert(cell);
             }
         }
-        let is_title = |position: &usize| {
-            table.columns[position - 1].name == "title" && table.head.last().is_some_and(|head| *position > head.len())
-        };
+        let is_title = |position: &usize| table.title_column().is_some_and(|titles| titles.at + 1 == *position);
         self.source.station.retain(|position| !is_title(position));
         (!self.source.contest.iter().any(is_title)).then_some(())
     }
@@ -190,9 +193,7 @@ impl TotalsLayout {
         let (table, mut headers) = (&open.table, headers(open));
         let written = |headers| TableFormat { headers, ..TableFormat::default() };
         // The titles of stacked tables form a virtual column.
-        if let (Some(head), Some(titles)) =
-            (table.head.last(), table.columns.iter().rfind(|column| column.name == "title"))
-            && titles.at >= head.len()
+        if let (Some(head), Some(titles)) = (table.head.last(), table.title_column())
             && table.others.iter().filter(|(_, class)| *class == Class::Header).count()
                 > table.head.len() * table.files.len()
         {

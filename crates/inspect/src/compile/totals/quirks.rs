@@ -94,6 +94,13 @@ impl TotalsLayout {
         };
         table.others.iter().all(|&(line, class)| match class {
             Class::Shares => !is_data(line),
+            // No cell tells the repeated numbers of the columns from a station.
+            Class::Header
+                if table.head_line.is_some_and(|head| line == head + 1)
+                    && table.others.iter().any(|(other, class)| *class == Class::Header && !is_above_data(*other)) =>
+            {
+                false
+            }
             Class::Signature | Class::Note if table.lines.last() < Some(&line) => self.source.tables.is_none(),
             Class::Header if table.files.len() > 1 && self.source.tables.is_none() && is_above_data(line) => {
                 (self.source.header.0..=self.source.header.1).contains(&table.place(line).1)

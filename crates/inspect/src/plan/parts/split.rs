@@ -23,6 +23,7 @@ use crate::request::filters::RowFilter;
 use crate::request::opening::InspectOptions;
 use crate::state::{self, OpenTable, rows};
 use crate::words::choices::role;
+use crate::words::name_both_rounds;
 use crate::words::{has, is_second, match_key};
 
 /// Opens the tables of one file without applying the user's column options or filters.
@@ -44,14 +45,20 @@ pub(super) fn split_by_cells(part: &Part, column: &Column, cells: &[&str]) -> [P
     })
 }
 
-/// Whether the election may have a runoff and the headers or sheets of the first file mention rounds.
+/// Whether the election may have a runoff and the headers, titles or sheets of the first file mention rounds.
 pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
     let (choices, Some(path)) = (&request.choices, request.paths.first()) else { return false };
     let sheets = || open::wanted("", &request.look).map(|wanted| open::sheets(path, &wanted)).unwrap_or_default();
     let are_rounds = |sheets: Vec<String>| {
         sheets.len() == 2 && sheets.iter().all(|sheet| has(sheet, "round")) && choices.sheet.is_none()
     };
-    let is_headed = |head: &Head| head.headers.iter().any(|header| has(header, "round"));
+    let has_titles = |tables: Vec<OpenTable>| tables.first().and_then(titles_of_rounds).is_some();
+    let is_headed = |head: &Head| {
+        head.headers.iter().any(|header| has(header, "round"))
+            || (head.whole
+                && head.titles.iter().any(|title| has(title, "round"))
+                && tables(path, request).is_ok_and(has_titles))
+    };
     let head = || Head::open(path, &open::wanted("", &request.look).ok()?).ok().flatten();
     (choices.may_have_runoff() || choices.has_both_votes(request.law()))
         && !request.hints.is_runoff
@@ -63,6 +70,10 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
             Some(head) if !is_workbook(head.text.read_as.as_ref()) => is_headed(&head),
             head => head.as_ref().is_some_and(is_headed) || are_rounds(sheets()),
         }
+}
+
+fn titles_of_rounds(open: &OpenTable) -> Option<&Column> {
+    open.table.title_column().filter(|titles| name_both_rounds(values(titles)))
 }
 
 /// Splits the input into the first round and the second, if any. The second may have its own files, sheet or vote
@@ -86,9 +97,11 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
         return Ok((first, None));
     }
     let opened = tables(&files::expand(&first.paths)?[0], request)?;
+    // Where a runoff is said to be there, the first round needs no name.
     let sheet = |wanted: bool| {
         let sheets = opened.iter().filter_map(|open| open.files[0].sheet());
-        let sheet = sheets.into_iter().find(|sheet| is_second(sheet) == Some(wanted))?;
+        let sheet =
+            sheets.into_iter().find(|sheet| is_second(sheet).or(hints.second_date.map(|_| false)) == Some(wanted))?;
         Some(Part { sheets: vec![sheet.to_owned()], ..first.clone() })
     };
     if let (Some(one), Some(other), 2) = (sheet(false), sheet(true), opened.len()) {
@@ -114,7 +127,11 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     }
     let is_round =
         |column: &&Column| [false, true].iter().all(|round| values(column).any(|cell| is_second(cell) == Some(*round)));
-    match columns().filter(|column| column.distinct == 2).find(is_round) {
+    match columns()
+        .chain(opened.first().and_then(titles_of_rounds))
+        .filter(|column| column.distinct == 2)
+        .find(is_round)
+    {
         Some(column) => {
             let cells: Vec<&str> = values(column).filter(|cell| is_second(cell) == Some(true)).collect();
             let [second, first] = split_by_cells(&first, column, &cells);

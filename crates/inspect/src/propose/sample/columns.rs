@@ -12,6 +12,7 @@ use saylau_sheets::form::{self, Position};
 use super::cells::is_answer;
 use super::header::{Header, Heading};
 use crate::Role;
+use crate::words::choices::is_head_count;
 use crate::words::heads_weight;
 use crate::words::{counts, has, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
@@ -237,6 +238,11 @@ impl Column<'_> {
         let names = |meaning: &str| {
             has(text, meaning) && (is_all(text, meaning) || differs || (is_short && has(text, "response")))
         };
+        // Numbers of members repeat, unlike their ids.
+        let counts_people = || {
+            self.has_figures()
+                && (counts(text) || is_head_count(text) || (is_all(text, "members") && self.values.len() < self.filled))
+        };
         // Where the address is optional, most voters may write something else.
         let addresses = self.count_cells(is_address);
         if 2 * addresses > self.filled || (addresses > 0 && has(text, "voter")) {
@@ -258,9 +264,9 @@ impl Column<'_> {
             Kind::Is(Role::Beside)
         } else if of.is_some() || hint == Some(Role::Choice) && !differs {
             Kind::Open
-        } else if names("voter") && !(self.has_figures() && counts(text)) {
+        } else if names("voter") && !counts_people() {
             Kind::Voter(Voter::Headed)
-        } else if names("attendee") && hint != Some(Role::Choice) && !(self.has_figures() && counts(text)) {
+        } else if names("attendee") && hint != Some(Role::Choice) && !counts_people() {
             Kind::Voter(Voter::Member)
         } else if names("person") && hint.is_none_or(|hint| hint == Role::Beside)
             || (is_short && differs && Word::Person.heads(text))

@@ -286,8 +286,14 @@ pub(crate) fn among_choices(reading: &Reading) -> BTreeMap<String, Account> {
     let others = (0..)
         .zip(&reading.facts.choices)
         .filter(|(choice, name)| !voted_for.contains(choice) && name.account < Some(words::Account::Total));
+    // `--invalid` holds, whatever the words of a line suggest.
+    let account = |text: &str, known| match account_named_by(text, known)? {
+        spoilt @ (Account::Blank | Account::Overvoted) => Some(spoilt),
+        _ if known == Some(words::Account::Invalid) && words::header_account(text) != known => Some(Account::Invalid),
+        other => Some(other),
+    };
     let mut lines: BTreeMap<_, _> =
-        others.filter_map(|(_, name)| Some((name.text.clone(), account_named_by(&name.text, name.account)?))).collect();
+        others.filter_map(|(_, name)| Some((name.text.clone(), account(&name.text, name.account)?))).collect();
     // Treat a total that does not add up as the valid votes, so that it blocks certification.
     if lines.values().all(|line| *line == Account::OnList)
         && reading.contests.iter().any(|contest| contest.misfit().is_some())

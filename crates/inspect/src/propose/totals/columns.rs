@@ -170,8 +170,23 @@ impl<'t> Stated<'t> {
         self.is_election && self.named_columns().len() == self.open_columns().count()
     }
 
+    /// Whether the columns with names make up the valid ballots in every row, or with the invalid ones all ballots.
+    fn names_add_up(&self) -> bool {
+        let (table, names) = (self.table, self.table.at(&self.named_columns()));
+        let ballots: Vec<&Column> = names.iter().copied().chain(table.counting(words::Account::Invalid)).collect();
+        let make = |parts: &[&Column], account| {
+            table.counting(account).any(|whole| (0..table.rows()).all(|row| parts.sum_in(row) == whole.number(row)))
+        };
+        self.is_election
+            && names.len() > 1
+            && (make(&names, words::Account::Valid) || make(&ballots, words::Account::Ballots))
+    }
+
     fn is_wide(&self) -> bool {
-        (self.statement.shape() == Some(Shape::Wide) || self.has_only_names() || !self.has_open_columns())
+        (self.statement.shape() == Some(Shape::Wide)
+            || self.has_only_names()
+            || !self.has_open_columns()
+            || self.names_add_up())
             && self.table.at(&[self.named_columns(), self.statement.columns(Role::Option)].concat()).whole() > 0
     }
 

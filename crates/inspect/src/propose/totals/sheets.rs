@@ -2,15 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::words::{Word, begins_total, ends_in_total, key};
+use saylau_columns::words::{Account, Word, begins_total, ends_in_total, key};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
 use crate::ask::common::leave_out;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
+use crate::propose::totals::stations::station_in_title;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::figures::first_number;
+use crate::words::has_digit;
 use crate::words::wording::sanitized;
 use crate::words::{has, is_second};
 
@@ -31,7 +33,8 @@ pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
     let are_named =
         ["station", "constituency", "region", "motion"].iter().any(|what| has(&one, what) && has(&two, what));
 
-    let are_two = are_named && first_number(&one).zip(first_number(&two)).is_some_and(|(one, two)| one != two);
+    let are_two = station_in_title(taken, 0).zip(station_in_title(other, 0)).is_some_and(|(one, two)| one != two)
+        || are_named && first_number(&one).zip(first_number(&two)).is_some_and(|(one, two)| one != two);
     !are_two
         && !taken.is_apart_from(other)
         && own.iter().all(|(name, votes)| others.get(name).is_none_or(|others| others == votes))
@@ -41,17 +44,34 @@ fn are_sheets(results: &[TableReading]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
 }
 
+/// Whether each sheet is a station by its name, or another station by its title. Numbered sheets with different voters
+/// are stations too, since questions are put to the same voters.
+pub(crate) fn are_stations(results: &[TableReading]) -> bool {
+    let voters = |taken: &TableReading| {
+        let is_numbered = has_digit(&label(taken)) && !has(&label(taken), "motion");
+        taken
+            .contests()
+            .flat_map(|contest| &contest.accounts)
+            .find(|(account, _)| is_numbered && *account == Account::Electors)
+            .map(|(_, voters)| *voters)
+    };
+    results.iter().all(|taken| Word::Poll.begins(&label(taken)) || has(&label(taken), "station"))
+        || results.iter().map(voters).collect::<Option<BTreeSet<_>>>().is_some_and(|voters| voters.len() > 1)
+        || results.iter().filter_map(|taken| station_in_title(taken, 0)).collect::<BTreeSet<_>>().len() == results.len()
+}
+
 /// Whether the tables are sheets that each hold one place of the election's single contest. Sheets named as rounds or
 /// referendum questions are not places.
 pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bool {
     let is_referendum = choices.kind == DraftKind::Referendum;
     let title = |taken: &TableReading| taken.contests().map(|contest| contest.title.clone()).next();
     // Nobody stands in two constituencies, so sheets with the same candidates are the stations of one.
+    let are_named = are_stations(results);
     let are_stations = choices.decides()
         && results.iter().all(|taken| {
             let label = label(taken);
             let is_local = matches!(choices.kind, DraftKind::Maslikhat | DraftKind::MajilisConstituency);
-            (Word::Poll.begins(&label) || is_local)
+            (are_named || is_local)
                 && !has(&label, "constituency")
                 && title(taken) == title(&results[0])
                 && taken.district().is_none()

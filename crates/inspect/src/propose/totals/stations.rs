@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 use saylau_cvr::votes_in;
 use saylau_reading::facts::{Fact, Places};
+use saylau_reading::grid::Class;
+use saylau_reading::words;
 use saylau_reading::{Contest, Reading, Table};
 use saylau_sheets::alike::fold;
 use saylau_statement::Role;
@@ -13,6 +15,8 @@ use saylau_tally::text::{Id, is_control};
 
 use super::accounts;
 use super::reading::TableReading;
+use crate::words::figures::first_number;
+use crate::words::has;
 
 /// A contest with the figures of each of its places.
 pub(crate) struct Copied {
@@ -142,4 +146,23 @@ pub(crate) fn tell_stations_apart(results: &mut [TableReading]) {
         taken.station.retain(|at| !areas.contains(at));
         taken.station.splice(0..0, areas);
     }
+}
+
+/// The most words in the name of a station or its commission, up to and with its number.
+const TITLE_WORDS: usize = 5;
+
+/// The number of the station that the lines above a `row` name in its file, as in `Polling station no. 62`.
+pub(crate) fn station_in_title(taken: &TableReading, row: usize) -> Option<u64> {
+    let (table, (file, first)) = (taken.table, taken.table.place(*taken.table.lines.get(row)?));
+    let above = table
+        .others
+        .iter()
+        .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
+    taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| {
+        let title = words::norm(&row.text);
+        let all: Vec<&str> = title.split(' ').collect();
+        let at = all.iter().position(|word| words::Word::Poll.has(word) || has(word, "station"))?;
+        // In Kazakh the number comes first.
+        all[at..].iter().take(TITLE_WORDS).chain(all[..at].iter().rev().take(2)).find_map(|word| first_number(word))
+    })
 }

@@ -10,10 +10,12 @@ use saylau_reading::Grid;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::table::Table;
 use saylau_reading::words::{self, Header, Word};
+use saylau_statement::Vote;
 use saylau_statement::{Meaning, Role, Shape, Statement, documented};
 use saylau_tally::count::Account;
 
 use crate::request::choices::DraftChoices;
+use crate::request::choices::DraftKind;
 use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
 use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line};
@@ -26,7 +28,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
     if !choices.decides() || !choices.has_one_vote() || choices.reading.is_some() {
         return None;
     }
-    let (table, at @ [labels, figures]) = scattered::gather(grid)?;
+    let (table, at @ [labels, figures]) = scattered::gather(grid, choices.kind != DraftKind::Custom)?;
     let agrees = |given: &AssignedRole| match given.role {
         Role::Choice => given.columns == [labels],
         Role::Votes => given.columns == [figures],
@@ -38,10 +40,14 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
 /// Completes the statement of a table, if that is a protocol.
 pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     let file = table.file_column().map(|file| file.at);
+    let has_people =
+        statement.vote() != Vote::Lists && table.columns.iter().any(|column| column.header == Some(Header::Choice));
     let is_beside = |column: &&Column| {
         matches!(column.kind, Kind::Empty | Kind::Share)
             || statement.role(column.at) == Some(Role::Beside)
             || (statement.role(column.at).is_none() && numbers_lines(column))
+            || (statement.role(column.at).is_none()
+                && (has(&column.name, "other-day") || (has_people && column.header == Some(Header::Party))))
     };
     let used: Vec<&Column> =
         table.columns.iter().filter(|column| Some(column.at) != file && !is_beside(column)).collect();
@@ -87,14 +93,27 @@ fn lines<'l>(statement: &Statement, labels: &'l Column) -> Vec<&'l str> {
 /// Completes the statement of a protocol whose labels and figures are in these columns.
 pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize; 2]) -> Option<()> {
     let [labels, figures] = columns.map(|at| &table.columns[at]);
-    // The head of a protocol may have the station and the day as such lines too, and a subheading has no figure.
+    // A subheading stands before the first candidate, and a closing sentence apart from the last.
+    let is_remark = |row: usize| {
+        let label = labels.name_of(row);
+        let is_sentence = label.split(' ').count() > 2
+            && label.matches(char::is_uppercase).count() < 2
+            && !words::names_choice(label);
+        if label.ends_with(':') {
+            words::speaks_of_votes(label)
+                || (is_sentence && (0..row).all(|above| is_protocol_line(labels.name_of(above))))
+        } else {
+            is_sentence && row > 0 && row + 1 == labels.distinct && table.lines[row] > table.lines[row - 1] + 1
+        }
+    };
+    // The head of a protocol may have the station and the day as such lines too.
     let is_heading = |row: &usize| {
         let label = labels.name_of(*row);
         statement.meaning(label) != Some(Meaning::Listed)
             && (documented(label).is_some_and(|role| role.is_place() || role == Role::Time)
                 || heads_station(label)
                 || Word::Constituency.heads(label)
-                || (figures.text(*row).is_empty() && label.ends_with(':') && words::speaks_of_votes(label)))
+                || (figures.text(*row).is_empty() && is_remark(*row)))
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
     let all = accounts(&lines(statement, labels))?.into_iter().chain(headings).collect();
@@ -117,12 +136,15 @@ fn numbers_lines(column: &Column) -> bool {
 }
 
 /// The account of each line. Of two that sound alike, the first is the whole and the second a part of it, except that
-/// the ballots in the boxes follow the voters who came. `None` if an account has to be added up from its parts.
+/// the ballots in the boxes follow the voters who came. `None` if an account has to be added up from its parts,
+/// which the guesser does where it knows all lines.
 fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
     let mut all: BTreeMap<String, Option<Account>> = BTreeMap::new();
+    let are_known = lines.iter().all(|line| words::header_account(line).is_some());
     for line in lines {
         let mut account = match header_role(line) {
-            Some(Role::Part(_)) => return None,
+            Some(Role::Part(_)) if are_known => return None,
+            Some(Role::Part(_) | Role::Account(Account::InMobileBoxes)) if !are_known => None,
             _ if is_no_vote(line) => Some(Account::Blank),
 
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),

@@ -4,7 +4,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::words::{self, Header};
+use saylau_columns::headers::labels_shares;
+use saylau_columns::words::{self, Account, Header, Word};
 use saylau_reading::column::Column;
 use saylau_reading::grid::Class;
 use saylau_reading::{Grid, Table};
@@ -53,16 +54,19 @@ struct Head<'g> {
 
 #[derive(Default)]
 struct Sheet<'g> {
+    is_by_law: bool,
     head: Option<Head<'g>>,
     blocks: Vec<Block<'g>>,
     notes: Vec<(u64, Class)>,
     /// The titles that name a constituency, a round or a question.
     contests: BTreeSet<&'g str>,
+    /// Whether figures above the table are neither votes nor known lines.
+    has_other_figures: bool,
 }
 
 /// The table of such a protocol, with the columns of its labels and figures; `None` for any other sheet.
-pub(super) fn gather(grid: &Grid) -> Option<(Table, [usize; 2])> {
-    let mut sheet = Sheet { blocks: vec![Block::default()], ..Sheet::default() };
+pub(super) fn gather(grid: &Grid, is_by_law: bool) -> Option<(Table, [usize; 2])> {
+    let mut sheet = Sheet { is_by_law, blocks: vec![Block::default()], ..Sheet::default() };
     let lines = grid.lines();
     if lines.len() > MAX_ROWS {
         return None;
@@ -90,13 +94,17 @@ impl<'g> Head<'g> {
         Some(Self { line, cells: cells.to_vec(), at: [label, votes] })
     }
 
-    /// Whether a further cell of a candidate's row neither counts anything nor says where the row counts.
-    fn only_describes(&self, at: usize, cell: &str) -> bool {
+    /// Whether a further cell of a candidate's row neither counts anything nor says where the row counts. Where the law
+    /// says what is elected, an office is the candidate's own.
+    fn only_describes(&self, at: usize, cell: &str, is_by_law: bool) -> bool {
         let header = self.cells[at];
+        let is_office = words::header(header) == Some(Header::Contest) || Word::Office.is(cell);
         match header_role(header) {
             _ if self.at.contains(&at) || cell.is_empty() || has(header, "other-day") => true,
             Some(role) => matches!(role, Role::RowNumber | Role::Beside | Role::Party),
-            None => !is_figure(cell) && words::header(header) != Some(Header::Choice),
+            None if is_office => is_by_law && !is_figure(cell) && !words::is_constituency(header),
+            None if is_figure(cell) => at < self.at[0],
+            None => !matches!(words::header(header), Some(Header::Choice | Header::Place)),
         }
     }
 }
@@ -112,10 +120,20 @@ impl<'g> Sheet<'g> {
         };
         if let Some(head) = Head::find(line, &cells) {
             // What stands above the table is no candidate.
-            let above = self.blocks[0].entries.extract_if(.., |entry| !is_line(entry.label));
-            self.notes.extend(above.map(|entry| (entry.line, Class::Note)).chain([(line, Class::Header)]));
-            self.blocks[0].unexplained.clear();
-            return self.head.replace(head).is_none().then_some(());
+            let block = self.blocks.last_mut()?;
+            let is_second = self.head.as_ref().is_some_and(|first| {
+                first.cells != head.cells || block.entries.iter().any(|entry| !entry.cells.is_empty())
+            });
+            let above: Vec<_> = block.entries.extract_if(.., |entry| !is_line(entry.label)).collect();
+            self.has_other_figures |= !above.is_empty();
+            self.notes.extend(above.iter().map(|entry| (entry.line, Class::Note)).chain([(line, Class::Header)]));
+            block.unexplained.clear();
+            self.head = Some(head);
+            return (!is_second).then_some(());
+        }
+        if labels_shares(cells[at].split(char::is_numeric).next()?) {
+            self.notes.push((line, Class::Shares));
+            return Some(());
         }
         let (label, figures) = (cells[at], Vec::from_iter((at + 1..cells.len()).filter(|at| is_figure(cells[*at]))));
         let in_text = labelled_figure(label).filter(|(label, _)| is_line(label));
@@ -127,7 +145,7 @@ impl<'g> Sheet<'g> {
                 let [label, figure] = head.at.map(|at| cells[at]);
                 let fits = !label.is_empty()
                     && !figure.is_empty()
-                    && cells.iter().enumerate().all(|(at, cell)| head.only_describes(at, cell));
+                    && cells.iter().enumerate().all(|(at, cell)| head.only_describes(at, cell, self.is_by_law));
                 fits.then_some(Entry { line, label, figure, at: head.at, cells })?
             }
             (_, &[figure], _) => Entry { line, label, figure: cells[figure], at: [at, figure], cells: Vec::new() },
@@ -189,13 +207,22 @@ impl<'g> Sheet<'g> {
         let is_elsewhere = |entry: &Entry| {
             entry.at != at && (entry.at[0] != entry.at[1] || has(entry.label, "spoilt") || role(entry.label).is_some())
         };
-        let is_above_head = |entry: &Entry| {
-            self.head
-                .as_ref()
-                .is_some_and(|head| entry.line < head.line && head.cells.iter().any(|cell| has(cell, "other-day")))
+        // As a table, the sheet has a header only at its top.
+        let hides_head = |head: &Head| {
+            let is_below = self.blocks.len() == 1 && self.entries().any(|entry| entry.line < head.line);
+            self.has_other_figures
+                || (is_below && head.cells[at[0]..].iter().filter(|cell| !cell.is_empty()).count() > 2)
+                || words::header_account(head.cells[at[1]]) == Some(Account::Electors)
         };
-        self.blocks.len() > 1
-            || self.entries().any(|entry| is_elsewhere(entry) || is_above_head(entry) || entry.figure.ends_with(')'))
+        // Tables that each begin with the header, and have no sentences, can be counted where they are.
+        let begins_with_head = self.head.as_ref().zip(self.blocks.last()).is_some_and(|(head, last)| {
+            last.entries.iter().all(|entry| {
+                entry.line > head.line && (!is_protocol_line(entry.label) || words::account(entry.label).is_some())
+            })
+        });
+        (self.blocks.len() > 1 && !begins_with_head)
+            || self.head.as_ref().is_some_and(hides_head)
+            || self.entries().any(|entry| is_elsewhere(entry) || entry.figure.ends_with(')'))
     }
 
     /// Whether it has lines of a protocol and choices, the same in every block, and no row that may have lost its figure.
@@ -206,11 +233,7 @@ impl<'g> Sheet<'g> {
             block.station.is_some() && labels(block) == all && block.unexplained == first.unexplained
         };
         (1..all.len()).contains(&all.iter().filter(|label| is_protocol_line(label)).count())
-            && if self.blocks.len() == 1 {
-                first.unexplained.is_empty()
-            } else {
-                self.head.is_none() && self.blocks.iter().all(is_alike)
-            }
+            && if self.blocks.len() == 1 { first.unexplained.is_empty() } else { self.blocks.iter().all(is_alike) }
     }
 
     /// The columns keep their positions in the file, and the titles of stations follow them.
