@@ -1,7 +1,7 @@
 //! Sheets that are laid out for printing. Ash has 52 of 106 ballots in each, so a lost figure would elect her.
 
 use super::protocols::SIGNED;
-use super::{Election, MAJORITY, PRESIDENT};
+use super::{CLUB, Election, MAJORITY, PRESIDENT};
 
 const REFERENDUM: [&str; 3] = ["--kind=referendum", "--date=2024-10-06", "--amends-constitution=no"];
 
@@ -185,4 +185,18 @@ fn a_line_that_is_said_to_be_invalid_is() {
         "station,candidate,votes\n1,Ash,52\n1,Elm,30\n1,Oak,18\n1,Утрачено при подсчете,6\n",
         &["--invalid=Утрачено при подсчете"],
     );
+}
+
+#[test]
+fn what_is_voted_for_may_sound_like_a_line_or_a_share() {
+    for name in ["Total ban", "Paper ballots", "Postal voting", "Raise by % of income", "Процент от дохода", "X"]
+    {
+        for more in ["", "Spoilt,2\n", "\nInvalid ballots: 2\n"] {
+            let run = Election::of(&CLUB, &format!("Option,Votes\n{name},40\nFlat fee,30\nAs before,10\n{more}"))
+                .certify(&[])
+                .run;
+            let is_asked = run.code == Some(2) && run.stderr.contains(name);
+            assert!(is_asked || run.said().contains(&format!("{name} is elected")), "{}", run.said());
+        }
+    }
 }

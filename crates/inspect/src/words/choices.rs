@@ -158,8 +158,6 @@ pub(crate) fn is_protocol_line(label: &str) -> bool {
             !rest.contains(char::is_uppercase)
                 && !rest.contains(['»', '"', '”'])
                 && (counts(words::header_account(label))
-                    || (is_account_name(label) && !abbreviates(label, "spoilt") && words::account(label).is_none())
-                    || has(label, "turnout")
                     || (begins_so && is_account(label) && !words::names_choice(label)))
         })
     };
@@ -179,6 +177,17 @@ pub(crate) fn bare_name(header: &str) -> &str {
         .or_else(|| name.rsplit_once(", "))
         .filter(|(_, unit)| words::header(unit) == Some(words::Header::Votes))
         .map_or(name, |(name, _)| name)
+}
+
+/// Whether a label only sounds like a line of a protocol. In a poll, `Postal voting` may be what is voted for.
+pub(crate) fn sounds_like_line(label: &str) -> bool {
+    label.len() <= LONGEST_LINE
+        && label
+            .split_once(' ')
+            .is_some_and(|(_, rest)| !rest.contains(char::is_uppercase) && !rest.contains(['»', '"', '”']))
+        && role(label).is_none()
+        && words::account(label).is_none()
+        && ((is_account_name(label) && !abbreviates(label, "spoilt")) || has(label, "turnout"))
 }
 
 /// Whether the figure beside a label is the number of a station, as in `Referendum station no.`.

@@ -1,5 +1,6 @@
 //! Finds the rows that hold percentages.
 
+use saylau_columns::cell::{self, Written};
 use saylau_columns::headers;
 
 use super::sorting::{RowClassifier, looks_like_number};
@@ -42,18 +43,25 @@ impl RowClassifier<'_> {
         if body.len() > MAX_ROWS {
             return;
         }
+        let is_grouped = |cell: &str| matches!(cell::read(cell), (Written::Grouped(_), _));
         let is_share = |cell: &&str| {
-            cell.split(['.', ',', '%', ' '])
-                .next()
-                .and_then(|whole| whole.parse::<u8>().ok())
-                .is_some_and(|whole| whole <= 100)
+            !is_grouped(cell)
+                && cell
+                    .split(['.', ',', '%', ' '])
+                    .next()
+                    .and_then(|whole| whole.parse::<u8>().ok())
+                    .is_some_and(|whole| whole <= 100)
         };
         let holds = |row: &mut usize| {
             let cells = self.grid.row(*row, self.width);
             let label = cells.iter().take(LABEL_COLUMNS).position(|cell| !cell.is_empty() && !looks_like_number(cell));
             label.is_some_and(|at| {
                 let mut figures = cells[at + 1..].iter().filter(|cell| !cell.is_empty()).peekable();
-                figures.peek().is_some() && figures.all(is_share) && headers::labels_shares(cells[at])
+                // What is voted for may have a percentage in its name, and has a whole number first.
+                let is_bare = !cells[at].contains(char::is_alphabetic);
+                figures.peek().is_some_and(|first| is_bare || first.contains(['.', ',', '%']) && !first.ends_with(".0"))
+                    && figures.all(is_share)
+                    && headers::labels_shares(cells[at])
             })
         };
         self.others.extend(body.extract_if(.., holds).map(|row| (self.grid.line(row), Class::Shares)));

@@ -18,6 +18,7 @@ use crate::request::choices::DraftChoices;
 use crate::request::choices::DraftKind;
 use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
+use crate::words::choices::sounds_like_line;
 use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line};
 use crate::words::header_role;
 use crate::words::{answer, has};
@@ -29,6 +30,12 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
         return None;
     }
     let (table, at @ [labels, figures]) = scattered::gather(grid, choices.kind != DraftKind::Custom)?;
+    // Where lists are chosen, the names of their candidates are no labels.
+    if choices.vote() == Vote::Lists
+        && table.columns.iter().any(|column| column.at != labels && column.header == Some(Header::Party))
+    {
+        return None;
+    }
     let agrees = |given: &AssignedRole| match given.role {
         Role::Choice => given.columns == [labels],
         Role::Votes => given.columns == [figures],
@@ -83,16 +90,31 @@ fn names(labels: &Column) -> impl Iterator<Item = &str> {
     (0..labels.cells.len()).map(|row| labels.name_of(row)).filter(move |name| seen.insert(*name))
 }
 
-/// The labels that count voters or ballots.
+/// The labels that count voters or ballots. One that only sounds so is a line where the law has names voted for, or
+/// where the ballots and the invalid ones would show that its votes are missing.
 fn lines<'l>(statement: &Statement, labels: &'l Column) -> Vec<&'l str> {
     let others = || names(labels).filter(|name| statement.meaning(name) != Some(Meaning::Listed));
     let has_answers = others().any(|name| answer(name) == Some(true));
-    others().filter(|name| is_protocol_line(name) || (!has_answers && is_no_vote(name))).collect()
+    let known: Vec<_> =
+        others().filter(|name| is_protocol_line(name)).map(|line| header_role(line)?.account()).collect();
+    let has_ballots =
+        others().any(|name| matches!(header_role(name), Some(Role::Account(Account::InBoxes | Account::Valid))));
+    let is_safe = if statement.vote() == Vote::Open {
+        has_ballots && known.contains(&Some(Account::Invalid))
+    } else {
+        !known.is_empty()
+    };
+    others()
+        .filter(|name| {
+            is_protocol_line(name) || (is_safe && sounds_like_line(name)) || (!has_answers && is_no_vote(name))
+        })
+        .collect()
 }
 
 /// Completes the statement of a protocol whose labels and figures are in these columns.
 pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize; 2]) -> Option<()> {
     let [labels, figures] = columns.map(|at| &table.columns[at]);
+    let lines = lines(statement, labels);
     // A subheading stands before the first candidate, and a closing sentence apart from the last.
     let is_remark = |row: usize| {
         let label = labels.name_of(row);
@@ -101,7 +123,7 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
             && !words::names_choice(label);
         if label.ends_with(':') {
             words::speaks_of_votes(label)
-                || (is_sentence && (0..row).all(|above| is_protocol_line(labels.name_of(above))))
+                || (is_sentence && (0..row).all(|above| lines.contains(&labels.name_of(above))))
         } else {
             is_sentence && row > 0 && row + 1 == labels.distinct && table.lines[row] > table.lines[row - 1] + 1
         }
@@ -116,7 +138,7 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
                 || (figures.text(*row).is_empty() && is_remark(*row)))
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
-    let all = accounts(&lines(statement, labels))?.into_iter().chain(headings).collect();
+    let all = accounts(&lines)?.into_iter().chain(headings).collect();
     statement.propose_protocol(all);
     statement.propose(labels.at, Role::Choice);
     statement.propose(figures.at, Role::Votes);

@@ -13,6 +13,7 @@ use saylau_statement::says_total;
 
 use crate::Role;
 use crate::words::choices::heads_station;
+use crate::words::choices::sounds_like_line;
 use crate::words::choices::{is_protocol_line, role};
 use crate::words::figures::first_number;
 use crate::words::figures::{is_figure, labelled_figure, without_words};
@@ -94,6 +95,12 @@ impl<'g> Head<'g> {
         Some(Self { line, cells: cells.to_vec(), at: [label, votes] })
     }
 
+    /// Whether a row without a figure describes somebody as the rows of the table do.
+    fn may_lack_figure(&self, cells: &[&str]) -> bool {
+        let described = cells.iter().zip(&self.cells).filter(|(cell, header)| !cell.is_empty() && !header.is_empty());
+        cells[self.at[1]].is_empty() && described.count() > 1 && !words::is_signature(cells[self.at[0]])
+    }
+
     /// Whether a further cell of a candidate's row neither counts anything nor says where the row counts. Where the law
     /// says what is elected, an office is the candidate's own.
     fn only_describes(&self, at: usize, cell: &str, is_by_law: bool) -> bool {
@@ -112,7 +119,7 @@ impl<'g> Head<'g> {
 impl<'g> Sheet<'g> {
     /// Takes a row; `None` if no such protocol has it.
     fn add(&mut self, line: u64, cells: Vec<&'g str>) -> Option<()> {
-        let Some(at) = cells.iter().position(|cell| cell.matches(char::is_alphabetic).count() > 1) else {
+        let Some(at) = cells.iter().position(|cell| cell.contains(char::is_alphabetic) && !is_figure(cell)) else {
             let mut figures = cells.iter().filter(|cell| is_figure(cell)).zip(1..);
             self.notes.extend(cells.iter().any(|cell| !cell.is_empty()).then_some((line, Class::Note)));
             // It may number the columns.
@@ -131,14 +138,15 @@ impl<'g> Sheet<'g> {
             self.head = Some(head);
             return (!is_second).then_some(());
         }
-        if labels_shares(cells[at].split(char::is_numeric).next()?) {
+        if labels_shares(cells[at].split(char::is_numeric).next()?) && !cells[at..].iter().any(|cell| is_figure(cell)) {
             self.notes.push((line, Class::Shares));
             return Some(());
         }
         let (label, figures) = (cells[at], Vec::from_iter((at + 1..cells.len()).filter(|at| is_figure(cells[*at]))));
-        let in_text = labelled_figure(label).filter(|(label, _)| is_line(label));
+        let in_text = labelled_figure(label).filter(|(label, _)| is_line(label) || sounds_like_line(label));
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
+            (Some(head), [], None) if at == head.at[0] && head.may_lack_figure(&cells) => return None,
             (_, [], None) => return self.add_text(line, label, ""),
             (_, &[number], _) if heads_station(label) => return self.add_text(line, label, cells[number]),
             (Some(head), ..) if !is_line(label) || figures.len() > 1 => {
@@ -153,7 +161,8 @@ impl<'g> Sheet<'g> {
         };
         let entries = &mut self.blocks.last_mut()?.entries;
         // A text between two candidates may be a third without a figure, or the title of another contest.
-        let rival = entries.iter().rfind(|other| !is_line(other.label)).filter(|_| !is_line(entry.label));
+        let is_name = |label: &str| !is_line(label) && !sounds_like_line(label);
+        let rival = entries.iter().rfind(|other| is_name(other.label)).filter(|_| is_name(entry.label));
         let is_apart = rival.zip(self.notes.last()).is_some_and(|(rival, (note, _))| *note > rival.line);
         (!is_apart && entries.len() < MAX_ENTRIES && entries.iter().all(|other| other.label != entry.label))
             .then(|| entries.push(entry))
