@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::headers::{self, Says};
+use saylau_tally::count;
 
 use crate::grid::Grid;
 use crate::words::{self, Account, Header, Word};
@@ -72,8 +73,21 @@ const MIN_REMARKS: usize = 3;
 /// once and with numbers in its row.
 fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let text = |row: usize, at: usize| grid.stores[at].text(row);
+    // `Of which invalid` is such a line too. Under a header for candidates the rows can be read as they are.
+    let lists_choices = || {
+        rows.iter()
+            .any(|row| matches!(words::header(text(*row, at)), Some(Header::Choice | Header::Party | Header::List)))
+    };
+    let by_keywords = |label: &str| {
+        (Word::Remark.begins(label)
+            && headers::read(label) == Some(Says::Account(count::Account::Invalid))
+            && !lists_choices())
+        .then_some(Account::Invalid)
+    };
     let account = |row: &usize| {
-        let said = words::header_account(text(*row, at)).filter(|account| *account < Account::Part);
+        let said = words::header_account(text(*row, at))
+            .or_else(|| by_keywords(text(*row, at)))
+            .filter(|account| *account < Account::Part);
         said.map(|account| (account, *row))
     };
     let named: Vec<(Account, usize)> = rows.iter().filter_map(account).collect();

@@ -193,5 +193,5 @@ pub(crate) fn sounds_like_line(label: &str) -> bool {
 /// Whether the figure beside a label is the number of a station, as in `Referendum station no.`.
 pub(crate) fn heads_station(label: &str) -> bool {
     Word::Poll.heads(label)
-        || (headers::read(label) == Some(Says::Station) && Word::Mark.is_in(label) && !is_protocol_line(label))
+        || (headers::read(label) == Some(Says::Station) && has(label, "row-number") && !is_protocol_line(label))
 }

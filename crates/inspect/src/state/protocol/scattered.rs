@@ -79,6 +79,10 @@ pub(super) fn gather(grid: &Grid, is_by_law: bool) -> Option<(Table, [usize; 2])
     (sheet.is_scattered(at) && sheet.is_explained()).then(|| (sheet.table(at), at))
 }
 
+fn is_name(label: &str) -> bool {
+    !is_line(label) && !sounds_like_line(label)
+}
+
 fn is_line(label: &str) -> bool {
     is_protocol_line(label) || role(label).is_some()
 }
@@ -143,13 +147,13 @@ impl<'g> Sheet<'g> {
             return Some(());
         }
         let (label, figures) = (cells[at], Vec::from_iter((at + 1..cells.len()).filter(|at| is_figure(cells[*at]))));
-        let in_text = labelled_figure(label).filter(|(label, _)| is_line(label) || sounds_like_line(label));
+        let in_text = labelled_figure(label).filter(|(label, _)| !is_name(label));
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
             (Some(head), [], None) if at == head.at[0] && head.may_lack_figure(&cells) => return None,
             (_, [], None) => return self.add_text(line, label, ""),
             (_, &[number], _) if heads_station(label) => return self.add_text(line, label, cells[number]),
-            (Some(head), ..) if !is_line(label) || figures.len() > 1 => {
+            (Some(head), ..) if is_name(label) || figures.len() > 1 => {
                 let [label, figure] = head.at.map(|at| cells[at]);
                 let fits = !label.is_empty()
                     && !figure.is_empty()
@@ -161,7 +165,7 @@ impl<'g> Sheet<'g> {
         };
         let entries = &mut self.blocks.last_mut()?.entries;
         // A text between two candidates may be a third without a figure, or the title of another contest.
-        let is_name = |label: &str| !is_line(label) && !sounds_like_line(label);
+
         let rival = entries.iter().rfind(|other| is_name(other.label)).filter(|_| is_name(entry.label));
         let is_apart = rival.zip(self.notes.last()).is_some_and(|(rival, (note, _))| *note > rival.line);
         (!is_apart && entries.len() < MAX_ENTRIES && entries.iter().all(|other| other.label != entry.label))
