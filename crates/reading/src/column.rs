@@ -408,11 +408,13 @@ impl Column {
     }
 
     /// The identifier of the name in a row, equal for all its spellings; 0 for a missing value.
+    #[inline]
     pub fn name_code(&self, row: usize) -> u32 {
         self.same[self.cells[row] as usize]
     }
 
     /// The cell in a row, parsed as a count.
+    #[inline]
     pub fn figure(&self, row: usize) -> Figure {
         self.figures[self.cells[row] as usize]
     }
@@ -428,6 +430,7 @@ impl Column {
     }
 
     /// The whole number in a row; 0 if the cell is empty or malformed.
+    #[inline]
     pub fn number(&self, row: usize) -> u64 {
         if let Figure::Whole(number) = self.figure(row) { number } else { 0 }
     }
@@ -529,6 +532,7 @@ pub trait Columns {
 }
 
 impl Columns for [&Column] {
+    #[inline]
     fn sum_in(&self, row: usize) -> u64 {
         self.iter().fold(0, |sum, column| sum.saturating_add(column.number(row)))
     }

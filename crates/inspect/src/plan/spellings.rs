@@ -44,6 +44,9 @@ fn look_alikes(papers: &[Paper], request: &Request) -> Spellings {
     let mut all = BTreeMap::new();
     // Merge nothing under `--reading`: its numbers refer to the readings of the names as written.
     for paper in papers.iter().filter(|paper| paper.has_plain_names() && request.choices.reading.is_none()) {
+        if paper.names.iter().map(|name| fold(name)).collect::<BTreeSet<_>>().len() == paper.names.len() {
+            continue;
+        }
         let mut places = vec![0_usize; paper.names.len()];
         paper
             .places

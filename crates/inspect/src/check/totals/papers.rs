@@ -11,6 +11,9 @@ use crate::check::law::{Law, sum};
 use crate::propose::totals::accounts;
 use crate::propose::totals::reading::TableReading;
 
+/// A place gets room for so many figures at once, if its paper has as many names.
+const USUAL_NAMES: usize = 12;
+
 /// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.
 pub(crate) struct Paper<'p> {
     pub title: String,
@@ -62,6 +65,8 @@ impl<'p> Paper<'p> {
                 .collect();
             let (mut papers, mut places, mut names) =
                 (FxHashMap::default(), FxHashMap::default(), FxHashMap::default());
+            // Most choices stand on one paper only, and are found here without a search.
+            let mut last_names = vec![None; facts.choices.len()];
             for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
                 let (Some(contest), row) = (contests.get(&run[0].contest), run[0].row as usize) else { continue };
                 let at = *papers.entry((contest.number, district.map(|column| column.name_code(row)))).or_insert_with(
@@ -78,18 +83,26 @@ impl<'p> Paper<'p> {
                 );
                 let paper = &mut all[at];
                 let place = *places.entry((at, run[0].place)).or_insert_with(|| {
-                    paper.places.push(PlaceResult::new(taken, row));
+                    let figures = Vec::with_capacity(run.len().max(contest.options.len().min(USUAL_NAMES)));
+                    paper.places.push(PlaceResult { figures, ..PlaceResult::new(taken, row) });
                     paper.places.len() - 1
                 });
                 for fact in run {
-                    let name = *names.entry((at, fact.choice)).or_insert_with(|| {
-                        let name = *options.get(&(contest.number, fact.choice))?;
-                        Some(
-                            *by_name
-                                .entry((at, if is_one { words::key(name) } else { name.clone() }))
-                                .or_insert_with(|| paper.add(name)),
-                        )
-                    });
+                    let last = &mut last_names[fact.choice as usize];
+                    let name = match *last {
+                        Some((paper, name)) if paper == at => name,
+                        _ => {
+                            let name = *names.entry((at, fact.choice)).or_insert_with(|| {
+                                let name = *options.get(&(contest.number, fact.choice))?;
+                                Some(
+                                    *by_name
+                                        .entry((at, if is_one { words::key(name) } else { name.clone() }))
+                                        .or_insert_with(|| paper.add(name)),
+                                )
+                            });
+                            last.insert((at, name)).1
+                        }
+                    };
                     let place = &mut paper.places[place];
                     match (name, facts.choices[fact.choice as usize].account) {
                         (Some(name), _) => {

@@ -338,7 +338,13 @@ fn columns_of_choices(table: &Table, reading: &Reading) -> Option<ChoiceColumns>
 fn is_full(reading: &Reading) -> bool {
     let standing = standing(reading);
     let choices = standing.iter().map(|(_, choice)| choice).collect::<FxHashSet<_>>().len();
-    let runs = reading.facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place));
+    // With several contests, the first place settles it.
+    let list = &reading.facts.list;
+    let first = list.iter().filter(|fact| (fact.contest, fact.place) == (list[0].contest, list[0].place));
+    if ![0, choices].contains(&first.filter(|fact| standing.contains(&(fact.contest, fact.choice))).count()) {
+        return false;
+    }
+    let runs = list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place));
     let mut figures: rustc_hash::FxHashMap<(u32, u32), usize> = rustc_hash::FxHashMap::default();
     for run in runs {
         let votes = run.iter().filter(|fact| standing.contains(&(fact.contest, fact.choice))).count();

@@ -215,10 +215,15 @@ fn votes(contests: &[Contest]) -> impl Iterator<Item = u64> {
 /// Adds up the votes and the lines of the protocol in each contest, in the order of their first rows.
 fn sums(facts: &Facts, rows: &Rows) -> Vec<Contest> {
     let (mut known, mut all) = (FxHashMap::default(), Vec::<(&Fact, u64)>::new());
+    // Most choices stand in one contest only, and are found here without a search.
+    let mut last = vec![usize::MAX; facts.choices.len()];
     for fact in &facts.list {
-        let at = *known.entry((fact.contest, fact.choice)).or_insert(all.len());
-        all.extend((at == all.len()).then_some((fact, 0)));
-        all[at].1 = all[at].1.saturating_add(fact.figure);
+        let at = &mut last[fact.choice as usize];
+        if all.get(*at).is_none_or(|(first, _)| first.contest != fact.contest) {
+            *at = *known.entry((fact.contest, fact.choice)).or_insert(all.len());
+            all.extend((*at == all.len()).then_some((fact, 0)));
+        }
+        all[*at].1 = all[*at].1.saturating_add(fact.figure);
     }
     let mut contests = BTreeMap::new();
     for (&Fact { row, contest: number, choice, .. }, sum) in all {

@@ -140,7 +140,8 @@ impl<'t> TableReading<'t> {
             let column = &self.table.columns[**at];
             role_of(&self.open.given, **at).is_none_or(|role| role == Role::Station || role == Role::Contest)
                 && header_role(&column.name) == Some(Role::Region)
-                && self.reading.facts.list.iter().all(|fact| column.name_code(fact.row as usize) > 0)
+                && ((0..column.cells.len()).all(|row| column.name_code(row) > 0)
+                    || self.reading.facts.list.iter().all(|fact| column.name_code(fact.row as usize) > 0))
         };
         let headed = || roles.places.iter().chain(&roles.contests).chain(&roles.regions).find(is_headed).copied();
         columns::columns(&self.open.given, Role::Region).pop().or_else(headed)

@@ -35,7 +35,9 @@ fn rows_where(columns: &[&Column], rows: usize, fits: impl Fn(&Column, &str) -> 
     let mut found = vec![false; rows];
     for column in columns {
         let texts: Vec<bool> = column.texts.iter().map(|text| fits(column, text)).collect();
-        found.iter_mut().zip(&column.cells).for_each(|(found, cell)| *found |= texts[*cell as usize]);
+        if texts.contains(&true) {
+            found.iter_mut().zip(&column.cells).for_each(|(found, cell)| *found |= texts[*cell as usize]);
+        }
     }
     found
 }
@@ -121,6 +123,9 @@ impl Stated<'_> {
         ];
         let unused = self.open.unused.iter().filter(|groups| is_long && groups.of.len() == table.rows());
         let figures = unused.fold(Groups::by(&key.concat(), table.rows()), |all, unused| all.with(unused));
+        if figures.count() == table.rows() {
+            return BTreeSet::new();
+        }
         // Two spellings of a name have a row each if ballots were grouped by them.
         let is_again = |row: &usize| {
             let first = figures.first[figures.of[*row] as usize] as usize;

@@ -49,7 +49,10 @@ impl Copied {
 }
 
 pub(crate) fn identifier(text: &str) -> Option<String> {
-    Id::new(text.replace(is_control, " ").trim()).ok().map(|id| id.to_string())
+    Id::new(text.trim())
+        .or_else(|_| Id::new(text.replace(is_control, " ").trim()))
+        .ok()
+        .map(|id| id.as_str().to_owned())
 }
 
 /// The name of each place of a reading. Tables of ballots have no places, and get the nation's id.
@@ -79,26 +82,27 @@ fn station_counts(
     }
     let own = taken.accounts_of(contest);
     let station = |facts: &[&Fact]| {
-        let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], BTreeMap::<Account, u64>::new());
+        let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], [None; Account::ALL.len()]);
         // With one choice per row, a place's accounts repeat in all its rows, so take only the first.
         let firsts =
             facts.chunk_by(|one, next| if taken.is_wide() { one.row == next.row } else { one.place == next.place });
         for (account, columns) in &own {
             let mut figures =
                 firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
-            accounts.extend(
-                figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?))).map(|sum| (*account, sum)),
-            );
+            accounts[*account as usize] = figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?)));
         }
         for fact in facts {
             let sum = match (at.get(&fact.choice), lines[fact.choice as usize]) {
                 (Some(at), _) => &mut votes[*at],
-                (None, Some(account)) => accounts.entry(account).or_default(),
+                (None, Some(account)) => accounts[account as usize].get_or_insert(0),
                 (None, None) => continue,
             };
             *sum = sum.saturating_add(fact.figure);
         }
-        Count::of_station(votes, accounts)
+        Count::of_station(
+            votes,
+            Account::ALL.into_iter().filter_map(|account| Some((account, accounts[account as usize]?))),
+        )
     };
     places.into_iter().map(|(name, facts)| (name.to_owned(), station(&facts))).collect()
 }
