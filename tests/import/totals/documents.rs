@@ -1,4 +1,4 @@
-//! Sheets that are laid out for printing. Ash has 52 of 106 ballots in each, so a lost figure would elect her.
+//! Sheets that are laid out for printing. Ash mostly has 52 of 106 ballots, so a lost figure would elect her.
 
 use super::protocols::SIGNED;
 use super::{CLUB, Election, MAJORITY, PRESIDENT};

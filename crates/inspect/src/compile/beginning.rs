@@ -235,10 +235,10 @@ impl NewContest {
     fn write_paper(&self, table: &str, constituency: &str, toml: &mut String) {
         for option in self.options.iter().filter(|option| option.constituency == constituency) {
             let _ = write!(toml, "[[{table}]]\nid = {}\n", text(&option.name));
-            let role = match (self.kind, choices::role(&option.name)) {
-                (DraftKind::Referendum, Some(role @ ("yes" | "no"))) | (_, Some(role @ "against-all")) => role,
-                _ => continue,
+            let fits = |role: &&str| {
+                *role == "against-all" || (self.kind == DraftKind::Referendum && ["yes", "no"].contains(role))
             };
+            let Some(role) = choices::role(&option.name).filter(fits) else { continue };
             let _ = writeln!(toml, "role = \"{role}\"");
         }
     }

@@ -123,7 +123,7 @@ pub(crate) fn count_copy(
     let mut figures = Figures::from_tables(results);
     if are_places(results, &request.choices) {
         let labels: Vec<String> = results.iter().map(label).collect();
-        figures.merge_sheets(&labels, request.choices.answers() && !are_stations(results));
+        figures.merge_sheets(&labels, request.choices.answers() && !are_stations(results, &request.choices));
     }
     let request = &Request { digests: Digests::Wanted, ..request.clone() };
     let attempt = Attempt::run(

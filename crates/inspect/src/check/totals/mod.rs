@@ -52,6 +52,7 @@ pub(crate) fn check(
             rows::record_guesses(taken, ledger);
         }
         columns::check(taken, papers, request, ledger);
+        rows::check_rounds(taken, ledger);
         if request.choices.decides() && request.choices.has_one_vote() {
             sums::check_totals(taken, ledger);
             if let Some(warning) = percentages::missing_votes(taken) {
@@ -62,7 +63,7 @@ pub(crate) fn check(
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, ledger);
             rows::check_text_rows(taken, ledger);
-            rows::check_rounds(taken, ledger);
+
             sums::check_places(taken, ledger);
             sums::check_ways(taken, ledger);
         }

@@ -44,11 +44,12 @@ fn are_sheets(results: &[TableReading]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
 }
 
-/// Whether each sheet is a station by its name, or another station by its title. Numbered sheets with different voters
-/// are stations too, since questions are put to the same voters.
-pub(crate) fn are_stations(results: &[TableReading]) -> bool {
+/// Whether each sheet is a station by its name, or another station by its title. In a referendum, so are numbered
+/// sheets with different voters, since questions are put to the same voters.
+pub(crate) fn are_stations(results: &[TableReading], choices: &DraftChoices) -> bool {
     let voters = |taken: &TableReading| {
-        let is_numbered = has_digit(&label(taken)) && !has(&label(taken), "motion");
+        let is_numbered =
+            choices.kind == DraftKind::Referendum && has_digit(&label(taken)) && !has(&label(taken), "motion");
         taken
             .contests()
             .flat_map(|contest| &contest.accounts)
@@ -66,7 +67,7 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     let is_referendum = choices.kind == DraftKind::Referendum;
     let title = |taken: &TableReading| taken.contests().map(|contest| contest.title.clone()).next();
     // Nobody stands in two constituencies, so sheets with the same candidates are the stations of one.
-    let are_named = are_stations(results);
+    let are_named = are_stations(results, choices);
     let are_stations = choices.decides()
         && results.iter().all(|taken| {
             let label = label(taken);

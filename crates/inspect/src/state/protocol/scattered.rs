@@ -146,7 +146,8 @@ impl<'g> Sheet<'g> {
             self.notes.push((line, Class::Shares));
             return Some(());
         }
-        let (label, figures) = (cells[at], Vec::from_iter((at + 1..cells.len()).filter(|at| is_figure(cells[*at]))));
+        let (label, figures) =
+            (cells[at], (at + 1..cells.len()).filter(|at| is_figure(cells[*at])).collect::<Vec<_>>());
         let in_text = labelled_figure(label).filter(|(label, _)| !is_name(label));
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
