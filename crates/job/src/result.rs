@@ -121,7 +121,9 @@ impl ElectionResult {
         // Whoever cannot sign is told before anything is written.
         let keys: Vec<SignWith> = keys.iter().map(|key| SignWith::Key(key)).collect();
         let to_sign = (!keys.is_empty()).then(|| ToSign::made(out, documents));
-        let to_sign = to_sign.transpose()?;
+        let lacks_commission = documents.record().commission.is_none();
+        let to_sign =
+            to_sign.transpose().map_err(|error| counted.refused(Error::from(error).needing_toml(lacks_commission)))?;
         let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
         let signatures = signatures.transpose()?;
         documents.may_write(out)?;
