@@ -1,7 +1,7 @@
 //! Sheets that are laid out for printing. Ash mostly has 52 of 106 ballots, so a lost figure would elect her.
 
 use super::protocols::SIGNED;
-use super::{CLUB, Election, MAJORITY, PRESIDENT};
+use super::{CLUB, Election, LISTS, MAJORITY, PRESIDENT};
 
 const REFERENDUM: [&str; 3] = ["--kind=referendum", "--date=2024-10-06", "--amends-constitution=no"];
 
@@ -200,4 +200,21 @@ fn what_is_voted_for_may_sound_like_a_line_or_a_share() {
             assert!(is_asked || run.said().contains(&format!("{name} is elected")), "{}", run.said());
         }
     }
+}
+
+#[test]
+fn a_list_may_begin_with_the_word_for_a_total() {
+    Election::of(&LISTS, "party,votes\nTotal change,400\nRed,300\nBlue,200\ninvalid,4\n").asks(&[], "Total change");
+}
+
+#[test]
+fn a_first_column_that_holds_all_others_may_be_the_members_of_a_society() {
+    let sheet = "Класс;Детей;Ash;Elm;Oak;Против всех;Недействительных\n7а;73;44;4;6;1;0\n8а;66;34;6;7;2;2\n9а;66;42;4;5;2;1\nИтого;205;120;14;18;5;3\n";
+    Election::of(&MAJORITY, sheet).finds(&[], "if this column counts voters");
+}
+
+#[test]
+fn abstentions_are_no_candidate_in_a_guessed_table() {
+    let sheet = "Подъезд;Ash;Elm;Oak;Воздержались;Итого\n1;20;9;6;1;36\n2;12;11;4;3;30\n3;20;10;8;2;40\n";
+    Election::of(&MAJORITY, sheet).ends_in(&["--reading=1"], "Ash is elected", "Ash 52, Elm 30, Oak 18");
 }

@@ -315,8 +315,10 @@ fn build_tables(
         unused.retain(|column| may_split_figures(&Statement::default(), column));
         let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
-        let documented =
-            statement.iter().flat_map(|statement| statement::hints(statement, &table, &no_votes)).collect();
+        let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
+            .into_iter()
+            .filter(|(at, _)| role_of(&given, *at).is_none())
+            .collect();
         let mut table = apply_roles(table, &given, documented, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         // A column that its role empties, such as one of remarks, keeps its header.

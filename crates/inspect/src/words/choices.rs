@@ -103,7 +103,8 @@ pub(crate) fn is_head_count(label: &str) -> bool {
         || label.to_lowercase().starts_with("number of ")
         || words::begins_total(label);
     let has_votes = label.split(' ').any(|word| words::header(word) == Some(words::Header::Votes));
-    (says_number || headers::read(label) == Some(Says::Ballots))
+    // In English, `Paper ballots` need not count any.
+    (says_number || (!label.is_ascii() && headers::read(label) == Some(Says::Ballots)))
         && !has_votes
         && !words::names_choice(label)
         && role(label).is_none()

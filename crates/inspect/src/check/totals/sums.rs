@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::words::{is_name, is_way, norm};
-use saylau_statement::{Basis, Meaning, Role, says_total};
+use saylau_statement::{Basis, Meaning, Role, documented, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
@@ -51,14 +51,22 @@ pub(super) fn check_candidates(paper: &Paper, request: &Request, ledger: &mut Le
     }
 }
 
-/// Whether a name may be a word for the voters: no place has more ballots, and it is not written like its rivals.
+/// Whether a name may be a word for the voters: no place has more ballots, and it is not written like its rivals, or it
+/// stands where a society's own table would have its members.
 fn may_be_voters(paper: &Paper, name: usize, request: &Request) -> bool {
     let is_full_name =
         |name: &str| name.split([' ', '.']).filter(|part| part.starts_with(char::is_uppercase)).count() > 1;
     let own = paper.names[name];
     let mut rivals = paper.names.iter().filter(|other| **other != own && role(other).is_none()).peekable();
+    let first = &paper.places[0];
+    let is_own_table = request.choices.kind == DraftKind::Custom
+        && first.taken.is_wide()
+        && first.taken.station.iter().all(|at| documented(&first.taken.table.columns[*at].name).is_none());
+    let stands_for_members =
+        is_own_table && name == 0 && first.on_list.is_none() && paper.names.len() > 2 && paper.places.len() > 1;
     let is_unlike = !is_full_name(own)
         && (has(own, "members")
+            || stands_for_members
             || (!paper.law.are_lists && rivals.peek().is_some() && rivals.all(|rival| is_full_name(rival))));
     let holds_the_others = |place: &PlaceResult| {
         let own = sum(place.figures.iter().filter(|one| one.name == name).map(|one| one.votes));

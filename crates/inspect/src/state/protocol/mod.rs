@@ -90,16 +90,17 @@ fn names(labels: &Column) -> impl Iterator<Item = &str> {
     (0..labels.cells.len()).map(|row| labels.name_of(row)).filter(move |name| seen.insert(*name))
 }
 
-/// The labels that count voters or ballots. One that only sounds so is a line where the law has names voted for, or
+/// The labels that count voters or ballots. One that only sounds so is a line where people or answers are voted for, or
 /// where the ballots and the invalid ones would show that its votes are missing.
 fn lines<'l>(statement: &Statement, labels: &'l Column) -> Vec<&'l str> {
     let others = || names(labels).filter(|name| statement.meaning(name) != Some(Meaning::Listed));
     let has_answers = others().any(|name| answer(name) == Some(true));
     let known: Vec<_> =
         others().filter(|name| is_protocol_line(name)).map(|line| header_role(line)?.account()).collect();
-    let has_ballots =
-        others().any(|name| matches!(header_role(name), Some(Role::Account(Account::InBoxes | Account::Valid))));
-    let is_safe = if statement.vote() == Vote::Open {
+    let has_ballots = others().any(|name| {
+        matches!(header_role(name), Some(Role::Account(Account::InBoxes | Account::Issued | Account::Valid)))
+    });
+    let is_safe = if matches!(statement.vote(), Vote::Open | Vote::Lists) {
         has_ballots && known.contains(&Some(Account::Invalid))
     } else {
         !known.is_empty()
