@@ -7,11 +7,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use saylau_ballots::groups::{Grouping, Groups, group};
 use saylau_ballots::{Again, Content, Input, SEEN, Settings};
+use saylau_sheets::coded::CodedFile;
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::{Bytes, ReadFile};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
 
+use crate::inputs::Inputs;
 use crate::load::Options;
 use crate::readers::ballot_source::{SET_ASIDE_LIMIT, cannot_count};
 use crate::readers::unpacked::{self, Unpacked};
@@ -40,16 +42,27 @@ pub enum Digests {
     Unseen,
 }
 
-/// What the drafting of an election passes on to loading: ballots already grouped, and whether digests are needed.
+/// What the drafting of an election passes on to loading, so that no file is read twice.
 #[derive(Clone, Copy)]
-pub(crate) struct DraftHints<'a> {
-    pub grouped: Option<&'a Grouped>,
-    pub digests: Digests,
+pub struct DraftHints<'a> {
+    pub(crate) grouped: Option<&'a Grouped>,
+    pub(crate) coded: &'a [Arc<CodedFile>],
+    pub(crate) digests: Digests,
 }
 
-impl DraftHints<'_> {
+impl<'a> DraftHints<'a> {
     /// No preceding draft: all files are read and all digests computed.
-    pub(crate) const NONE: Self = Self { grouped: None, digests: Digests::Wanted };
+    pub const NONE: Self = Self { grouped: None, coded: &[], digests: Digests::Wanted };
+
+    /// Ballots that are `grouped` and tables that are `coded`. Groups know best which `digests` are needed.
+    pub fn new(grouped: Option<&'a Grouped>, coded: &'a [Arc<CodedFile>], digests: Digests) -> Self {
+        Self { grouped, coded, digests: grouped.map_or(digests, |grouped| grouped.digests) }
+    }
+
+    /// Among several files, only the digests show a copy.
+    pub(crate) fn digests_of(self, inputs: &Inputs) -> Digests {
+        if inputs.usages.len() > 1 { Digests::Wanted } else { self.digests }
+    }
 }
 
 /// Ballot files together with their grouped rows.

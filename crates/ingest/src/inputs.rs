@@ -293,7 +293,12 @@ impl Inputs {
             let Usage { file, source } = self.usages[row.origin.usage];
             if files[file].bytes.is_none() && matches!(scope.settings.sources[source].layout, Layout::Described(_)) {
                 let bytes = folder.read_text(&self.files[file].path, &self.files[file].opening)?;
-                ensure_unchanged(&bytes.path, &files[file].sha256, &bytes.sha256)?;
+                match &files[file] {
+                    ReadFile { sha256, length, .. } if sha256.is_empty() => {
+                        ensure_unchanged(&bytes.path, &length.to_string(), &bytes.length.to_string())
+                    }
+                    ReadFile { sha256, .. } => ensure_unchanged(&bytes.path, sha256, &bytes.sha256),
+                }?;
                 files[file].bytes = Some(bytes);
             }
         }
@@ -331,7 +336,7 @@ impl Inputs {
     }
 }
 
-/// Fails if a file's digest has changed since it was first read.
+/// Fails if a file's digest, or its length where no digest is taken, has changed since it was first read.
 fn ensure_unchanged(path: &str, first: &str, now: &str) -> Result<(), Error> {
     if first == now {
         return Ok(());

@@ -24,7 +24,7 @@ use crate::described::Described;
 use crate::doubts::{
     alike, assumed, cells, checks, completeness, copies, days, expected, impossible, invalid, lines, skipped, uncounted,
 };
-use crate::grouped::{Digests, DraftHints, Grouped};
+use crate::grouped::{Digests, DraftHints};
 use crate::inputs::{Inputs, RowCounts};
 use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
@@ -122,36 +122,26 @@ pub fn load_folder(dir: &InputPath, options: &Options) -> Result<Loaded, Error> 
 /// Loads an election from the text of an unsaved `election.toml` and files anywhere on disk, each paired with the name
 /// that the TOML uses for it.
 pub fn load_files(toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
-    load_unsaved(toml, &Store::default().named(files), DraftHints::NONE, options)
+    DraftHints::NONE.load(toml, &Store::default().named(files), options)
 }
 
 impl Digests {
     /// Like [`load_files`], but may skip computing file digests if they are not wanted.
     pub fn load(self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
-        load_unsaved(toml, files, DraftHints { grouped: None, digests: self }, options)
+        DraftHints::new(None, &[], self).load(toml, files, options)
     }
 }
 
-impl Grouped {
-    /// Like [`load`] for a folder with this `election.toml` and these files, but reuses the grouped ballots instead of
-    /// reading them again.
-    pub fn load(&self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
-        load_unsaved(toml, files, DraftHints { grouped: Some(self), digests: self.digests }, options)
+impl DraftHints<'_> {
+    /// Like [`load_files`], but does not read again what drafting has read.
+    pub fn load(self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
+        with_thread_pool(options, || {
+            let folder = Folder::of_inputs(files);
+            let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
+            let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
+            read(&folder, &toml, self, options)
+        })
     }
-}
-
-fn load_unsaved(
-    toml: &str,
-    files: &[(InputPath, String)],
-    drafted: DraftHints,
-    options: &Options,
-) -> Result<Loaded, Error> {
-    with_thread_pool(options, || {
-        let folder = Folder::of_inputs(files);
-        let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
-        let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
-        read(&folder, &toml, drafted, options)
-    })
 }
 
 /// Loads files using a profile, given as (name, content), which describes a file format rather than an election. Each
@@ -178,7 +168,7 @@ pub fn load_inputs_by_profile(
         let mut read = None;
         if settings.sources.iter().any(|source| matches!(source.contest, ContestOf::Columns(_))) {
             let inputs = Inputs::new(&folder, &file, &settings, options)?;
-            let described = described::read(&folder, &file, &settings, &inputs, options)?;
+            let described = described::read(&folder, &file, &settings, &inputs, DraftHints::NONE, options)?;
             settings = file.profile_settings(&names, &described.contests())?;
             read = Some(described).filter(|_| settings.sources.iter().all(described::is_read_without_contests));
         }
@@ -224,7 +214,7 @@ fn run_pipeline(
     let inputs = Inputs::new(folder, file, &settings, options)?;
     let described = match read {
         Some(read) => read,
-        None => described::read(folder, file, &settings, &inputs, options)?,
+        None => described::read(folder, file, &settings, &inputs, drafted, options)?,
     };
     described::fill_in_options(&mut settings, file, &inputs, &described)?;
     let mut scope = Scope::new(&settings, file, registered.as_ref());

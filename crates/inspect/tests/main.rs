@@ -12,6 +12,7 @@ mod folder;
 mod formats;
 mod hostile;
 mod lists;
+mod long_tables;
 mod odd_ballots;
 mod passes;
 mod profiles;

@@ -3,7 +3,6 @@
 mod groups;
 mod written;
 
-use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 
 pub use self::groups::Groups;
@@ -11,7 +10,7 @@ use self::written::{NumberFormat, holds_year, is_time, parse_number};
 
 use crate::tolerance::{BULK, HALF, NEARLY_ALL, NEGLIGIBLE, Ratio, THIRD, THREE_QUARTERS, percent, ratio};
 use crate::words::{self, Account, Header, Word};
-use crate::{ROWS, index, parties};
+use crate::{index, parties};
 
 /// A cell parsed as a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -470,7 +469,7 @@ impl Column {
 
     /// The sum of the column over all rows.
     pub fn whole(&self) -> u128 {
-        (0..self.cells.len()).into_par_iter().with_min_len(ROWS).map(|row| u128::from(self.number(row))).sum()
+        (0..self.cells.len()).map(|row| u128::from(self.number(row))).sum()
     }
 
     /// Whether the numbers look like identifiers, by their pattern or by a header word such as `code`. This is a

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 
 use rayon::prelude::*;
 use rustc_hash::FxHashMap;
-use saylau_sheets::blocks::Blocks;
+use saylau_sheets::coded::{BLOCK_BYTES, CodedRows, Dictionary};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use saylau_sheets::sheet::one_line;
 use unicode_normalization::UnicodeNormalization;
@@ -15,12 +15,6 @@ use crate::index;
 /// The delimiters that are detected, in order of preference.
 const DELIMITERS: [u8; 4] = *b",;\t|";
 
-/// The size in bytes of a block of input.
-const BLOCK_BYTES: usize = 1 << 20;
-/// The number of blocks parsed in parallel.
-const PARALLEL_BLOCKS: usize = 4;
-/// The most columns accepted; a wider file is not a table of results.
-const MAX_COLUMNS: usize = 20_000;
 /// The number of rows sampled to detect the delimiter.
 const ROWS_TRIED: u128 = 1000;
 
@@ -64,129 +58,63 @@ pub enum Aside {
     Again,
 }
 
-/// Maps cell texts to their dictionary codes.
-#[derive(Default)]
-struct Dictionary {
-    long: FxHashMap<Box<[u8]>, u32>,
-    /// The codes of short texts, such as most numbers, keyed by their bytes packed into an integer.
-    short: FxHashMap<u64, u32>,
-}
-
-/// Texts shorter than this many bytes are packed into a `u64`.
-const PACKED_BYTES: usize = 8;
-
-impl Dictionary {
-    /// Packs a short text and its length into a unique integer, reading both ends with possibly overlapping loads.
-    fn number(text: &[u8]) -> u64 {
-        let length = text.len();
-        let bytes = match (text.first_chunk().zip(text.last_chunk()), text) {
-            (Some((first, last)), _) => {
-                u64::from(u32::from_le_bytes(*first)) | u64::from(u32::from_le_bytes(*last)) << (8 * (length - 4))
-            }
-            (None, []) => 0,
-            (None, _) => u32::from_le_bytes([text[0], text[length / 2], text[length - 1], 0]).into(),
-        };
-        bytes << 8 | length as u64
-    }
-
-    #[inline]
-    fn get(&self, text: &[u8]) -> Option<u32> {
-        if text.len() < PACKED_BYTES { self.short.get(&Self::number(text)) } else { self.long.get(text) }.copied()
-    }
-
-    fn insert(&mut self, text: &[u8], code: u32) {
-        if text.len() < PACKED_BYTES {
-            self.short.insert(Self::number(text), code)
-        } else {
-            self.long.insert(text.into(), code)
-        };
-    }
-}
-
 /// A dictionary-encoded column under construction: each distinct text once, and a code for each row.
 #[derive(Default)]
 pub(crate) struct ColumnBuilder {
-    codes: Dictionary,
+    written: Dictionary,
+    /// For each cell as it is written, the code of its clean text.
+    codes: Vec<Option<u32>>,
     pub(crate) texts: Vec<Box<str>>,
     pub(crate) cells: Vec<u32>,
-    /// A cache for long texts: the last code and, in `next`, the code that last followed each code.
-    last: u32,
-    next: Vec<u32>,
     /// The cells that [`clean`] changed, as they are written and as they are read.
     tidied: Vec<(String, String)>,
 }
 
 impl ColumnBuilder {
-    #[inline]
+    /// A column of `coded` rows, whose blocks begin at the rows `firsts`.
+    fn of_coded(coded: &CodedRows, column: usize, firsts: &[usize]) -> Self {
+        let mut store = Self { written: coded.dictionaries()[column].clone(), ..Self::default() };
+        let clean: Vec<u32> = (0..index(store.written.count())).map(|written| store.code_of(written)).collect();
+        for (block, &first) in coded.blocks().iter().zip(firsts) {
+            let written = block.codes(column);
+            if !written.is_empty() {
+                store.cells.resize(first, 0);
+                store.cells.extend(written.into_iter().map(|written| clean[written as usize]));
+            }
+        }
+        store
+    }
+
     pub(crate) fn push(&mut self, row: usize, cell: &[u8]) {
-        if cell.is_empty() {
-            return;
-        }
-        if self.cells.len() != row {
+        if !cell.is_empty() {
+            let written = self.written.code(cell);
+            let code = self.code_of(written);
             self.cells.resize(row, 0);
-        }
-        if cell.len() < PACKED_BYTES {
-            let code = self.code_of(cell);
-            return self.cells.push(code);
-        }
-        let is = |code: &u32| self.texts.get(*code as usize).is_some_and(|text| text.as_bytes() == cell);
-        let next = self.next.get(self.last as usize).copied().unwrap_or(0);
-        if is(&next) {
-            self.last = next;
-        } else if !is(&self.last) {
-            let code = self.code_of(cell);
-            self.next.resize(self.texts.len(), 0);
-            self.next[self.last as usize] = code;
-            self.last = code;
-        }
-        self.cells.push(self.last);
-    }
-
-    /// Appends the cells of another store, starting at `row` and translating their codes.
-    fn append(&mut self, row: usize, other: &Self) {
-        let codes: Vec<u32> = other.texts.iter().map(|text| self.code_of(text.as_bytes())).collect();
-        self.tidied.extend_from_slice(&other.tidied);
-        self.cells.resize(row, 0);
-        self.cells.extend(other.cells.iter().map(|cell| codes.get(*cell as usize).copied().unwrap_or(0)));
-    }
-
-    #[inline]
-    fn code_of(&mut self, cell: &[u8]) -> u32 {
-        self.codes.get(cell).unwrap_or_else(|| self.add(cell))
-    }
-
-    /// Copies the previous row's cell into `row`.
-    fn repeat(&mut self, row: usize) {
-        if let Some(above) = self.cells.last().copied().filter(|_| self.cells.len() == row) {
-            self.cells.push(above);
+            self.cells.push(code);
         }
     }
 
-    /// Slow path for unseen bytes: cleans the text and returns its code, adding it to the dictionary if it is new.
-    #[cold]
-    fn add(&mut self, cell: &[u8]) -> u32 {
+    /// The code of a `written` cell's clean text, which is added if it is new.
+    fn code_of(&mut self, written: u32) -> u32 {
+        if let Some(code) = self.codes.get(written as usize).copied().flatten().or((written == 0).then_some(0)) {
+            return code;
+        }
         if self.texts.is_empty() {
-            self.texts.push("".into());
+            (self.texts, self.codes) = (vec!["".into()], vec![Some(0)]);
         }
+        let cell = self.written.cell(written);
         let text = String::from_utf8_lossy(cell);
-        let clean = clean(&text);
-        if clean != text.trim_ascii() {
+        let clean: Box<str> = clean(&text).into();
+        if *clean != *text.trim_ascii() {
             self.tidied.push((one_line(text.trim_ascii()).into_owned(), clean.to_string()));
         }
-        let known = match &clean {
-            _ if clean.is_empty() => Some(0),
-            Cow::Owned(clean) if clean.as_bytes() != cell => self.codes.get(clean.as_bytes()),
-            _ => None,
-        };
-        let code = known.unwrap_or_else(|| {
-            self.texts.push(clean.as_ref().into());
-            let code = index(self.texts.len() - 1);
-            if clean.as_bytes() != cell {
-                self.codes.insert(clean.as_bytes(), code);
-            }
-            code
+        let usual = if clean.as_bytes() == cell { written } else { self.written.code(clean.as_bytes()) };
+        self.codes.resize(self.written.count(), None);
+        let code = *self.codes[usual as usize].get_or_insert_with(|| {
+            self.texts.push(clean);
+            index(self.texts.len() - 1)
         });
-        self.codes.insert(cell, code);
+        self.codes[written as usize] = Some(code);
         code
     }
 
@@ -265,9 +193,14 @@ impl Grid {
         Self::read(text, None).unwrap_or_default()
     }
 
-    /// Parses a stream of delimited text, detecting the `delimiter` unless it is given. Reading, parsing and appending
-    /// blocks run in parallel.
-    pub fn read(mut text: impl Read + Send, delimiter: Option<u8>) -> io::Result<Self> {
+    /// Parses a stream of delimited text, detecting the `delimiter` unless it is given.
+    pub fn read(text: impl Read + Send, delimiter: Option<u8>) -> io::Result<Self> {
+        Self::read_coded(text, delimiter).map(|(grid, _)| grid)
+    }
+
+    /// The same, with the cells as they are written.
+    #[doc(hidden)]
+    pub fn read_coded(mut text: impl Read + Send, delimiter: Option<u8>) -> io::Result<(Self, CodedRows)> {
         let mut head = Vec::new();
         let cut = (&mut text).take(BLOCK_BYTES as u64).read_to_end(&mut head)? == BLOCK_BYTES;
         let head = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&head);
@@ -278,32 +211,19 @@ impl Grid {
             block = without_quotes(&block);
         }
         let delimiter = delimiter.unwrap_or_else(|| self::delimiter(&block));
-        let mut blocks = Blocks::new(head.chain(text), delimiter);
-        let mut fill = |round: &mut [Vec<u8>]| round.iter_mut().try_for_each(|block| blocks.read(block, BLOCK_BYTES));
-        let (mut round, mut next) = (vec![Vec::new(); PARALLEL_BLOCKS], vec![Vec::new(); PARALLEL_BLOCKS]);
-        fill(&mut round)?;
-        mend_line_ends(&mut round[0]);
-        let part = |block: &Vec<u8>| {
-            if quoted {
-                Self::parse_block(&without_quotes(block), delimiter)
-            } else {
-                Self::parse_block(block, delimiter)
-            }
-        };
-        let (mut grid, mut lines, mut parts) = (Self::default(), 0, Vec::new());
-        while !(round[0].is_empty() && parts.is_empty()) {
-            let add = || {
-                for (part, more) in parts {
-                    grid.append(part, lines);
-                    lines += more;
-                }
-            };
-            let take_apart = || round.par_iter().filter(|block| !block.is_empty()).map(part).collect::<io::Result<_>>();
-            let (read, (taken, ())) = rayon::join(|| fill(&mut next), || rayon::join(take_apart, add));
-            parts = read.and(taken)?;
-            std::mem::swap(&mut round, &mut next);
+        let coded = CodedRows::read(head.chain(text), delimiter, |block| {
+            if quoted { without_quotes(block).into() } else { block.into() }
+        })?;
+        let mut grid = Self { is_unwrapped: quoted, swallowing: coded.swallowing_line(), ..Self::default() };
+        let mut firsts = Vec::new();
+        for block in coded.blocks() {
+            firsts.push(grid.rows());
+            block.rows().for_each(|(place, width)| grid.add_row(place.line, width));
         }
-        Ok(Self { is_unwrapped: quoted, lacks_line_end: grid.last_line() > lines, ..grid })
+        let columns = (0..coded.dictionaries().len()).into_par_iter();
+        grid.stores = columns.map(|column| ColumnBuilder::of_coded(&coded, column, &firsts)).collect();
+        grid.lacks_line_end = grid.last_line() > coded.line_ends();
+        Ok((grid, coded))
     }
 
     /// Whether the last row has no line end, as in a file that is cut short.
@@ -336,39 +256,6 @@ impl Grid {
         (0..self.rows()).map(|row| (self.line(row), self.row(row, self.stores.len())))
     }
 
-    /// Parses one block into a grid, and also returns the number of line ends in it.
-    fn parse_block(block: &[u8], delimiter: u8) -> io::Result<(Self, u64)> {
-        let (mut grid, mut records, mut record) =
-            (Self::default(), Records::new(block, delimiter, 1), Record::default());
-        while let Some(place) = records.next(&mut record) {
-            if record.len() > MAX_COLUMNS {
-                return Err(io::ErrorKind::FileTooLarge.into());
-            }
-            if records.line() > place.line
-                && (record.len() > 1 || record.is_open())
-                && record.swallows_rows(&block[place.start..place.end], delimiter)
-            {
-                grid.swallowing.get_or_insert(place.line);
-            }
-            grid.push(place.line, &record);
-        }
-        Ok((grid, records.line() - 1))
-    }
-
-    /// Appends the rows of another grid, offsetting their line numbers by `lines`.
-    fn append(&mut self, other: Self, lines: u64) {
-        if lines == 0 && self.rows() == 0 {
-            *self = other;
-            return;
-        }
-        let rows = self.rows();
-        self.widths.extend(other.widths);
-        self.swallowing = self.swallowing.or(other.swallowing.map(|line| line + lines));
-        self.stores.resize_with(self.stores.len().max(other.stores.len()), ColumnBuilder::default);
-        self.stores.iter_mut().zip(other.stores).for_each(|(store, other)| store.append(rows, &other));
-        other.jumps.into_iter().for_each(|(row, line)| self.record_line(rows + row, line + lines));
-    }
-
     /// The number of empty lines, computed as the lines that start no row.
     pub(crate) fn blank(&self) -> u64 {
         self.last_line().max(1).saturating_sub(self.rows() as u64)
@@ -379,11 +266,13 @@ impl Grid {
         self.rows().checked_sub(1).map_or(0, |row| self.line(row))
     }
 
-    /// Records the line number of a new row.
-    fn record_line(&mut self, row: usize, line: u64) {
+    /// Records the line number of a new row, and how many cells it has.
+    fn add_row(&mut self, line: u64, width: usize) {
+        let row = self.rows();
         if self.jumps.last().is_none_or(|(first, at)| at + (row - first) as u64 != line) {
             self.jumps.push((row, line));
         }
+        self.widths.push(u16::try_from(width).unwrap_or(u16::MAX));
     }
 
     /// Appends a row with its line number.
@@ -392,11 +281,8 @@ impl Grid {
         if self.stores.len() < cells.len() {
             self.stores.resize_with(cells.len(), ColumnBuilder::default);
         }
-        for (at, (store, cell)) in self.stores.iter_mut().zip(cells.iter()).enumerate() {
-            if at < cells.repeated() { store.repeat(row) } else { store.push(row, cell) }
-        }
-        self.record_line(row, line);
-        self.widths.push(u16::try_from(cells.len()).unwrap_or(u16::MAX));
+        self.stores.iter_mut().zip(cells.iter()).for_each(|(store, cell)| store.push(row, cell));
+        self.add_row(line, cells.len());
     }
 
     pub(crate) fn rows(&self) -> usize {
@@ -498,14 +384,5 @@ mod tests {
         for line in 0..line + 2 {
             assert_eq!(grid.row_in(line), lines.partition_point(|other| *other < line));
         }
-    }
-
-    #[test]
-    fn short_texts_have_numbers_of_their_own() {
-        let texts = (0..PACKED_BYTES).flat_map(|length| {
-            (0..1_u8 << length).map(move |ones| (0..length).map(|at| (ones >> at & 1) * 0xff).collect::<Vec<u8>>())
-        });
-        let numbers: std::collections::BTreeSet<u64> = texts.map(|text| Dictionary::number(&text)).collect();
-        assert_eq!(numbers.len(), (1 << PACKED_BYTES) - 1);
     }
 }

@@ -8,7 +8,8 @@ pub fn fold(name: &str) -> String {
     let capitals = name.to_uppercase();
     let mut letters = capitals.chars().peekable();
     while let Some(letter) = letters.next() {
-        if !letter.is_alphanumeric() {
+        // Unicode's tables are slow to search, and most letters here are Cyrillic.
+        if !(matches!(letter, 'А'..='Я') || letter.is_alphanumeric()) {
             gap = true;
             continue;
         }

@@ -19,6 +19,8 @@
 pub mod alike;
 pub mod blocks;
 pub mod cells;
+#[doc(hidden)]
+pub mod coded;
 pub mod column_name;
 #[doc(hidden)]
 pub mod early_copy;

@@ -50,6 +50,7 @@ impl Record {
     }
 
     /// Adds a cell.
+    #[inline]
     pub fn push(&mut self, cell: &[u8]) {
         // No text has this byte, so a span shows where its cells end.
         self.text.push(0xff);
@@ -89,7 +90,7 @@ impl Record {
         self.is_as_written = false;
     }
 
-    fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.text.clear();
         self.cells.clear();
         (self.repeated, self.is_as_written, self.is_open) = (0, false, false);

@@ -379,28 +379,44 @@ impl<'a> Sheet<'a> {
             if self.goes_on && malformed == Some(Malformed::QuoteUnclosed) && self.records.unread() == 0 {
                 return Ok(None);
             }
-            if self.of_stations && !self.record.is_open() && self.record.iter().all(|cell| cell.trim_ascii().is_empty())
-            {
-                self.record.forget();
-                continue;
+            if self.admits(place, malformed) {
+                return Ok(Some(self.row(place, malformed)));
             }
-            if !self.skip.is_empty() && malformed != Some(Malformed::QuoteUnclosed) {
-                let row = self.row(place, malformed);
-                // A note below the data is often shorter than a row of them.
-                if self.skip.iter().any(|(column, fits)| fits.fits(row.cell(*column))) {
-                    self.skipped.rows += 1;
-                    if self.skipped.first.len() < LISTED {
-                        self.skipped.first.push(place.line);
-                        self.passed_over.push((place, self.record.clone()));
-                    }
-                    self.record.forget();
-                    continue;
-                }
-            }
-            self.width.get_or_insert(self.record.len());
-            self.carry_merged();
-            return Ok(Some(self.row(place, malformed)));
         }
+    }
+
+    /// Takes `cells` of UTF-8 text for the next row; `None` if it is passed over.
+    #[doc(hidden)]
+    pub fn next_row_of<'c>(&mut self, cells: impl Iterator<Item = &'c [u8]>, place: RowPlace) -> Option<Row<'_>> {
+        self.record.clear();
+        cells.for_each(|cell| self.record.push(cell));
+        let malformed = self.malformed(RowPlace::default());
+        self.admits(place, malformed).then(|| self.row(place, malformed))
+    }
+
+    /// Whether the record that was just read is a row to give out.
+    #[inline]
+    fn admits(&mut self, place: RowPlace, malformed: Option<Malformed>) -> bool {
+        if self.of_stations && !self.record.is_open() && self.record.iter().all(|cell| cell.trim_ascii().is_empty()) {
+            self.record.forget();
+            return false;
+        }
+        if !self.skip.is_empty() && malformed != Some(Malformed::QuoteUnclosed) {
+            let row = self.row(place, malformed);
+            // A note below the data is often shorter than a row of them.
+            if self.skip.iter().any(|(column, fits)| fits.fits(row.cell(*column))) {
+                self.skipped.rows += 1;
+                if self.skipped.first.len() < LISTED {
+                    self.skipped.first.push(place.line);
+                    self.passed_over.push((place, self.record.clone()));
+                }
+                self.record.forget();
+                return false;
+            }
+        }
+        self.width.get_or_insert(self.record.len());
+        self.carry_merged();
+        true
     }
 
     /// Keeps the values of merged cells for the rows below.

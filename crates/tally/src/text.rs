@@ -84,6 +84,11 @@ pub fn is_control(c: char) -> bool {
     c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
+/// Whether a text has such a character. Most lack the bytes with which one begins, and need not be decoded.
+fn has_control(text: &str) -> bool {
+    text.bytes().any(|byte| matches!(byte, ..b' ' | 0x7f | 0xc2 | 0xe2)) && text.contains(is_control)
+}
+
 /// A text from somebody else as it may be printed: each [control character](is_control) by its number.
 pub fn visible(text: &str) -> Cow<'_, str> {
     if !text.contains(is_control) {
@@ -125,7 +130,7 @@ impl Id {
         let text = text.into();
         if text.is_empty() {
             Err(IdError::Empty)
-        } else if text.chars().any(is_control) {
+        } else if has_control(&text) {
             Err(IdError::Control)
         } else {
             Ok(Self(text))

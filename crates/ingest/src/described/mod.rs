@@ -5,10 +5,12 @@
 //! builds ballot papers from the options found, and `stations` groups the rows by station for `protocol`.
 
 mod columns;
+mod file;
 mod fits;
 mod found;
 mod interner;
 mod known;
+mod known_codes;
 mod papers;
 mod protocol;
 mod rows;
@@ -30,6 +32,7 @@ pub(crate) use self::rows::Extract;
 pub(crate) use self::stations::readings;
 pub(crate) use self::totals::WrongTotal;
 
+use crate::grouped::DraftHints;
 use crate::inputs::Inputs;
 use crate::load::Options;
 
@@ -64,14 +67,16 @@ pub(crate) fn read(
     file: &ElectionFile,
     settings: &Settings,
     inputs: &Inputs,
+    drafted: DraftHints,
     options: &Options,
 ) -> Result<Described, Error> {
     let mut described = Described::default();
+    let drafted = DraftHints { digests: drafted.digests_of(inputs), ..drafted };
     for (usage, used) in inputs.usages.iter().enumerate() {
         let source = &settings.sources[used.source];
         let Layout::Described(description) = &source.layout else { continue };
         let given = rows::Context { file, settings, source, description };
-        let extract = rows::read(&given, usage, folder, &inputs.files[used.file], &mut described.texts)?;
+        let extract = file::read(&given, usage, folder, &inputs.files[used.file], drafted, &mut described.texts)?;
         if let Some(progress) = options.progress {
             progress(extract.file.length);
         }

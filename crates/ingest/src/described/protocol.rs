@@ -144,8 +144,10 @@ impl<'a> ProtocolBuilder<'a> {
             self.rows.push(origin);
             return Ok(());
         }
-        let lines = figures.iter().map(|figure| self.line(using, located, figure.choice));
-        let lines = lines.collect::<Result<Vec<_>, _>>()?;
+        let mut lines = Vec::with_capacity(figures.len());
+        for figure in figures {
+            lines.push(self.line(using, located, figure.choice)?);
+        }
         for (at, (figure, line)) in figures.iter().zip(lines).enumerate() {
             if let Err(first) = self.enter(line, figure) {
                 // The row's earlier figures are already entered, and there is no telling which row is right.

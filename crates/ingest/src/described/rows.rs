@@ -1,14 +1,14 @@
 //! Extracts the figures from each row of a described table.
 
+use std::ops::RangeInclusive;
+
 use saylau_definition::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
-use saylau_sheets::blocks::Blocks;
+use saylau_sheets::coded::CodedRows;
 use saylau_sheets::error::Error;
-use saylau_sheets::folder::{Bytes, Folder, ReadFile};
-use saylau_sheets::opening::{Digest, Opened, explain};
+use saylau_sheets::folder::{Bytes, ReadFile};
 use saylau_sheets::reason::Reason;
-use saylau_sheets::records::mend_line_ends;
 use saylau_sheets::reshaped::Reshaped;
-use saylau_sheets::sheet::{BYTE_ORDER_MARK, Malformed, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
+use saylau_sheets::sheet::{Malformed, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
@@ -18,9 +18,9 @@ use super::columns::{ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumn
 use super::found::{Figure, PackedRows, PlaceKey};
 use super::interner::Interner;
 use super::known::RowCache;
+use super::known_codes::{CodeCache, CodedRow};
 use super::select::match_wildcard;
 use super::shape;
-use crate::inputs::InputFile;
 use crate::readers::source_rows::{CellPlace, malformed, not_a_number};
 use crate::readers::unused::{UnusedColumns, UnusedTracker};
 
@@ -59,83 +59,23 @@ pub(crate) struct Extract {
 /// How many line numbers of skipped rows are listed in the finding.
 const MAX_LISTED_LINES: usize = 10;
 
-/// A file larger than this many bytes is streamed in blocks instead of being kept in memory.
-const STREAMING_THRESHOLD: usize = 2 << 20;
-
-/// The block size for streaming, small enough to still be in the CPU cache when its rows are parsed.
-const BLOCK_BYTES: usize = 512 << 10;
-
-/// Extracts the figures from a described file, streaming it if it is large.
-pub(super) fn read(
-    given: &Context,
-    usage: usize,
-    folder: &Folder,
-    input: &InputFile,
-    texts: &mut Interner,
-) -> Result<Extract, Error> {
-    let Description { each, tables, turned, .. } = given.description;
-    if each.is_none()
-        && tables.is_none()
-        && !turned
-        && let Some(opened) = folder.stream_text(&input.path, &input.opening, STREAMING_THRESHOLD as u64)
-        && let Some(extract) = read_in_blocks(given, usage, &input.path, opened, texts)?
-    {
-        return Ok(extract);
-    }
-    let mut bytes = folder.read_text(&input.path, &input.opening)?;
-    mend_line_ends(&mut bytes.content);
-    let reshaped = shape::reshaped(&bytes, given.source, given.description)?;
-    let (mut table, mut sheet) = TableReader::open(given, &bytes, reshaped.as_ref(), texts)?;
-    table.read(&mut sheet, 0)?;
-    let file =
-        ReadFile { sha256: bytes.sha256.clone(), length: bytes.length, read_as: bytes.read_as.clone(), bytes: None };
-    let mut extract = table.extract(&sheet, usage, file);
-    extract.file.bytes = Some(bytes);
-    Ok(extract)
-}
-
-/// Streams a large file block by block; `None` if its header or encoding cannot be determined from the first block, so
-/// that the caller must read it whole.
-fn read_in_blocks(
-    given: &Context,
-    usage: usize,
-    path: &str,
-    opened: Opened,
-    texts: &mut Interner,
-) -> Result<Option<Extract>, Error> {
-    let Opened { text, read_as, stamp } = opened;
-    let mut blocks = Blocks::new(text, given.source.opening.delimiter);
-    let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK_BYTES).map_err(|error| explain(path, error));
-    let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
-    fill(&mut first.content)?;
-    let Ok((mut table, mut sheet)) = TableReader::open(given, &first, None, texts) else { return Ok(None) };
-    if sheet.lines() as u64 <= given.description.header.last
-        || (first.content.is_ascii() && read_as.as_ref().is_some_and(|read_as| read_as.encoding.is_some()))
-    {
-        return Ok(None);
-    }
-    table.read(&mut sheet, 0)?;
-    let mut before = first.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&first.content).len();
-    let (mut block, mut next) = (Vec::new(), Vec::new());
-    fill(&mut block)?;
-    while !block.is_empty() && sheet.is_utf8() {
-        let (taken, filled) = rayon::join(|| sheet.go_on(&block, |rows| table.read(rows, before)), || fill(&mut next));
-        taken.and(filled)?;
-        before += block.len();
-        std::mem::swap(&mut block, &mut next);
-    }
-    let whole = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
-    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.extract(&sheet, usage, whole(digest))))
-}
-
 /// Maps a row of a reshaped table back to its location in the original file.
 fn place_in_file(reshaped: Option<&Reshaped>, at: RowPlace) -> RowPlace {
     let Some(reshaped) = reshaped else { return at };
     usize::try_from(at.line - 1).ok().and_then(|line| reshaped.places.get(line)).copied().unwrap_or_default()
 }
 
+/// What became of a row.
+enum Taken {
+    Counted(PlaceKey),
+    /// It is to be set aside, and its station with it if it has a place.
+    Refused(Option<PlaceKey>, Reason),
+    /// It is a total, is skipped, or belongs to another source.
+    Passed,
+}
+
 /// Reads the rows of one described table and accumulates their figures.
-struct TableReader<'a> {
+pub(super) struct TableReader<'a> {
     given: &'a Context<'a>,
     columns: DescribedColumns,
     mapping: Mapping,
@@ -148,10 +88,15 @@ struct TableReader<'a> {
     refused: Vec<RejectedRow>,
     skipped: Skipped,
     selected: Option<Vec<bool>>,
+    /// The place and the figures of the last row that had any.
+    above: PlaceKey,
+    figures: Vec<Figure>,
+    /// Room for a name of several cells.
+    name: String,
 }
 
 impl<'a> TableReader<'a> {
-    fn open(
+    pub fn open(
         given: &'a Context<'a>,
         bytes: &'a Bytes,
         reshaped: Option<&'a Reshaped>,
@@ -170,6 +115,9 @@ impl<'a> TableReader<'a> {
             totals: PackedRows::default(),
             refused: Vec::new(),
             skipped: Skipped::default(),
+            above: PlaceKey::default(),
+            figures: Vec::new(),
+            name: String::new(),
             given,
             columns,
             mapping,
@@ -180,116 +128,162 @@ impl<'a> TableReader<'a> {
     }
 
     /// Reads every row of `sheet`, which starts at byte offset `before` in its file.
-    fn read(&mut self, sheet: &mut Sheet, before: usize) -> Result<(), Error> {
-        let Context { settings, source, description, .. } = *self.given;
-        let (columns, texts) = (&self.columns, &mut *self.texts);
-        let in_file = |at: RowPlace| {
-            place_in_file(self.reshaped, RowPlace { start: before + at.start, end: before + at.end, ..at })
-        };
-        let (mut figures, last_of_place) = (Vec::new(), columns.place.last());
-        let mut first = description.header.last + 1;
-        if before == 0 && description.header.last == 1 && sheet.shares_first_line() {
+    pub fn read(&mut self, sheet: &mut Sheet, before: usize) -> Result<(), Error> {
+        let (reshaped, last_of_place) = (self.reshaped, self.columns.place.last());
+        let in_file =
+            |at: RowPlace| place_in_file(reshaped, RowPlace { start: before + at.start, end: before + at.end, ..at });
+        let mut header = self.given.description.header.last;
+        if before == 0 && header == 1 && sheet.shares_first_line() {
             sheet.next_row()?;
-            first = 1;
+            header = 0;
         }
-        let lines = description.lines.map_or(first..=u64::MAX, |lines| lines.first..=lines.last);
-        let (mut name, mut above, mut place_is_known) = (String::new(), PlaceKey::default(), false);
-
+        let (lines, mut place_is_known) = (self.lines(header), false);
         while let Some(mut row) = sheet.next_row()? {
-            if row.malformed.is_some() && source.is_revised() && has_used_cells(&row, columns.width) {
-                row.malformed = None;
-            }
             // In a sorted table most rows have the same place as the row above.
-            let is_of_place_above = std::mem::take(&mut place_is_known) && row.repeats(last_of_place);
-            if !lines.contains(&row.place.line) {
-                continue;
-            }
-            let any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, &row));
-            let is_dropped = any(&columns.drop);
-            let is_total = !is_dropped && any(&columns.total);
-            if is_dropped || (is_total && row.malformed.is_some() && !source.is_revised()) {
-                skip(&mut self.skipped, in_file(row.place));
-                continue;
-            }
-            // A total need not sum the last columns. If a cell is lost before them, its figures will not add up.
-            if is_total && matches!(row.malformed, Some(Malformed::Length { cells, expected }) if cells < expected) {
-                row.malformed = None;
-            }
-            let place = if is_of_place_above { above } else { columns.place(&row, above, texts, &mut name) };
-            (above, place_is_known) = (place, true);
-            let known = !source.leaves_out_others
-                || matches!(source.contest, ContestOf::Source(_))
-                || contest_named(settings, texts.text(place.contest)).is_some();
-            let own = columns.keep.iter().all(|rule| matches_rule(rule, &row)) && known;
-            if !is_total && let Some(selected) = &mut self.selected {
-                selected.push(own || row.malformed.is_some());
-            }
-            if !own && row.malformed.is_none() {
-                if is_total {
-                    skip(&mut self.skipped, in_file(row.place));
-                }
-                continue;
-            }
-            let taken = match malformed(&row) {
-                Some(reason) => Err((None, reason)),
-                // A total row needs no station.
-                None if place.station == 0 && !is_total => {
-                    Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
-                }
-                None => {
-                    let taken = columns.figures(&row, is_total && source.is_revised(), texts, &mut name, &mut figures);
-                    taken.map_err(|reason| ((!is_total).then_some(place), reason))
-                }
-            };
-            if !is_total {
-                self.unused.observe(&row);
-            }
+            let place = (std::mem::take(&mut place_is_known) && row.repeats(last_of_place)).then_some(self.above);
             let at = row.place;
-            match taken {
-                Ok(()) if is_total => {
-                    skip(&mut self.skipped, in_file(at));
-                    self.totals.push(in_file(at), place, &figures);
-                }
-                Ok(()) => {
-                    self.found.push(in_file(at), place, &figures);
-                    if columns.groups.is_empty() {
-                        assess_unused(self.given, texts, &mut self.unused, &row, place, &figures);
-                    } else if let (Some(known), [figure]) = (&mut self.known, &mut figures[..]) {
+            if !lines.contains(&at.line) {
+                continue;
+            }
+            match self.take(&mut row, in_file(at), place) {
+                Taken::Counted(place) => {
+                    place_is_known = true;
+                    if let (Some(known), [figure]) = (&mut self.known, &mut self.figures[..]) {
                         known.follow(sheet, at, figure, &mut self.unused, |at, figure| {
                             self.found.push(in_file(at), place, &[figure]);
-                            if let Some(selected) = &mut self.selected {
-                                selected.push(true);
-                            }
+                            select(&mut self.selected, true);
                         });
                     }
                 }
-                Err(_) if is_total && !source.is_revised() => skip(&mut self.skipped, in_file(at)),
-                Err((place, reason)) => {
-                    if is_total && let Some(selected) = &mut self.selected {
-                        selected.push(true);
-                    }
+                Taken::Refused(place, reason) => {
                     let mut cell = CellPlace::new(sheet, at, reason.column);
-                    if self.reshaped.is_some() {
+                    if reshaped.is_some() {
                         (cell.place.line, cell.place.column) = (in_file(at).line, None);
                     }
                     self.refused.push(RejectedRow { at: in_file(at), cell, place, reason, text: sheet.text(at) });
                 }
+                Taken::Passed => {}
             }
         }
         Ok(())
     }
 
-    fn extract(self, sheet: &Sheet, usage: usize, file: ReadFile) -> Extract {
+    /// Reads the rows of a coded `table` from the byte offset `before` on. Gives up with `false` at a row that is to be set aside.
+    pub fn read_coded(&mut self, sheet: &mut Sheet, table: &CodedRows, before: usize) -> bool {
+        let (description, dictionaries) = (self.given.description, table.dictionaries());
+        let (lines, usual_width) = (self.lines(description.header.last), sheet.width());
+        let mut known = CodeCache::new(&self.columns, dictionaries).filter(|_| description.merged.is_empty());
+        for block in table.blocks() {
+            let columns: Vec<Vec<u32>> = (0..dictionaries.len()).map(|column| block.codes(column)).collect();
+            for (row, (at, width)) in block.rows().enumerate().skip_while(|(_, (at, _))| at.start < before) {
+                let (codes, is_data) = (CodedRow { columns: &columns, row }, lines.contains(&at.line));
+                let known = known.as_mut().filter(|_| is_data && Some(width) == usual_width);
+                if let Some((place, figure)) = known.as_ref().and_then(|known| known.recall(codes, &mut self.unused)) {
+                    self.found.push(at, place, &[figure]);
+                    select(&mut self.selected, true);
+                    continue;
+                }
+                let cells = (0..width).map(|column| dictionaries[column].cell(codes.code(column)));
+                let Some(mut row) = sheet.next_row_of(cells, at).filter(|_| is_data) else { continue };
+                match (self.take(&mut row, at, None), known, &self.figures[..]) {
+                    (Taken::Refused(..), ..) => return false,
+                    (Taken::Counted(place), Some(known), [figure]) => known.learn(codes, &row, place, *figure),
+                    _ => {}
+                }
+            }
+        }
+        true
+    }
+
+    /// The lines of the data, below a header that ends in the line `header`.
+    fn lines(&self, header: u64) -> RangeInclusive<u64> {
+        self.given.description.lines.map_or(header + 1..=u64::MAX, |lines| lines.first..=lines.last)
+    }
+
+    /// Takes the figures of a row that stands `at` a line of the file, and whose `place` may be known.
+    fn take(&mut self, row: &mut Row, at: RowPlace, place: Option<PlaceKey>) -> Taken {
+        let Context { settings, source, .. } = *self.given;
+        let Self { columns, texts, name, figures, .. } = self;
+        if row.malformed.is_some() && source.is_revised() && has_used_cells(row, columns.width) {
+            row.malformed = None;
+        }
+        let any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, row));
+        let is_dropped = any(&columns.drop);
+        let is_total = !is_dropped && any(&columns.total);
+        if is_dropped || (is_total && row.malformed.is_some() && !source.is_revised()) {
+            return self.skip(at);
+        }
+        // A total need not sum the last columns. If a cell is lost before them, its figures will not add up.
+        if is_total && matches!(row.malformed, Some(Malformed::Length { cells, expected }) if cells < expected) {
+            row.malformed = None;
+        }
+        let place = place.unwrap_or_else(|| columns.place(row, self.above, texts, name));
+        self.above = place;
+        let known = !source.leaves_out_others
+            || matches!(source.contest, ContestOf::Source(_))
+            || contest_named(settings, texts.text(place.contest)).is_some();
+        let is_own = (columns.keep.iter().all(|rule| matches_rule(rule, row)) && known) || row.malformed.is_some();
+        if !is_total {
+            select(&mut self.selected, is_own);
+        }
+        if !is_own {
+            return if is_total { self.skip(at) } else { Taken::Passed };
+        }
+        let taken = match malformed(row) {
+            Some(reason) => Err((None, reason)),
+            // A total row needs no station.
+            None if place.station == 0 && !is_total => {
+                Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
+            }
+            None => {
+                let taken = columns.figures(row, is_total && source.is_revised(), texts, name, figures);
+                taken.map_err(|reason| ((!is_total).then_some(place), reason))
+            }
+        };
+        if !is_total {
+            self.unused.observe(row);
+        }
+        match taken {
+            Ok(()) if is_total => {
+                self.totals.push(at, place, figures);
+                self.skip(at)
+            }
+            Ok(()) => {
+                self.found.push(at, place, figures);
+                if columns.groups.is_empty() {
+                    assess_unused(self.given, texts, &mut self.unused, row, place, figures);
+                }
+                Taken::Counted(place)
+            }
+            Err(_) if is_total && !source.is_revised() => self.skip(at),
+            Err((place, reason)) => {
+                if is_total {
+                    select(&mut self.selected, true);
+                }
+                Taken::Refused(place, reason)
+            }
+        }
+    }
+
+    fn skip(&mut self, row: RowPlace) -> Taken {
+        self.skipped.rows += 1;
+        if self.skipped.first.len() < MAX_LISTED_LINES {
+            self.skipped.first.push(row.line);
+        }
+        Taken::Passed
+    }
+
+    pub fn extract(self, sheet: &Sheet, usage: usize, file: ReadFile) -> Extract {
         let Self { columns, mapping, unused, found, totals, refused, skipped, selected, .. } = self;
         let (columns, unused) = (columns.place, unused.columns(sheet));
         Extract { usage, file, mapping, columns, found, totals, refused, skipped, selected, unused }
     }
 }
 
-fn skip(skipped: &mut Skipped, row: RowPlace) {
-    skipped.rows += 1;
-    if skipped.first.len() < MAX_LISTED_LINES {
-        skipped.first.push(row.line);
+/// Notes whether a row belongs to the source, unless all do.
+fn select(selected: &mut Option<Vec<bool>>, is_own: bool) {
+    if let Some(selected) = selected {
+        selected.push(is_own);
     }
 }
 

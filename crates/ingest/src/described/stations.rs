@@ -287,20 +287,25 @@ impl StationAssembler<'_> {
 
     /// Enters all runs of one station into the protocol builder and returns the station's location.
     fn take(&mut self, arrivals: &[StationRun]) -> Option<Located> {
-        let mut first: Option<Located> = None;
+        let mut first: Option<(Located, (usize, PlaceKey))> = None;
         for &StationRun { using: number, run, .. } in arrivals {
             let (number, using) = (number as usize, &self.all[number as usize]);
             let Extract { usage, found, refused, .. } = using.figures;
             let refused = run.checked_sub(found.runs.len()).map(|at| &refused[at]);
             let place = refused.and_then(|row| row.place).unwrap_or_else(|| found.runs[run].place);
-            let located = self.locate(number, place).and_then(|located| {
-                first.as_ref().and_then(|first| location_conflict(first, &located)).map_or(Ok(located), Err)
-            });
-            let located = match located {
-                Ok(located) => &*first.get_or_insert_with(|| {
+            let located = match &mut first {
+                // In an unsorted table, each row of a station is a run.
+                Some((first, key)) if *key == (number, place) => Ok(&*first),
+                Some((first, _)) => self
+                    .locate(number, place)
+                    .and_then(|other| location_conflict(first, &other).map_or(Ok(&*first), Err)),
+                none => self.locate(number, place).map(|located| {
                     self.station.begin(self.scope, &located);
-                    located
+                    &none.insert((located, (number, place))).0
                 }),
+            };
+            let located = match located {
+                Ok(located) => located,
                 Err(reason) => {
                     if refused.is_none() {
                         using.refuse_run(&mut self.readings[number], run, &reason);
@@ -321,7 +326,7 @@ impl StationAssembler<'_> {
                 }
             }
         }
-        first
+        first.map(|(located, _)| located)
     }
 
     /// Resolves a station's contest, constituency and region. Without a register these do not depend on the station's

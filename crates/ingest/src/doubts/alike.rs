@@ -114,7 +114,8 @@ fn same_stations(one: &ContestCount, other: &ContestCount) -> bool {
 
 /// Warns of stations that are assigned to different regions, in different contests or within one.
 fn in_two_regions(counts: &[ContestCount]) -> Vec<Finding> {
-    let mut first: HashMap<&Id, (&Id, &Id)> = HashMap::new();
+    let mut first: HashMap<&Id, (&Id, &Id)> =
+        HashMap::with_capacity(counts.first().map_or(0, |count| count.stations.len()));
     let mut findings = Vec::new();
     for (at, count) in counts.iter().enumerate() {
         if at > 0 && findings.is_empty() && same_stations(&counts[at - 1], count) {

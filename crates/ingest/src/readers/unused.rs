@@ -26,6 +26,11 @@ pub(crate) struct UnusedTracker {
 /// A cell's (is non-empty, is a whole number) flags.
 pub(crate) type CellKind = (bool, bool);
 
+pub(crate) fn cell_kind(row: &Row, column: usize) -> CellKind {
+    let cell = row.cell(column);
+    (!cell.is_empty(), row.whole_number(cell).is_some())
+}
+
 /// Running statistics on one unused column.
 struct ColumnStats {
     position: usize,
@@ -69,12 +74,16 @@ impl UnusedTracker {
 
     /// Counts which unused cells of a row are filled and which are numbers.
     pub(crate) fn observe(&mut self, row: &Row) {
-        if row.malformed.is_some() {
-            return;
+        if row.malformed.is_none() {
+            self.observe_kinds(|column| cell_kind(row, column));
         }
+    }
+
+    /// The same for a row of which the `kind` of each cell is known.
+    #[inline]
+    pub(crate) fn observe_kinds(&mut self, kind: impl Fn(usize) -> CellKind) {
         for column in &mut self.columns {
-            let cell = row.cell(column.position);
-            column.seen = (!cell.is_empty(), row.whole_number(cell).is_some());
+            column.seen = kind(column.position);
         }
         self.observe_similar(&[]);
     }

@@ -25,6 +25,7 @@ use std::path::Path;
 
 use jiff::civil::date;
 use saylau_ingest::Loaded;
+use saylau_ingest::grouped::DraftHints;
 use saylau_sheets::error::Error;
 use saylau_sheets::input::InputPath;
 use saylau_statement::compile::Caveats;
@@ -40,7 +41,6 @@ use self::plan::Plan;
 use self::text::ElectionText;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::ledger::Ledger;
-use crate::count::count_by;
 use crate::open::folder;
 use crate::request::Request;
 use crate::request::decisions::Decisions;
@@ -248,7 +248,8 @@ impl<'r> Election<'r> {
 impl Plan {
     /// Counts its files by the text of an `election.toml`.
     fn count_by(&self, toml: &str, request: &Request) -> Result<Loaded, Error> {
-        count_by(toml, &self.inputs(&request.store), self.groups.as_ref().or(self.form_groups.as_ref()), request)
+        let read = DraftHints::new(self.groups.as_ref().or(self.form_groups.as_ref()), &self.coded, request.digests);
+        read.load(toml, &self.inputs(&request.store), &request.options)
     }
 
     /// Names the result that this one replaces by the digest of its `record`, and counts again.

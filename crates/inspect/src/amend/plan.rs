@@ -1,9 +1,11 @@
 //! A drafted election with its count, as the amendments change it.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Grouped;
+use saylau_sheets::coded::CodedFile;
 use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use tempfile::TempDir;
@@ -40,6 +42,8 @@ pub struct Plan {
     pub(crate) groups: Option<Grouped>,
     /// The same for a form with weights.
     pub(crate) form_groups: Option<Grouped>,
+    /// The same for long tables of totals.
+    pub(crate) coded: Vec<Arc<CodedFile>>,
     /// The number of decimal places of the ballot weights, if ballots are weighted.
     pub(crate) weight_decimals: Option<u8>,
     /// The candidates table, as matched against the files.
@@ -65,6 +69,7 @@ impl Plan {
             is_stored: false,
             groups: None,
             form_groups: None,
+            coded: Vec::new(),
             weight_decimals: None,
             listed: None,
             is_closed: None,

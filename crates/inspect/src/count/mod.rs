@@ -3,9 +3,8 @@
 pub(crate) mod totals;
 
 use saylau_ingest::Loaded;
-use saylau_ingest::grouped::Grouped;
+use saylau_ingest::grouped::DraftHints;
 use saylau_sheets::error::Error;
-use saylau_sheets::input::InputPath;
 use saylau_statement::Open;
 use saylau_statement::compile::Caveats;
 use saylau_tally::finding::Code;
@@ -33,12 +32,12 @@ pub(crate) struct Attempt {
 
 impl Attempt {
     /// Compiles the election that `state` gives for the user's options, and counts it. If it leaves too much open, the
-    /// votes are added up under the options `for_sums`. Ballots that are `grouped` already are not read again.
+    /// votes are added up under the options `for_sums`. What has been `read` is not read again.
     pub(crate) fn run(
         state: &dyn Fn(&DraftChoices) -> Result<Stated, DraftError>,
         for_sums: &DraftChoices,
         caveats: &Caveats,
-        grouped: Option<&Grouped>,
+        read: DraftHints,
         request: &Request,
     ) -> Result<Self, DraftError> {
         let compile = |choices, is_sum: bool| {
@@ -53,7 +52,7 @@ impl Attempt {
         draft.toml.push_str(request.commission);
         let stand_in = (!is_countable(&draft)).then(|| compile(for_sums, true)).transpose()?;
         let counted = stand_in.as_ref().unwrap_or(&draft);
-        let count = count_by(&counted.toml, &counted.inputs(&request.store), grouped, request);
+        let count = read.load(&counted.toml, &counted.inputs(&request.store), &request.options);
         Ok(Self { draft, count, originals: None })
     }
 
@@ -67,18 +66,5 @@ impl Attempt {
     /// Whether the count found a ballot number twice.
     pub(crate) fn has_repeats(&self) -> bool {
         self.count.iter().flat_map(|loaded| &loaded.findings).any(|finding| finding.code == Code::BallotRepeated)
-    }
-}
-
-/// Counts files by the text of an `election.toml`.
-pub(crate) fn count_by(
-    toml: &str,
-    files: &[(InputPath, String)],
-    grouped: Option<&Grouped>,
-    request: &Request,
-) -> Result<Loaded, Error> {
-    match grouped {
-        Some(grouped) => grouped.load(toml, files, &request.options),
-        None => request.digests.load(toml, files, &request.options),
     }
 }

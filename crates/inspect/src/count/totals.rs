@@ -1,10 +1,12 @@
 //! Counts tables by their description, or else a copy of their figures.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use saylau_ingest::Loaded;
-use saylau_ingest::grouped::Digests;
+use saylau_ingest::grouped::DraftHints;
 use saylau_reading::words;
+use saylau_sheets::coded::CodedFile;
 use saylau_statement::compile::Caveats;
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
@@ -43,8 +45,10 @@ pub(crate) fn count_in_place(
         Some(Source::of_table(taken.open, Remarks::from_table(taken), Contents::Results(described.into())))
     };
     let sources: Vec<Source> = results.iter().map(source).collect::<Option<_>>()?;
+    let coded = coded_files(results);
+    let read = DraftHints::new(None, &coded, request.digests);
     let run = |sources: &[Source], request: &Request| {
-        Attempt::run(&|choices| from_sources(sources, choices), &choices.only_counting(), caveats, None, request)
+        Attempt::run(&|choices| from_sources(sources, choices), &choices.only_counting(), caveats, read, request)
     };
     let attempt = run(&[beside, &sources].concat(), request).ok()?;
     let votes = expected_votes(results, together);
@@ -60,6 +64,11 @@ pub(crate) fn count_in_place(
     let is_described = || stands(&attempt) || run(&sources, &plain).is_ok_and(|plain| stands(&plain));
     // A table too long for memory has no sums to compare with.
     (results.iter().any(|taken| !taken.open.is_whole()) || is_described()).then_some(attempt)
+}
+
+/// The long files of these tables, as the engine can count them without reading them again.
+pub(crate) fn coded_files(results: &[TableReading]) -> Vec<Arc<CodedFile>> {
+    results.iter().flat_map(|taken| &taken.open.files).filter_map(|file| file.coded.clone()).collect()
 }
 
 /// The non-zero vote totals of each contest by the readings, sorted and without names, for comparison. If the tables
@@ -125,12 +134,11 @@ pub(crate) fn count_copy(
         let labels: Vec<String> = results.iter().map(label).collect();
         figures.merge_sheets(&labels, request.choices.answers() && !are_stations(results, &request.choices));
     }
-    let request = &Request { digests: Digests::Wanted, ..request.clone() };
     let attempt = Attempt::run(
         &|choices| Ok(from_copy(&figures, choices)),
         &request.choices.only_counting(),
         caveats,
-        None,
+        DraftHints::NONE,
         request,
     )?;
     Ok(Attempt { originals: Some(figures.originals), ..attempt })

@@ -112,9 +112,10 @@ fn column_labels(columns: &[&Column]) -> Message {
 
 /// The distinct place names in a column, excluding rows of totals.
 fn place_names<'t>(taken: &TableReading, column: &'t Column) -> Vec<&'t str> {
-    let mut seen = FxHashSet::default();
+    let mut seen = vec![false; column.texts.len()];
+    seen[0] = true;
     let rows = taken.reading.facts.list.iter().map(|fact| fact.row as usize);
-    rows.filter(|row| column.name_code(*row) > 0 && seen.insert(column.name_code(*row)))
+    rows.filter(|row| !std::mem::replace(&mut seen[column.name_code(*row) as usize], true))
         .map(|row| column.name_of(row))
         .collect()
 }
@@ -127,6 +128,10 @@ pub(crate) fn describe_grouping(taken: &TableReading, choices: &DraftChoices) ->
         return Vec::new();
     }
     let over_one = |column: &&Column| {
+        // The beginning of a long table does not tell how many places there are.
+        if !taken.open.is_whole() {
+            return column_labels(&[column]);
+        }
         let places = place_names(taken, column);
         say!("{} ({})", column_labels(&[column]), first_few(&places))
     };

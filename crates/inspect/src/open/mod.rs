@@ -17,6 +17,7 @@ use std::io::{Cursor, Read};
 use std::sync::Arc;
 
 use saylau_sheets::blocks::Blocks;
+use saylau_sheets::coded::CodedFile;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Digest, Encoding, Opened, Unseen, Wanted, explain, is_workbook};
@@ -49,6 +50,8 @@ pub(crate) struct File {
     pub lacks_line_end: bool,
     /// The first complete lines of the file's text.
     pub beginning: Arc<[u8]>,
+    /// The cells of a long file, for the engine to count.
+    pub coded: Option<Arc<CodedFile>>,
 }
 
 /// A row as it is written in a file: its raw text and its cells.
@@ -62,7 +65,7 @@ pub(crate) struct Row {
 
 /// Opens a file and returns its first complete lines, along with a stream of its whole text.
 pub(crate) fn read_head(name: &str, path: &InputPath, wanted: &Wanted) -> Result<(Vec<u8>, Opened), Error> {
-    let Opened { mut text, read_as, stamp } = path.stream(name, wanted)?;
+    let Opened { mut text, read_as, stamp } = path.stream_to_count(name, wanted)?;
     let (mut read, mut cut) = (Vec::new(), true);
     // Keep reading to the end of the first line: a header may be longer than `HEAD_BYTES`.
     while cut && !read.contains(&b'\n') && read.len() <= LONGEST_HEADER {
@@ -143,20 +146,29 @@ impl File {
         self.read_as.as_ref()?.encoding.as_deref()
     }
 
-    /// The rows that start at the given line numbers. Rereads the file only if they lie beyond its cached start.
+    /// The rows that start at the given line numbers. Rereads the file only for those between its first and last rows.
     pub(crate) fn rows(&self, lines: &BTreeSet<u64>) -> BTreeMap<u64, Row> {
-        let Some(&last) = lines.last() else { return BTreeMap::new() };
+        let (ending, first) = self.coded.as_ref().map_or((&[][..], u64::MAX), |coded| coded.rows.ending());
+        let mut lines = lines.clone();
+        let mut rows = self.rows_in(ending, first, &lines.split_off(&first));
+        let Some(&last) = lines.last() else { return rows };
         let is_near = last <= memchr::memchr_iter(b'\n', &self.beginning).count() as u64
             || self.text_bytes <= (self.beginning.len() + BYTE_ORDER_MARK.len()) as u64;
         let text: Box<dyn Read> = if is_near {
             Box::new(&self.beginning[..])
         } else {
-            let Ok(opened) = self.path.stream(&self.name, &self.wanted) else { return BTreeMap::new() };
+            let Ok(opened) = self.path.stream(&self.name, &self.wanted) else { return rows };
             opened.stamp.forgo();
             Box::new(opened.text.take(self.text_bytes))
         };
+        rows.append(&mut self.rows_in(text, 1, &lines));
+        rows
+    }
+
+    /// The rows at these `lines` in a `text` that begins at a `line` of the file.
+    fn rows_in(&self, text: impl Read, mut line: u64, lines: &BTreeSet<u64>) -> BTreeMap<u64, Row> {
         let (mut blocks, mut block, mut record) = (Blocks::new(text, self.delimiter), Vec::new(), Record::default());
-        let (mut rows, mut line) = (BTreeMap::new(), 1);
+        let (mut rows, last) = (BTreeMap::new(), lines.last().copied().unwrap_or(0));
         // Errors are ignored here: they were reported when the file was first read.
         while line <= last && blocks.read(&mut block, BLOCK_BYTES).is_ok() && !block.is_empty() {
             mend_line_ends(&mut block);

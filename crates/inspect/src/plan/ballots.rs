@@ -1,6 +1,6 @@
 //! Takes ballots through the stages.
 
-use saylau_ingest::grouped::Grouped;
+use saylau_ingest::grouped::{DraftHints, Grouped};
 use saylau_statement::Assumed;
 use saylau_statement::compile::{BallotSource, Caveats};
 use saylau_tally::message::say;
@@ -204,7 +204,7 @@ fn plan_grouped(
             &|choices| from_ballots(&found, choices, hints),
             &choices.without_rule(),
             &caveats,
-            grouped.as_ref().or(all[0].form_groups()),
+            DraftHints::new(grouped.as_ref().or(all[0].form_groups()), &[], request.digests),
             request,
         )
     };

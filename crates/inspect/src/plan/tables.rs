@@ -11,6 +11,7 @@ use saylau_reading::verdict::Checked;
 use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::Caveats;
 use saylau_statement::{Assumed, Open, Vote};
 use saylau_tally::message::{Message, say};
@@ -23,6 +24,7 @@ use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check;
 use crate::check::law::Law;
+use crate::check::totals::long;
 use crate::check::totals::places::without_vote;
 use crate::check::totals::refuse_unusable;
 use crate::check::totals::rows::{formulas_question, lost_cells, weights_question};
@@ -31,7 +33,7 @@ use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
 use crate::compile::totals::contests::from_blank_form;
 use crate::count::Attempt;
-use crate::count::totals::{count_copy, count_in_place, expected_votes};
+use crate::count::totals::{coded_files, count_copy, count_in_place, expected_votes};
 use crate::explain::evidence::assumed_contests;
 use crate::explain::{self, Shown, explain_table};
 use crate::open::export::Export;
@@ -63,13 +65,30 @@ struct ClassifiedTables<'t> {
 }
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
+///
+/// A very long table is read by its beginning, unless that leaves a question or the count shows anything unusual.
 pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let Request { paths, look, choices, .. } = request;
     let may_be_long = look.described || request.purpose == Purpose::Draft;
     let paper =
         request.hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?.map(|list| list.paper());
     let said = RowOptions { paper: paper.as_ref(), ..RowOptions::from_request(request) };
-    let mut opened = open_with_options(paths, look, choices, said, may_be_long)?;
+    let opened = open_with_options(paths, look, choices, said, may_be_long, request.held_bytes)?;
+    let most = look.max_bytes.unwrap_or(MOST_TEXT);
+    if !opened.is_cut || request.held_bytes >= most {
+        return plan_opened(opened, request);
+    }
+    // The readings that `--reading` numbers are those of the whole table.
+    if let Some(Ok(first)) = choices.reading.is_none().then(|| plan_opened(opened, request))
+        && !first.count.as_ref().is_ok_and(long::needs_every_row)
+    {
+        return Ok(first);
+    }
+    plan(&Request { held_bytes: most, ..request.clone() })
+}
+
+fn plan_opened(mut opened: OpenFiles, request: &Request) -> Result<Plan, TallyError> {
+    let Request { look, choices, .. } = request;
     let is_meant = |sheet: &str| request.sheets.is_empty() || request.sheets.iter().any(|meant| meant == sheet);
     opened.tables.retain(|open| open.files[0].sheet().is_none_or(is_meant));
     if opened.exports.is_empty() && !opened.tables.is_empty() {
@@ -355,6 +374,8 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
         }
     }
     check::totals::check(&sorted.results, &papers, together, &sorted.unread, request, &mut ledger);
+    // They hold every figure, and the count needs the room.
+    drop(papers);
     if let Some(warning) = other_sheets_warning(first.open, request) {
         ledger.warn(warning);
     }
@@ -472,6 +493,7 @@ fn count_classified(
         reading,
         tables,
         are_tables: true,
+        coded: coded_files(&results),
         originals: attempt.originals,
         ..Plan::new(attempt.draft, attempt.count)
     }

@@ -35,6 +35,8 @@ pub struct Request<'a> {
     pub store: Store,
     /// The options for opening and parsing the files.
     pub look: InspectOptions<'a>,
+    /// How many bytes of text are held to find the reading of tables. Of longer ones, the beginning is tried first.
+    pub held_bytes: u64,
     /// The settings for the draft: the kind of election, its date, the column roles and so on.
     pub choices: DraftChoices,
     /// Further facts from the user, such as candidates, voters, spellings and the second round.
@@ -119,6 +121,7 @@ impl<'a> Request<'a> {
             paths,
             store: paths.first().map(|path| path.store().clone()).unwrap_or_default(),
             look: InspectOptions { described: choices.describe_votes(), max_bytes: options.max_bytes, ..*look },
+            held_bytes: opening::BYTES,
             day: choices.date,
             quorum: None,
             controls: &UNSAID.2,

@@ -9,12 +9,14 @@ pub(crate) mod statement;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
 use saylau_reading::column::Groups;
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table, grid};
+use saylau_sheets::coded::CodedFile;
 use saylau_sheets::error::Error;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Members, Opened, Wanted, explain, is_workbook};
@@ -71,6 +73,8 @@ pub(crate) struct OpenFiles {
     pub markup: Vec<String>,
     /// Whether the tables are the sheets of one workbook.
     pub are_sheets: bool,
+    /// Whether a table was too long to be held.
+    pub is_cut: bool,
 }
 
 /// Opens files and folders. `may_be_long` allows a table too long for memory, of which only the start is read: that
@@ -81,20 +85,28 @@ pub(crate) fn open(
     choices: &DraftChoices,
     may_be_long: bool,
 ) -> Result<OpenFiles, TallyError> {
-    open_with_options(paths, look, choices, RowOptions::default(), may_be_long)
+    open_with_options(paths, look, choices, RowOptions::default(), may_be_long, BYTES)
 }
 
-/// Like [`open`], but also applies the row filters and name replacements in `said`.
+/// Like [`open`], but also applies the row filters and name replacements in `said`, and holds `held_bytes`.
 pub(crate) fn open_with_options(
     paths: &[InputPath],
     look: &InspectOptions,
     choices: &DraftChoices,
     said: RowOptions,
     may_be_long: bool,
+    held_bytes: u64,
 ) -> Result<OpenFiles, TallyError> {
     let files = with_display_names(&files::expand(paths)?);
-    let left = look.max_bytes.map_or(BYTES, |most| most.min(BYTES));
-    let mut opener = Opener { look, may_be_long, left, grids: Vec::new(), opened: OpenFiles::default() };
+    let left = look.max_bytes.map_or(held_bytes, |most| most.min(held_bytes));
+    let mut opener = Opener {
+        look,
+        may_be_long,
+        left,
+        sample_bytes: held_bytes.min(LONG_TABLE_SAMPLE_BYTES),
+        grids: Vec::new(),
+        opened: OpenFiles::default(),
+    };
     let first = sets_of(&files.iter().map(|(path, _)| path.clone()).collect::<Vec<_>>())
         .into_iter()
         .try_for_each(|set| opener.add_files(&set.into_iter().map(|at| &files[at]).collect::<Vec<_>>()));
@@ -149,6 +161,7 @@ struct Opener<'a> {
     may_be_long: bool,
     /// How many more bytes of text may be held in memory.
     left: u64,
+    sample_bytes: u64,
     grids: Vec<(Grid, File)>,
     opened: OpenFiles,
 }
@@ -200,6 +213,7 @@ impl Opener<'_> {
                         text_bytes,
                         lacks_line_end: false,
                         beginning,
+                        coded: None,
                     },
                 ));
                 return Ok(());
@@ -233,27 +247,40 @@ impl Opener<'_> {
         }
         let Opened { text, read_as, stamp } = opened;
         let rows = |text: &mut (dyn Read + Send)| {
-            Grid::read(text, self.look.delimiter).map_err(|error| explain(&called, error))
+            Grid::read_coded(text, self.look.delimiter).map_err(|error| explain(&called, error))
         };
         let is_plain = read_as.as_ref().is_none_or(|read_as| read_as.container.is_none());
         let is_long = is_plain && path.length() > Some(self.left);
         let mut text = text.take(if is_long { 0 } else { self.left + 1 });
-        let mut grid = rows(&mut text)?;
+        let (mut grid, coded) = rows(&mut text)?;
         let (mut text_bytes, mut digest) = (self.left + 1 - text.limit(), stamp.take());
         if text.limit() == 0 {
-            let first = if self.left > 0 {
-                read_sample(&called, path, &wanted, LONG_TABLE_SAMPLE_BYTES)?
-            } else {
-                head.clone()
-            };
-            (grid, text_bytes, digest) = (rows(&mut &first[..])?, first.len() as u64, None);
+            self.opened.is_cut = true;
+            let first =
+                if self.left > 0 { read_sample(&called, path, &wanted, self.sample_bytes)? } else { head.clone() };
+            (grid, text_bytes, digest) = (rows(&mut &first[..])?.0, first.len() as u64, None);
         }
         self.left = text.limit().saturating_sub(1);
         let delimiter = self.look.delimiter.unwrap_or_else(|| grid::delimiter(&head));
+        let coded =
+            digest.clone().filter(|_| coded.blocks().len() > 1 && !is_workbook(read_as.as_ref())).map(|digest| {
+                Arc::new(CodedFile { path: path.to_path_buf(), read_as: read_as.clone(), digest, rows: coded })
+            });
         let (path, name, lacks_line_end) = (path.to_owned(), name.to_owned(), grid.lacks_line_end());
         self.grids.push((
             grid,
-            File { path, name, wanted, read_as, digest, delimiter, text_bytes, lacks_line_end, beginning: head.into() },
+            File {
+                path,
+                name,
+                wanted,
+                read_as,
+                digest,
+                delimiter,
+                text_bytes,
+                lacks_line_end,
+                beginning: head.into(),
+                coded,
+            },
         ));
         Ok(())
     }

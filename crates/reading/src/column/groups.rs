@@ -61,9 +61,9 @@ impl Groups {
     }
 
     /// Subdivides the groups by a key for each row, which must be less than `values`.
-    fn split_by_key(&self, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
+    fn split_by_key(&self, values: usize, value: impl Fn(usize) -> u32) -> Self {
         let rows = self.of.len();
-        if self.count() == rows || !self.rows().any(|row| self.differs(row, &value)) {
+        if self.count() == rows || self.have_one(&value) {
             return self.clone();
         }
         if let Some(pairs) = self.count().checked_mul(values).filter(|pairs| *pairs <= (2 * rows).max(1 << 12)) {
@@ -89,18 +89,29 @@ impl Groups {
     }
 
     /// Groups rows by a key less than `values`, using a dense lookup table of that size.
-    fn by_dense_key(rows: usize, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
-        let mut of: Vec<u32> = (0..rows).into_par_iter().with_min_len(ROWS).map(&value).collect();
+    fn by_dense_key(rows: usize, values: usize, value: impl Fn(usize) -> u32) -> Self {
         let (mut numbers, mut first) = (vec![u32::MAX; values], Vec::new());
-        for (value, row) in of.iter_mut().zip(0..) {
-            let number = &mut numbers[*value as usize];
+        let of = (0..rows).map(|row| {
+            let number = &mut numbers[value(row) as usize];
             if *number == u32::MAX {
                 *number = index(first.len());
-                first.push(row);
+                first.push(index(row));
             }
-            *value = *number;
-        }
-        Self { of: of.into(), first }
+            *number
+        });
+        Self { of: Arc::new(of.collect()), first }
+    }
+
+    /// Whether all rows of each group have one `value`.
+    fn have_one(&self, value: &impl Fn(usize) -> u32) -> bool {
+        let mut firsts = Vec::new();
+        self.of.iter().enumerate().all(|(row, &group)| {
+            let value = value(row);
+            if group as usize == firsts.len() {
+                firsts.push(value);
+            }
+            firsts.get(group as usize) == Some(&value)
+        })
     }
 
     fn rows(&self) -> impl ParallelIterator<Item = usize> {

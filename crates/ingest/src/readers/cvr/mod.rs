@@ -39,7 +39,7 @@ pub(crate) fn count(
     options: &Options,
     drafted: DraftHints,
 ) -> Result<Counted, Error> {
-    let digests = if inputs.usages.len() > 1 { Digests::Wanted } else { drafted.digests };
+    let digests = drafted.digests_of(inputs);
     let all = |keeping: NumberRetention, options: &Options| {
         let each = sources.iter().map(|&source| count_source(scope, folder, inputs, source, keeping, options, digests));
         Ok(each.collect::<Result<Vec<_>, Error>>()?.into_iter().flatten().collect())

@@ -3,14 +3,13 @@
 mod columns;
 mod files;
 pub(crate) mod joined;
+pub(crate) mod long;
 mod names;
 pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
 pub(crate) mod rows;
 mod sums;
-
-use std::collections::BTreeSet;
 
 use saylau_tally::message::say;
 
@@ -60,6 +59,7 @@ pub(crate) fn check(
             }
         }
         if request.choices.decides() {
+            long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, ledger);
             rows::check_text_rows(taken, ledger);
@@ -85,16 +85,10 @@ pub(crate) fn check(
 /// Whether the slow checks of each place can be skipped: the tables are long, only sums are wanted, and no name is
 /// suspect.
 fn is_plain_sum(results: &[TableReading], request: &Request) -> bool {
-    let names: BTreeSet<&str> = results
-        .iter()
-        .flat_map(TableReading::contests)
-        .flat_map(|contest| &contest.options)
-        .map(|(_, name, _)| name.as_str())
-        .collect();
     !request.choices.decides()
         && request.hints.candidates.is_none()
         && results.iter().map(|taken| taken.reading.facts.list.len()).sum::<usize>() > MANY_FIGURES
-        && names::are_plain(&names)
+        && names::are_all_plain(results)
 }
 
 /// Fails if the election has a single result, for tables that could only be counted each by itself.

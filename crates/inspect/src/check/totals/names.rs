@@ -13,6 +13,7 @@ use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::names::{Figures, Names, Origin, Rows, ask_if_same};
+use crate::propose::totals::reading::TableReading;
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
 use crate::state::columns::column_word;
@@ -161,12 +162,36 @@ pub(super) fn exclude_option(paper: &Paper, name: usize) -> Option<Argument> {
     Some(RowFilter::skip(&column_word(taken.open, column.at), &visible(column.text(figure.row))).option())
 }
 
-/// Whether no check has anything to say of these names, wherever they have votes.
-pub(super) fn are_plain(names: &BTreeSet<&str>) -> bool {
+/// Whether no check has anything to say of these names. Alike ones are two candidates if they `meet` in a place.
+pub(super) fn are_plain(names: &BTreeSet<&str>, meet: impl Fn(&str, &str) -> bool) -> bool {
     near_names(names.iter().copied()).iter().all(|(name, near)| {
         !is_spreadsheet_error(name)
             && !is_account_name(name)
-            && !near.iter().any(|other| fold(name) == fold(other) || may_be_same_name(name, other))
+            && !near
+                .iter()
+                .any(|other| fold(name) == fold(other) || (may_be_same_name(name, other) && !meet(name, other)))
+    })
+}
+
+/// Whether the names of these tables [are plain](are_plain), as far as the first place of each contest shows.
+pub(super) fn are_all_plain(results: &[TableReading]) -> bool {
+    let [only] = results else {
+        let options = results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options);
+        return are_plain(&options.map(|(_, name, _)| name.as_str()).collect(), |_, _| false);
+    };
+    let facts = &only.reading.facts;
+    let mut firsts = vec![None; facts.contests.len()];
+    let in_first =
+        facts.list.iter().filter(|fact| *firsts[fact.contest as usize].get_or_insert(fact.place) == fact.place);
+    let together: BTreeSet<_> =
+        in_first.filter(|fact| fact.figure > 0 || !only.is_wide()).map(|fact| (fact.contest, fact.choice)).collect();
+    only.contests().all(|contest| {
+        let is_there: BTreeMap<&str, bool> = contest
+            .options
+            .iter()
+            .map(|(choice, name, _)| (name.as_str(), together.contains(&(contest.number, *choice))))
+            .collect();
+        are_plain(&is_there.keys().copied().collect(), |one, other| is_there[one] && is_there[other])
     })
 }
 

@@ -84,6 +84,8 @@ pub(super) fn has_ballots(place: &PlaceResult) -> bool {
 fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let (mut by_figures, mut by_name) = (FxHashMap::default(), FxHashMap::default());
     let (mut by_title, mut by_turnout) = (FxHashMap::default(), FxHashMap::default());
+    by_figures.reserve(paper.places.len());
+    by_name.reserve(paper.places.len());
     let mut pairs: Vec<(&PlaceResult, &PlaceResult)> = Vec::new();
     for place in &paper.places {
         let mut figures: Vec<(usize, u64)> = place.figures.iter().map(|figure| (figure.name, figure.votes)).collect();

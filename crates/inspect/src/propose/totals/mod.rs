@@ -42,6 +42,7 @@ pub(crate) fn read<'t>(open: &'t OpenTable, choices: &DraftChoices) -> Checked<'
     let accepted =
         |completed, guess| Checked { verdict: Verdict::Read(stated.reading(completed, guess).into()), check: "" };
     if choices.reading.is_none()
+        && (stated.statement.is_protocol() || (!stated.has_open_columns() && stated.has_stated_papers()))
         && let Some(completed) = stated.complete(None).filter(|completed| stated.is_closed(completed))
     {
         return accepted(completed, None);
@@ -94,13 +95,10 @@ impl<'t> Stated<'t> {
         Some(Completed { rows: self.rows(&roles, guess)?, roles })
     }
 
-    /// Whether the guesser has nothing to add.
+    /// Whether the guesser has nothing to add to the rows.
     fn is_closed(&self, Completed { roles, rows }: &Completed) -> bool {
         self.statement.is_protocol()
-            || (!self.has_open_columns()
-                && !rows.has_open_places
-                && !rows.has_open_names
-                && self.has_one_paper(roles, rows))
+            || (!rows.has_open_places && !rows.has_open_names && self.has_one_paper(roles, rows))
     }
 
     fn answers_differ(&self, readings: &[Reading]) -> bool {

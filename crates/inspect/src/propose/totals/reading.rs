@@ -404,6 +404,7 @@ impl<'t> TableReading<'t> {
 }
 
 /// Whether a cell that should hold a figure has neither one nor a placeholder such as `n/a`.
+#[inline]
 pub(crate) fn is_damaged(column: &Column, row: usize) -> bool {
     match column.figure(row) {
         Figure::Whole(_) => false,

@@ -275,16 +275,17 @@ impl Stated<'_> {
         (0..is_seen.len()).filter(|row| !is_seen[*row] && votes.sum_in(*row) > 0).collect()
     }
 
-    /// Whether nothing suggests more contests or candidates than are stated, or a second report: the places of a
-    /// contest have the same names, and a name has one party.
+    /// Whether no column and no further file suggests more contests than are stated, or a second report.
+    pub(super) fn has_stated_papers(&self) -> bool {
+        let varies = |role: Role| self.table.at(&self.statement.columns(role)).iter().any(|column| column.distinct > 1);
+        let is_grouped = self.has_stated_contests() || !(varies(Role::Constituency) || varies(Role::Region));
+        is_grouped && !varies(Role::Time) && !varies(Role::Status) && self.table.files.len() < 2
+    }
+
+    /// Whether the places of a contest have the same names, and a name has one party.
     pub(super) fn has_one_paper(&self, roles: &Roles, rows: &Rows) -> bool {
         let (table, statement) = (self.table, self.statement);
         let by = |columns: &[&[usize]]| Groups::by(&table.at(&columns.concat()), table.rows());
-        let varies = |role: Role| table.at(&statement.columns(role)).iter().any(|column| column.distinct > 1);
-        let is_grouped = self.has_stated_contests() || !(varies(Role::Constituency) || varies(Role::Region));
-        if !is_grouped || varies(Role::Time) || varies(Role::Status) || table.files.len() > 1 {
-            return false;
-        }
         if roles.votes.is_empty() {
             return self.has_stated_contests();
         }

@@ -82,7 +82,9 @@ pub fn view(request: &Request) -> Result<View, Error> {
     let (ballots, others): (Vec<&InputPath>, Vec<&InputPath>) = beginnings.paths.iter().partition(is_ballots);
     let mut groups = inspect_ballots(&ballots, &request.look, &counted)?;
     let others: Vec<InputPath> = others.into_iter().cloned().collect();
-    let opened = |choices| open_with_options(&others, &request.look, choices, RowOptions::from_request(request), true);
+    let opened = |choices| {
+        open_with_options(&others, &request.look, choices, RowOptions::from_request(request), true, request.held_bytes)
+    };
     let untold = DraftChoices::default();
     // An invalid option is reported by the plan, so open the files without the options here.
     let opened = match if others.is_empty() {

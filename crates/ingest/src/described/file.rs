@@ -1,0 +1,104 @@
+//! Brings the rows of a described file to their reader: whole, block by block, or from the codes of an earlier pass.
+
+use saylau_definition::Description;
+use saylau_sheets::blocks::Blocks;
+use saylau_sheets::coded::CodedFile;
+use saylau_sheets::error::Error;
+use saylau_sheets::folder::{Bytes, Folder, ReadFile};
+use saylau_sheets::opening::{Digest, Opened, explain};
+use saylau_sheets::records::mend_line_ends;
+use saylau_sheets::sheet::BYTE_ORDER_MARK;
+
+use super::interner::Interner;
+use super::rows::{Context, Extract, TableReader};
+use super::shape;
+use crate::grouped::{Digests, DraftHints};
+use crate::inputs::InputFile;
+
+/// A file larger than this many bytes is streamed in blocks instead of being kept in memory.
+const STREAMING_THRESHOLD: usize = 2 << 20;
+
+/// The block size for streaming, small enough to still be in the CPU cache when its rows are parsed.
+const BLOCK_BYTES: usize = 512 << 10;
+
+/// Extracts the figures from a described file, streaming it if it is large.
+pub(super) fn read(
+    given: &Context,
+    usage: usize,
+    folder: &Folder,
+    input: &InputFile,
+    drafted: DraftHints,
+    texts: &mut Interner,
+) -> Result<Extract, Error> {
+    let Description { each, tables, turned, .. } = given.description;
+    if each.is_none()
+        && tables.is_none()
+        && !turned
+        && let Some(opened) = folder.stream_text(&input.path, &input.opening, STREAMING_THRESHOLD as u64)
+    {
+        if drafted.digests == Digests::Unseen {
+            opened.stamp.forgo();
+        }
+        let path = folder.input(&input.path)?;
+        let coded = drafted.coded.iter().find(|coded| coded.path == *path && coded.read_as == opened.read_as);
+        if let Some(extract) = read_in_blocks(given, usage, &input.path, opened, coded.map(AsRef::as_ref), texts)? {
+            return Ok(extract);
+        }
+    }
+    let mut bytes = folder.read_text(&input.path, &input.opening)?;
+    mend_line_ends(&mut bytes.content);
+    let reshaped = shape::reshaped(&bytes, given.source, given.description)?;
+    let (mut table, mut sheet) = TableReader::open(given, &bytes, reshaped.as_ref(), texts)?;
+    table.read(&mut sheet, 0)?;
+    let file =
+        ReadFile { sha256: bytes.sha256.clone(), length: bytes.length, read_as: bytes.read_as.clone(), bytes: None };
+    let mut extract = table.extract(&sheet, usage, file);
+    extract.file.bytes = Some(bytes);
+    Ok(extract)
+}
+
+/// Streams a large file block by block; `None` if its header or encoding cannot be determined from the first block, so
+/// that the caller must read it whole.
+fn read_in_blocks(
+    given: &Context,
+    usage: usize,
+    path: &str,
+    opened: Opened,
+    coded: Option<&CodedFile>,
+    texts: &mut Interner,
+) -> Result<Option<Extract>, Error> {
+    let Opened { text, read_as, stamp } = opened;
+    let mut blocks = Blocks::new(text, given.source.opening.delimiter);
+    let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK_BYTES).map_err(|error| explain(path, error));
+    let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
+    fill(&mut first.content)?;
+    let Ok((mut table, mut sheet)) = TableReader::open(given, &first, None, texts) else { return Ok(None) };
+    if sheet.lines() as u64 <= given.description.header.last
+        || (first.content.is_ascii() && read_as.as_ref().is_some_and(|read_as| read_as.encoding.is_some()))
+    {
+        return Ok(None);
+    }
+    table.read(&mut sheet, 0)?;
+    let beginning = first.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&first.content);
+    let mut before = beginning.len();
+    let whole = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
+    if let Some(coded) = coded.filter(|coded| coded.rows.stand_for(beginning, given.source.opening.delimiter)) {
+        if table.read_coded(&mut sheet, &coded.rows, before) {
+            return Ok(Some(table.extract(&sheet, usage, whole(coded.digest.clone()))));
+        }
+        // A row that is set aside is shown as it is written, which only the text can tell.
+        drop(table);
+        (table, sheet) = TableReader::open(given, &first, None, texts)?;
+        table.read(&mut sheet, 0)?;
+    }
+    let (mut block, mut next) = (Vec::new(), Vec::new());
+    fill(&mut block)?;
+    while !block.is_empty() && sheet.is_utf8() {
+        let (taken, filled) = rayon::join(|| sheet.go_on(&block, |rows| table.read(rows, before)), || fill(&mut next));
+        taken.and(filled)?;
+        before += block.len();
+        std::mem::swap(&mut block, &mut next);
+    }
+
+    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.extract(&sheet, usage, whole(digest))))
+}
