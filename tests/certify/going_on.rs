@@ -218,8 +218,8 @@ fn a_total_row_is_settled_by_the_corrections_that_make_it_add_up() {
     let south = "South,3,350,200\nSouth,4,120,170\nSouth,Total,470,370\n";
     desk.save("a.csv", format!("region,station,Ash,Elm\n{north}{south}"));
     let corrected = "a.csv --rule plurality --seats 1 --date 2024-06-09 --corrections r.csv";
-    // One vote short, and the whole difference for the other candidate.
-    for wrong in ["North/2,Ash,40,399", "North/2,Elm,250,610"] {
+    // One vote short, and the whole difference for the other candidate or in the other region.
+    for wrong in ["North/2,Ash,40,399", "North/2,Elm,250,610", "South/4,Ash,120,480"] {
         assert!(desk.save("r.csv", recount(&[wrong])).refused(corrected, 3).contains("total-not-of-rows"), "{wrong}");
     }
     assert!(

@@ -42,7 +42,7 @@ impl Mismatch<'_> {
 }
 
 impl WrongTotal {
-    /// Whether the corrected figures add up to it.
+    /// Whether the corrected figures add up to it, and still to each subtotal that was right.
     pub fn is_settled_by(&self, corrections: &[Correction]) -> bool {
         let name =
             |one: &Correction| ([&one.contest, &one.constituency, &one.station].map(Id::clone), one.figure.clone());
@@ -55,7 +55,11 @@ impl WrongTotal {
                 let new = name.as_ref().and_then(|name| left.get_mut(name)).map(std::mem::take);
                 Entry { number: new.map_or(row.number, u128::from), ..*row }
             });
-            first_wrong(&self.totals, corrected.collect()).is_none()
+            let corrected: Vec<Entry> = corrected.collect();
+            let wrong_lines =
+                |rows| unmatched(&self.totals, rows).map(|(total, _)| total.line).collect::<BTreeSet<_>>();
+            wrong_lines(corrected.clone()).is_subset(&wrong_lines(rows.iter().map(|(row, _)| *row).collect()))
+                && first_wrong(&self.totals, corrected).is_none()
         })
     }
 }
@@ -161,9 +165,8 @@ fn sum(entries: &[Entry]) -> u128 {
     entries.iter().map(|entry| entry.number).sum()
 }
 
-/// The first of `totals` that sums neither all `rows`, nor those of its region, nor those between it and another
-/// total; and the nearest such sum.
-fn first_wrong(totals: &[Entry], mut rows: Vec<Entry>) -> Option<(Entry, u128)> {
+/// The first of `totals` that the `rows` contradict, with the sum that it should be.
+fn first_wrong(totals: &[Entry], rows: Vec<Entry>) -> Option<(Entry, u128)> {
     let all = sum(&rows);
     // Subtotals that stand apart from their rows can only be checked together.
     let subtotals: u128 = totals.iter().map(|total| total.number).filter(|number| *number != all).sum();
@@ -175,15 +178,22 @@ fn first_wrong(totals: &[Entry], mut rows: Vec<Entry>) -> Option<(Entry, u128)> 
     {
         return (only.number != all).then_some((*only, all));
     }
+    unmatched(totals, rows).next()
+}
+
+/// Each of `totals` that sums neither all `rows`, nor those of its region, nor those between it and another total; and
+/// the nearest such sum.
+fn unmatched(totals: &[Entry], mut rows: Vec<Entry>) -> impl Iterator<Item = (Entry, u128)> {
+    let all = sum(&rows);
     rows.sort_by_key(|row| row.line);
     let (mut regions, mut running) = (FxHashMap::<u32, u128>::default(), vec![0]);
     for row in &rows {
         *regions.entry(row.place.region).or_default() += row.number;
         running.push(running[running.len() - 1] + row.number);
     }
-    let above = |total: &Entry| rows.partition_point(|row| row.line < total.line);
-    let bounds: BTreeSet<usize> = totals.iter().map(above).chain([0, rows.len()]).collect();
-    totals.iter().find_map(|total| {
+    let above = move |total: &Entry| rows.partition_point(|row| row.line < total.line);
+    let bounds: BTreeSet<usize> = totals.iter().map(&above).chain([0, running.len() - 1]).collect();
+    totals.iter().filter_map(move |total| {
         let own = above(total);
         let blocks = bounds
             .range(..own)
