@@ -229,7 +229,7 @@ fn a_question_names_its_check_shows_the_columns_and_ends_with_a_way_out() {
     assert!(on("t.csv", areas, "tally", &options.split(' ').collect::<Vec<_>>()).stdout.contains("4,136"));
     let in_text =
         on("t.csv", "Ward,Ash,Elm\nNorth,41% (320),59% (460)\nSouth,52% (410),48% (380)\n", "tally", &[]).stderr;
-    assert!(in_text.contains("no option can settle this"), "{in_text}");
+    assert!(in_text.contains("no column holds whole numbers of votes"), "{in_text}");
 }
 
 #[test]

@@ -125,7 +125,7 @@ pub(crate) fn count_copy(
 ) -> Result<Attempt, TallyError> {
     if let Some(long) = results.iter().find(|taken| !taken.open.is_whole()) {
         let question = say!(
-            "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/guides/describing.md shows"
+            "the table is too long to be held in memory, and no description fits its beginning; describe it as docs/guides/describing.md shows"
         );
         return Err(DraftError::ask(long.open.called(), question, []).into());
     }

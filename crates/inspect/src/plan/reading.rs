@@ -230,14 +230,12 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         Some((number, taken)) => lines.extend(explain_offer(&taken, number, choices)),
         None if table.columns.iter().all(|column| column.kind != Kind::Figure) => {
             lines.extend(unread_columns(open));
-            lines.push(say!("If each row is a ballot, add --column choice=N. Otherwise no option can settle this: no column holds whole numbers of votes."));
+            lines.push(say!("If each row is a ballot, add --column choice=N. Otherwise correct the file: no column holds whole numbers of votes."));
         }
         None => {
             lines.extend(unread_columns(open));
             lines.push(say!("If each row names a choice and holds its votes, add --column choice=N --column votes=N. If each choice has a column, add --column option=N-N."));
-            lines.push(say!(
-                "If the votes stand inside texts, no option can settle this: give them a column of their own."
-            ));
+            lines.push(say!("If the votes stand inside texts, give them a column of their own in the file."));
         }
     }
     DraftError::Asked(vec![

@@ -95,9 +95,7 @@ impl ContestBallots<'_> {
             "A quote in this row makes one cell of {count} lines. Is it a stray one?",
             count = cell.lines().count()
         );
-        let way = Answer::advice(say!(
-            "If so, remove it from the file: no option can settle this. Otherwise put the name on one line."
-        ));
+        let way = Answer::advice(say!("If so, remove it from the file. Otherwise put the name on one line."));
         Err(DraftError::ask(self.location(name).unwrap_or_else(|| self.asking.file.clone()), question, [way]).into())
     }
 

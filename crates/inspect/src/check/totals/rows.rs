@@ -107,7 +107,7 @@ pub(crate) fn second_table_question(taken: &TableReading) -> Option<DraftError> 
         taken.open.files[file].name.clone(),
         sanitized(&say!("Another table begins at line {line}: “{text}”. Are its votes for another election?")),
         [Answer::advice(say!(
-            "No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one election."
+            "Save each table as a file of its own, and count them one at a time, or together if they are of one election."
         ))],
     ))
 }
