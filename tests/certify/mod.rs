@@ -20,6 +20,7 @@ mod protocol;
 mod questions;
 mod ranked;
 mod reports;
+mod societies;
 mod summed;
 mod to_the_end;
 

@@ -18,7 +18,7 @@ const MOST_LINES: usize = 1000;
 /// of its original column.
 pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
     let width = grid.stores.len();
-    let rows: Vec<usize> = (0..grid.rows())
+    let mut rows: Vec<usize> = (0..grid.rows())
         .filter(|&row| grid.stores.iter().any(|store| store.code(row) > 0))
         .take(MOST_LINES + 1)
         .collect();
@@ -27,6 +27,12 @@ pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
     }
     let (names, places) =
         (0..width.min(LABEL_COLUMNS)).chain([width - 1]).find_map(|at| Some((at, places(grid, &rows, at)?)))?;
+    // Whoever signs below a column is no part of that place's name.
+    let has_figures = |row: &usize| places.iter().any(|at| grid.stores[*at].text(*row).starts_with(char::is_numeric));
+    let below = rows.iter().rposition(has_figures).map_or(rows.len(), |last| last + 1);
+    if let Some(signed) = rows[below..].iter().position(|row| words::is_signature(grid.stores[names].text(*row))) {
+        rows.truncate(below + signed);
+    }
     // A place's name may be in a cell merged over several columns; carry it over, except into totals.
     let names_places =
         |row: &usize| matches!(words::header(grid.stores[names].text(*row)), Some(Header::Place | Header::Contest));
@@ -108,8 +114,14 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
         cells().any(is_number)
             || rows.iter().filter(|row| text(**row, *other).contains(char::is_alphabetic)).count() < MIN_REMARKS
     };
-    let places: Vec<usize> =
+    let mut places: Vec<usize> =
         if at + 1 == grid.stores.len() { 0..at } else { at + 1..grid.stores.len() }.filter(is_place).collect();
+    if let Some((last, others)) = places.split_last()
+        && named.iter().all(|(_, row)| !is_number(text(*row, *last)))
+        && holds_ranks(grid, rows, *last, others)
+    {
+        places.pop();
+    }
     let has_numbers = |(_, row): &(Account, usize)| places.iter().filter(|at| is_number(text(*row, **at))).count() > 1;
     // Do not transpose a table whose header shows a row per candidate, with columns for votes or shares.
     let headed = |row: &usize| {
@@ -125,6 +137,17 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     };
     let mut above = rows.iter().take_while(|row| !places.iter().any(|at| is_number(text(**row, *at))));
     (named.iter().all(has_numbers) && !above.any(headed)).then_some(places)
+}
+
+/// Whether column `at` numbers its rows from 1, in the order of their votes in the `places`.
+fn holds_ranks(grid: &Grid, rows: &[usize], at: usize, places: &[usize]) -> bool {
+    let number = |row: usize, at: usize| grid.stores[at].text(row).replace([' ', '\u{a0}'], "").parse::<u32>().ok();
+    let votes = |row: usize| places.iter().filter_map(|at| number(row, *at)).map(u64::from).sum::<u64>();
+    let mut ranked: Vec<_> = rows.iter().filter_map(|row| Some((number(*row, at)?, votes(*row)))).collect();
+    ranked.sort_unstable();
+    ranked.len() > 2
+        && ranked.iter().zip(1..).all(|((rank, _), most)| (1..=most).contains(rank))
+        && ranked.windows(2).all(|pair| pair[0].1 == pair[1].1 || (pair[0].1 > pair[1].1 && pair[0].0 < pair[1].0))
 }
 
 /// Whether a header mentions votes, shares, seats or rounds, and so is not a place.

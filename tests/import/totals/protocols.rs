@@ -213,3 +213,56 @@ fn sheets_with_the_same_numbers_are_not_always_copies() {
     sheets(["Station 1", "Station 2", "Station 3"], "Ash,20\nElm,9").ends_in(&[], "Ash is elected", "Ash 50, Elm 30");
     sheets(villages, "Ash,20\nElm,9").finds(&[], "warning");
 }
+
+#[test]
+fn the_numbers_of_places_are_no_votes_in_whatever_order() {
+    for place in ["Учаске нөмірі", "Сайлау учаскесінің нөмірі", "Аудан коды"]
+    {
+        let text = format!(
+            "{place},Тізім бойынша,Ash,Elm,Жарамсыз\n22,970,300,127,29\n31,1326,358,179,26\n24,887,251,148,18\n27,938,254,134,13\n"
+        );
+        Election::of(&PRESIDENT, &text).ends_in(&[], "Ash is elected", "Ash 1163, Elm 588");
+    }
+}
+
+#[test]
+fn the_voters_who_received_a_ballot_are_not_those_on_the_list() {
+    let text = "№ участка;Общее число избирателей;Число избирателей, получивших бюллетени;Ash;Elm;Oak;Признано недействительными\n\
+        211;1370;1077;439;308;292;37\n212;866;746;346;214;166;20\n213;1505;1204;543;353;279;28\n214;770;695;297;196;181;19\n\
+        215;1276;1039;437;316;264;20\n216;965;781;341;224;193;23\n217;1075;868;364;246;221;37\n218;1362;1132;525;296;277;32\n";
+    Election::of(&PRESIDENT, text).ends_in(
+        &["--reading=1"],
+        "go to a runoff",
+        "Ash 3292, Elm 2153, Oak 1873, issued 7542",
+    );
+}
+
+#[test]
+fn the_sheets_of_a_society_elect_once_if_one_sums_the_others() {
+    for [one, two] in [["Урна 1", "Урна 2"], ["Station 1", "Station 2"]] {
+        let sheets = [
+            (one, "Candidate,Votes\nAsh,30\nElm,11\n"),
+            (two, "Candidate,Votes\nAsh,12\nElm,20\n"),
+            ("Свод", "Candidate,Votes\nAsh,42\nElm,31\n"),
+        ];
+        Election::of_sheets(&MAJORITY, &sheets).ends_in(&[], "is the sum of the others", "Ash 42, Elm 31");
+    }
+}
+
+#[test]
+fn whole_percentages_are_no_votes() {
+    for share in ["Процент явки", "Қатысу пайызы"] {
+        let text = format!("Учаске,Ash,Elm,Жарамсыз,{share}\n22,300,227,29,61\n23,358,279,26,74\n24,251,248,18,58\n");
+        Election::of(&PRESIDENT, &text).ends_in(&[], "Ash is elected", "Ash 909, Elm 754");
+    }
+}
+
+#[test]
+fn a_column_apart_from_the_candidates_forces_no_runoff_in_silence() {
+    let election = Election::of(
+        &PRESIDENT,
+        "Участок,Ash,Elm,Недействительных,Жалоб\n22,300,290,4,9\n23,258,251,5,3\n24,251,244,6,7\n",
+    );
+    election.ends_in(&[], "--column none=Жалоб leaves it out", "Ash 809, Elm 785, Жалоб 19");
+    election.ends_in(&["--column=none=Жалоб"], "Ash is elected", "Ash 809, Elm 785");
+}

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use saylau_columns::headers::labels_shares;
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
-use saylau_sheets::alike::fold;
 use saylau_statement::documented;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -17,6 +17,7 @@ use super::rows::values;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::choices::{counts_invalid, counts_voting_method, is_protocol_line, role};
+use crate::words::folded;
 use crate::words::header_role;
 use crate::words::{has, is_all};
 
@@ -51,6 +52,12 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             {
                 Is::Account(account)
             }
+            // The voters who received a ballot are not those on the list.
+            (Some(words::Account::Electors), Some(role @ Role::Account(Account::Issued)))
+                if is_figure && choices.decides() =>
+            {
+                hint(role)
+            }
             (Some(account @ words::Account::Invalid), _)
                 if is_figure && choices.decides() && counts_invalid(&column.name) =>
             {
@@ -78,7 +85,13 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             _ if is_unknown && column.distinct == 1 && (filtered.contains(&column.at) || describes()) => {
                 Is::Account(words::Account::Other)
             }
-            _ if is_unknown && is_flag(column) => Is::Account(words::Account::Other),
+            _ if is_unknown
+                && (is_flag(column)
+                    || (choices.decides() && holds_percentages(column))
+                    || (names.is_some() && holds_standings(column))) =>
+            {
+                Is::Account(words::Account::Other)
+            }
             (_, Some(Role::RowNumber)) if is_open(&column) && is_unknown && numbers_rows_above_total(column) => {
                 Is::Account(words::Account::Other)
             }
@@ -121,6 +134,16 @@ pub(crate) fn is_flag(column: &Column) -> bool {
         && words::header_account(&column.name).is_none()
         && ["state", "void", "admits"].iter().any(|meaning| has(&column.name, meaning))
         && (0..column.cells.len()).all(|row| column.number(row) < 2)
+}
+
+/// Whether a column has percentages that are rounded to whole numbers, and so look like votes.
+fn holds_percentages(column: &Column) -> bool {
+    labels_shares(&column.name) && (0..column.cells.len()).all(|row| column.number(row) <= 100)
+}
+
+/// Whether a column says who came first, second and so on.
+fn holds_standings(column: &Column) -> bool {
+    is_all(&column.name, "ranking") && (0..column.cells.len()).all(|row| column.number(row) <= column.filled as u64)
 }
 
 /// Whether a column counts the rows from 1, all but the last. A sum that is dragged across a sheet adds them up too.
@@ -186,12 +209,12 @@ pub(crate) fn join_contests(table: &mut Table) {
         values.sort_by_key(|(_, rows)| std::cmp::Reverse(*rows));
         let mut usual: BTreeMap<String, String> = BTreeMap::new();
         let mut others = Vec::new();
-        for (text, _) in values.into_iter().filter(|(text, _)| !fold(text).is_empty()) {
-            let name = usual.entry(fold(text)).or_insert_with(|| text.to_owned());
+        for (text, _) in values.into_iter().filter(|(text, _)| !folded(text).is_empty()) {
+            let name = usual.entry(folded(text)).or_insert_with(|| text.to_owned());
             others.extend((words::key(name) != words::key(text)).then(|| (text.to_owned(), name.clone())));
         }
         if !others.is_empty() {
-            column.rename(|text| usual.get(&fold(text)).cloned());
+            column.rename(|text| usual.get(&folded(text)).cloned());
             table.notes.extend(others.iter().map(|(written, name)| say!("“{written}” is counted as “{name}”.")));
         }
     }

@@ -89,6 +89,16 @@ pub(crate) fn is_mostly_known(heading: &str) -> bool {
     2 * all.iter().filter(|word| is_known(word)).count() > all.len()
 }
 
+/// Whether a label is written as a person's name is: only a particle begins in lower case.
+pub(crate) fn has_capitals(name: &str) -> bool {
+    name.split(' ').filter(|word| word.chars().count() > "van".len()).all(|word| !word.starts_with(char::is_lowercase))
+}
+
+/// Whether a name has a given name or initials beside the surname.
+pub(crate) fn is_full_name(name: &str) -> bool {
+    name.split([' ', '.']).filter(|part| part.starts_with(char::is_uppercase)).count() > 1
+}
+
 /// Whether a label says that it counts people or ballots, as `Number of pupils` does. A name would have
 /// further capitals or quotation marks.
 pub(crate) fn is_head_count(label: &str) -> bool {

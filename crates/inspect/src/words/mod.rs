@@ -161,7 +161,21 @@ pub(crate) fn is_flag(header: &str) -> bool {
 
 /// A key for comparing names or places that ignores case, spaces, Unicode form, look-alike letters and leading zeros.
 pub(crate) fn match_key(name: &str) -> String {
-    if name.is_ascii() { fold(whole(name)) } else { fold(&words::key(name)) }
+    if name.is_ascii() { fold(whole(name)) } else { fold(&words::key(name)) + &serial_letters(name) }
+}
+
+/// A place without what the eye passes over.
+pub(crate) fn folded(place: &str) -> String {
+    fold(place) + &serial_letters(place)
+}
+
+/// Kazakh classes and houses are lettered А, Ә, Б, В, Г, Ғ, so `5Ә` follows `5А` and is no spelling of it. A letter with a
+/// full stop is an initial.
+fn serial_letters(name: &str) -> String {
+    if !name.contains(['Ә', 'ә', 'Ғ', 'ғ']) || !has_digit(name) || name.contains('.') {
+        return String::new();
+    }
+    name.to_lowercase().split(|sign: char| !sign.is_alphabetic()).filter(|word| matches!(*word, "ә" | "ғ")).collect()
 }
 
 /// Strips the `.0` that some programs append to a whole number.

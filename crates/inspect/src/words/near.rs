@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use saylau_columns::words::key;
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
 
-use crate::words::has_digit;
+use crate::words::{has_digit, serial_letters, whole};
 
 pub(crate) fn folded_words(name: &str) -> BTreeSet<String> {
     name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
@@ -14,9 +15,40 @@ pub(crate) fn folded_words(name: &str) -> BTreeSet<String> {
 /// Whether two names differ only in numbers or single letters, as `Group A` and `Group B` do. Those are there to tell
 /// them apart.
 pub(crate) fn differ_by_label(one: &str, other: &str) -> bool {
+    if serial_letters(one) != serial_letters(other) {
+        return true;
+    }
     let (one, other) = (folded_words(one), folded_words(other));
     let is_label = |word: &String| word.chars().count() < 2 || word.contains(char::is_numeric);
     !one.is_subset(&other) && !other.is_subset(&one) && one.symmetric_difference(&other).all(is_label)
+}
+
+/// Whether a word in `name` mixes Latin and Cyrillic letters, a sign of the wrong keyboard layout.
+pub(crate) fn mixes_scripts(name: &str) -> bool {
+    let is_cyrillic = |letter: char| ('Ѐ'..='ӿ').contains(&letter);
+    name.split_whitespace()
+        .any(|word| word.contains(is_cyrillic) && word.contains(|letter: char| letter.is_ascii_alphabetic()))
+}
+
+fn letters(name: &str) -> String {
+    key(whole(name)).replace('ё', "е").replace(|letter: char| !letter.is_alphanumeric(), "")
+}
+
+/// Whether a name that looks like the `usual` one can only be that name: it has the same letters, or mixes scripts.
+pub(crate) fn is_sure_spelling(name: &str, usual: &str) -> bool {
+    ((letters(name) == letters(usual) && !letters(name).is_empty()) || mixes_scripts(name))
+        && !differ_on_purpose(name, usual)
+}
+
+/// Whether two names that look alike differ only in what would tell them apart: a Cyrillic letter that stands alone,
+/// or a closing sign as in `C` and `C++`.
+pub(crate) fn differ_on_purpose(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|name| {
+        let words = name.split(|sign: char| !sign.is_alphabetic()).filter(|word| !word.is_empty()).map(letters);
+        let (alone, rest): (Vec<_>, Vec<_>) = words.partition(|word| word.chars().count() == 1 && !word.is_ascii());
+        (rest, (alone, &name[name.trim_end_matches(['+', '#']).len()..]))
+    });
+    one.0 == other.0 && one.1 != other.1
 }
 
 /// The one of `names` that a `written` name most likely stands for.

@@ -54,6 +54,7 @@ impl LooseEnds<'_> {
                 }
             }
             self.check_parties(table, ledger);
+            self.check_joined_spellings(table, ledger);
             self.check_rounds(read, ledger);
             read.check_copies(&self.within[table], ledger);
 

@@ -8,9 +8,9 @@ use saylau_sheets::form::Question;
 use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
-use crate::ask::Answer;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
 use crate::check::law::Law;
 use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::propose::ballots::BallotSet;
@@ -23,6 +23,8 @@ use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::answer;
 use crate::words::choices::role;
+use crate::words::near::meant_by;
+use crate::words::wording::{range, sanitized};
 
 /// What people put between names, and what occurs within a name too.
 const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
@@ -59,6 +61,21 @@ impl ContestBallots<'_> {
         let mut names = Names::new(asking.file.clone(), papers.collect(), origin, self, &law);
         let allowed: Vec<&str> = found.allowed.iter().flatten().map(String::as_str).collect();
         let known = BTreeSet::from_iter(&allowed);
+        let is_off_the_paper = found.allowed.is_some()
+            && !asking.choices.answers()
+            && contest.follows.is_none()
+            && !ballots.is_empty()
+            && ballots.keys().all(|name| !known.contains(&name.as_str()))
+            && ballots.keys().all(|name| meant_by(name, allowed.iter().copied()).is_none());
+        if let Some((header, columns)) = self.one_of_several_votes().filter(|_| is_off_the_paper) {
+            let question = say!("Nobody under “{header}” is in the list of candidates. Is it a vote of this election?");
+            let ways = [
+                Answer::new([Argument::column("none", columns)], say!("no, leave it out")),
+                Answer::advice(say!("If so, add its candidates to the list.")),
+            ];
+            ledger.ask_about_name(header, asking.file.clone(), sanitized(&question), ways);
+            return Ok(());
+        }
         for (name, votes) in &ballots {
             let why = match () {
                 () if origin == Origin::Form
@@ -84,6 +101,14 @@ impl ContestBallots<'_> {
         self.check_stray_quotes(ledger)?;
         // With a ballot paper, the other contests are searched for unknown names too.
         if found.allowed.is_some() { Ok(()) } else { Ok(ledger.ensure_all_listed()?) }
+    }
+
+    /// The title and the columns of this contest, if it is one of several questions of a form.
+    fn one_of_several_votes(&self) -> Option<(&str, String)> {
+        let questions = &self.all[self.contest.parts.first()?.table].files.form.as_ref()?.form.questions;
+        let name = &self.contest.in_file.as_ref()?.name;
+        let own = questions.iter().find(|question| questions.len() > 1 && folded(&question.title) == *name)?;
+        Some((&own.title, range(&own.positions().collect::<Vec<_>>())))
     }
 
     /// Fails on an unknown name that spans several rows. No option may turn them into a name or a spoilt ballot.
@@ -157,7 +182,9 @@ impl Rows for ContestBallots<'_> {
         for part in &self.contest.parts {
             let read = &self.all[part.table];
             let choice = &read.table.columns[part.choice];
-
+            if let Some(at) = read.column_of_candidate(name) {
+                return Some(Answer::new([Argument::column("none", at + 1)], say!("no votes of its own")));
+            }
             let is_it =
                 |cell: &&str| matches!(self.contest.meanings.get(*cell), Some(Meaning::Name(own)) if own == name);
             for value in part.values(choice).filter(is_it) {
@@ -184,6 +211,19 @@ impl Rows for ContestBallots<'_> {
         let wanted: Vec<bool> = (0..groups.len()).map(|other| other == index).collect();
         let row = groups.pick(&wanted, &vec![None; groups.len()]).ok()?.into_iter().next()?;
         Some(format!("{}:{}", grouped.files[row.input].path.display(), row.line))
+    }
+}
+
+impl BallotSet {
+    /// The column of marks, ranks or scores that is headed by a name.
+    fn column_of_candidate(&self, name: &str) -> Option<usize> {
+        let questions = self.files.form.iter().flat_map(|guess| &guess.form.questions);
+        let of_forms = questions.flat_map(|question| question.candidates.iter().zip(question.positions()));
+        let marks = self.table.columns.iter().filter_map(|column| match &column.at {
+            ColumnSource::Marks(columns) => Some(column.values.iter().zip(columns.iter().copied())),
+            _ => None,
+        });
+        of_forms.chain(marks.flatten()).find_map(|(own, at)| (own == name).then_some(at))
     }
 }
 

@@ -11,7 +11,10 @@ use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::propose::ballots::table::Column;
-use crate::words::wording::quoted_names;
+use crate::words::choices::role;
+use crate::words::match_key;
+use crate::words::near::is_sure_spelling;
+use crate::words::wording::{quoted_names, sanitized};
 
 impl LooseEnds<'_> {
     /// Asks the user if one name on a ballot paper appears with two values in `codes`, which suggests two candidates.
@@ -36,6 +39,19 @@ impl LooseEnds<'_> {
                     Answer::new([Argument::column("none", at)], say!("no, it is one")),
                 ];
                 ledger.ask(&read.files.display_name, question, ways);
+            }
+        }
+    }
+
+    /// Warns of names that a form counts as one although their letters differ.
+    pub(super) fn check_joined_spellings(&self, table: usize, ledger: &mut Ledger) {
+        let questions = self.all[table].files.form.iter().flat_map(|guess| &guess.form.questions);
+        for (name, usual) in questions.filter(|one| !one.holds.is_by_candidate()).flat_map(|one| &one.same) {
+            let is_guess = role(name).is_none() && !self.request.hints.explains(name);
+            if is_guess && match_key(name) == match_key(usual) && !is_sure_spelling(name, usual) {
+                let option = Argument::same(name, name);
+                ledger
+                    .remark(sanitized(&say!("“{name}” counts as “{usual}”; if it is another candidate, add {option}")));
             }
         }
     }

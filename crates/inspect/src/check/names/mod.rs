@@ -131,6 +131,7 @@ impl<'n> Names<'n> {
         if grave.is_empty() {
             self.check_spellings_of_places(&near, ledger);
             self.check_deciding_slips(&near, ledger);
+            self.warn_of_lines(&usual, ledger);
         }
     }
 
@@ -257,4 +258,9 @@ fn list_pairs(pairs: &[(&str, &str)]) -> Message {
 /// The warning that a doubtful `name` is counted as it stands, and `why` it is doubtful.
 fn counted_apart(name: &str, why: &Message) -> Message {
     say!("“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is")
+}
+
+/// The warning that the figures of a `name` may be no votes, with the `option` that says so.
+pub(crate) fn may_be_line(name: &str, option: &Argument) -> Message {
+    sanitized(&say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option))
 }

@@ -4,10 +4,11 @@ use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::{Word, account, has_total, hints_at_account};
 use saylau_tally::message::{Message, say};
 
-use super::{Doubt, Names, Origin};
+use super::{Doubt, Names, Origin, may_be_line};
+use crate::ask::ledger::Ledger;
 use crate::check::law::sum;
 use crate::request::choices::DraftKind;
-use crate::words::choices::{is_account_name, role};
+use crate::words::choices::{has_capitals, is_account_name, is_full_name, is_mostly_known, role};
 use crate::words::{self, abbreviates};
 
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.
@@ -26,6 +27,7 @@ pub(super) struct Usual {
     one_constituency: Having,
     most_have_letters: bool,
     single_words: usize,
+    full_names: usize,
 }
 
 fn has_capital(name: &str) -> bool {
@@ -40,6 +42,13 @@ fn is_one_word(name: &str) -> bool {
     name.split_whitespace().count() == 1
 }
 
+/// Whether a label has words for voters or ballots.
+fn speaks_of_turnout(label: &str) -> bool {
+    is_mostly_known(label)
+        || ["members", "of-ballots"].iter().any(|meaning| words::has(label, meaning))
+        || words::header_role(label).is_some_and(|role| role.account().is_some())
+}
+
 impl Names<'_> {
     pub(super) fn usual(&self) -> Usual {
         Usual {
@@ -47,6 +56,7 @@ impl Names<'_> {
             one_constituency: self.having(|name| self.votes[name].len() == 1),
             most_have_letters: self.having(has_letters).votes > sum(self.votes.keys().map(|name| self.total(name))) / 2,
             single_words: self.having(is_one_word).names,
+            full_names: self.having(is_full_name).names,
         }
     }
 
@@ -93,7 +103,10 @@ impl Names<'_> {
                     !choices.decides() || !(is_spoilt || self.depends_on_figures_of(name)),
                 )
             }
-            None if self.is_protocol && self.is_sentence(name) && self.depends_on_figures_of(name) => {
+            None if ((self.is_protocol && self.is_sentence(name))
+                || (in_totals && self.is_phrase_among_people(name, usual) && speaks_of_turnout(name)))
+                && self.depends_on_figures_of(name) =>
+            {
                 (say!("it sounds like a line of the protocol"), false)
             }
             None if in_totals => return None,
@@ -104,15 +117,30 @@ impl Names<'_> {
 
     /// Whether a label has words for voters or for a total, or is written unlike the names of people beside it.
     fn is_sentence(&self, label: &str) -> bool {
-        let has_capitals = |name: &str| {
-            name.split(' ')
-                .filter(|word| word.chars().count() > "van".len())
-                .all(|word| !word.starts_with(char::is_lowercase))
-        };
         hints_at_account(label)
             || has_total(label)
             || account(label).is_some()
             || (!self.law.are_lists && !has_capitals(label) && self.people.iter().copied().any(has_capitals))
+    }
+
+    /// Warns of phrases among the people of a protocol, also where the outcome does not depend on them.
+    pub(super) fn warn_of_lines(&self, usual: &Usual, ledger: &mut Ledger) {
+        let is_line =
+            |name: &&&str| self.is_protocol && self.is_phrase_among_people(name, usual) && !self.is_confirmed(name);
+        for name in self.people.iter().filter(is_line).filter(|name| self.total(name) > 0 && !is_account_name(name)) {
+            for option in self.rows.leave_out(name).into_iter().flat_map(|answer| answer.arguments) {
+                ledger.remark(may_be_line(name, &option));
+            }
+        }
+    }
+
+    /// Whether a label is a phrase, where most of its rivals have the full names of people.
+    fn is_phrase_among_people(&self, label: &str, usual: &Usual) -> bool {
+        self.choices().decides()
+            && !self.law.are_lists
+            && 2 * usual.full_names >= self.people.len()
+            && !is_full_name(label)
+            && !has_capitals(label)
     }
 
     fn having(&self, fits: impl Fn(&str) -> bool) -> Having {

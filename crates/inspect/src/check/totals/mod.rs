@@ -5,6 +5,7 @@ mod files;
 pub(crate) mod joined;
 pub(crate) mod long;
 mod names;
+mod outsiders;
 pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
@@ -58,6 +59,9 @@ pub(crate) fn check(
                 ledger.remark(warning);
             }
         }
+        if let Some(each) = request.choices.votes_each.filter(|each| *each > 1 && request.choices.decides()) {
+            sums::check_several_votes(taken, each, ledger);
+        }
         if request.choices.decides() {
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
@@ -76,7 +80,8 @@ pub(crate) fn check(
     }
     for paper in papers {
         places::check(paper, request, ledger);
-        sums::check_candidates(paper, request, ledger);
+        outsiders::check_leader(paper, request, ledger);
+        outsiders::check_ends(paper, request, ledger);
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);
     }

@@ -4,80 +4,23 @@ use rustc_hash::FxHashMap;
 use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::words::{is_name, is_way, norm};
-use saylau_statement::{Basis, Meaning, Role, documented, says_total};
+use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
+use saylau_tally::text::Id;
 
-use super::names::exclude_option;
 use super::papers::{Paper, PlaceResult};
-use super::places::has_ballots;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
 use crate::propose::totals::reading::{self, TableReading};
+use crate::propose::totals::stations::Copied;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::column_word;
-use crate::words::choices::role;
-use crate::words::has;
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
-
-/// Warns of a candidate who has the votes of all others in every place, or more, as an unknown total would.
-pub(super) fn check_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let is_sum = |name: &usize| {
-        let own = |place: &PlaceResult| sum(place.figures.iter().filter(|one| one.name == *name).map(|one| one.votes));
-        [0, 1].into_iter().any(|spoilt| {
-            paper.places.iter().all(|place| own(place) == sum([place.votes() - own(place), spoilt * place.invalid]))
-        })
-    };
-    let leader = (0..paper.names.len()).max_by_key(|name| paper.votes[*name]);
-    let has_rivals = paper.votes.iter().filter(|votes| **votes > 0).count() > 2;
-    let is_stated = paper.places[0].taken.open.statement.is_some();
-    let Some(at) = leader.filter(|at| has_rivals && !request.hints.explains(paper.names[*at])) else {
-        return;
-    };
-    let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
-    // In a single place that is just half of the votes, and a total would stand last.
-    if is_stated && is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
-        ledger.remark(sanitized(&say!(
-            "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
-        )));
-    } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader) || may_be_voters(paper, at, request) {
-        ledger.warn(sanitized(&say!(
-            "“{name}” leads by far in every place; if this column counts voters or ballots, {option} leaves it out"
-        )));
-    }
-}
-
-/// Whether a name may be a word for the voters: no place has more ballots, and it is not written like its rivals, or it
-/// stands where a society's own table would have its members.
-fn may_be_voters(paper: &Paper, name: usize, request: &Request) -> bool {
-    let is_full_name =
-        |name: &str| name.split([' ', '.']).filter(|part| part.starts_with(char::is_uppercase)).count() > 1;
-    let own = paper.names[name];
-    let mut rivals = paper.names.iter().filter(|other| **other != own && role(other).is_none()).peekable();
-    let first = &paper.places[0];
-    let is_own_table = request.choices.kind == DraftKind::Custom
-        && first.taken.is_wide()
-        && first.taken.station.iter().all(|at| documented(&first.taken.table.columns[*at].name).is_none());
-    let stands_for_members =
-        is_own_table && name == 0 && first.on_list.is_none() && paper.names.len() > 2 && paper.places.len() > 1;
-    let is_unlike = !is_full_name(own)
-        && (has(own, "members")
-            || stands_for_members
-            || (!paper.law.are_lists && rivals.peek().is_some() && rivals.all(|rival| is_full_name(rival))));
-    let holds_the_others = |place: &PlaceResult| {
-        let own = sum(place.figures.iter().filter(|one| one.name == name).map(|one| one.votes));
-        own >= place.votes() - own && !has_ballots(place)
-    };
-    request.choices.decides()
-        && request.hints.candidates.is_none()
-        && role(own).is_none()
-        && is_unlike
-        && paper.places.iter().all(holds_the_others)
-}
 
 /// Asks about a total that is below the votes of its place: it may stand where a candidate's name should.
 pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
@@ -118,6 +61,21 @@ pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
         say!("The total is {total}, and the votes add up to {votes}. Which is right?"),
         [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
     );
+}
+
+/// Warns of more votes than the ballots less the invalid ones can hold. Where a voter has several, the engine checks
+/// them against valid ballots only if those are stated.
+pub(super) fn check_several_votes(taken: &TableReading, each: u64, ledger: &mut Ledger) {
+    let contests = Copied::of_table(taken);
+    let excess = contests.iter().flat_map(|contest| &contest.stations).find_map(|(place, count)| {
+        let valid = count.account(Account::InBoxes)?.checked_sub(count.account(Account::Invalid)?)?;
+        let (votes, most) = (count.votes_cast().ok()?, valid.checked_mul(each)?);
+        let place = if place == Id::nation().as_str() { &taken.open.files[0].name } else { place };
+        (votes > most && count.account(Account::Valid).is_none()).then(|| say!("there are {votes} votes in “{place}”, and its valid ballots ({valid}) hold {most} at most; check the figures and --votes-each"))
+    });
+    if let Some(excess) = excess {
+        ledger.warn(sanitized(&excess));
+    }
 }
 
 /// Asks before a quorum rests on a column `voters` that equals the ballots everywhere: it may count those who came.

@@ -1,12 +1,16 @@
 //! Finds the constituency column: the finest place column in which each candidate appears under one value only.
 
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_statement::compile::ColumnSource;
 
 use super::BallotSet;
+use super::names::SEPARATORS;
 use crate::propose::BallotContext;
 use crate::request::choices::DraftKind;
+use crate::words::Spoilt;
+use crate::words::choices::role;
 use crate::{Role, words};
 
 /// Per mille of ballots that must choose a name found in one place only, for that place to be a constituency. The rest
@@ -44,6 +48,34 @@ impl BallotSet {
     /// `place`.
     pub(crate) fn confined_per_mille(&self, choice: usize, place: usize) -> u64 {
         self.table.determined_per_mille(choice, place, Some(&self.table.columns[choice].names()))
+    }
+
+    /// The same of the single votes, where a ballot has several. A combination of names may be in one place by chance.
+    fn confined_votes_per_mille(&self, choice: usize, place: usize) -> u64 {
+        let columns = &self.table.columns;
+        let (cell, is_name) =
+            (|at: usize, group| &columns[at].values[columns[at].code(group)], columns[choice].names());
+        let mut votes: BTreeMap<&str, (BTreeSet<usize>, u128)> = BTreeMap::new();
+        for group in self.table.groups() {
+            let names: Vec<&str> = match &columns[choice].at {
+                ColumnSource::Marks(all) => {
+                    let marked = all.iter().filter(|at| words::is_marked(cell(**at, group)) == Some(true));
+                    marked.map(|at| columns[*at].header.as_str()).collect()
+                }
+                _ if is_name[columns[choice].code(group)] => {
+                    cell(choice, group).split(SEPARATORS).map(str::trim).collect()
+                }
+                _ => continue,
+            };
+            for name in names.into_iter().filter(|name| !name.is_empty()) {
+                let (places, own) = votes.entry(name).or_default();
+                places.insert(columns[place].code(group));
+                *own += u128::from(self.table.ballots[group]);
+            }
+        }
+        votes.retain(|name, _| role(name).is_none() && Spoilt::from_cell(name).is_none());
+        let confined: u128 = votes.values().filter(|(places, _)| places.len() == 1).map(|(_, own)| own).sum();
+        u64::try_from(1000 * confined / votes.values().map(|(_, own)| own).sum::<u128>().max(1)).unwrap_or(0)
     }
 
     /// Whether the user or the header says that each value of column `place` elects its own seats, even if the same
@@ -84,7 +116,12 @@ impl BallotSet {
             let choices = roles.choices.iter().filter(|choice| {
                 2 * columns[at].values.len() <= columns[**choice].names().iter().filter(|is_name| **is_name).count()
             });
-            let stay = choices.map(|choice| self.confined_per_mille(*choice, at)).max()?;
+            let confined = if asking.choices.votes_each > Some(1) {
+                Self::confined_votes_per_mille
+            } else {
+                Self::confined_per_mille
+            };
+            let stay = choices.map(|choice| confined(self, *choice, at)).max()?;
             let least =
                 if is_custom || Some(at) == roles.stations { STRICTLY_CONFINED_PER_MILLE } else { CONFINED_PER_MILLE };
             (stay >= if in_rows { least / 2 } else { least }).then_some((at, stay))

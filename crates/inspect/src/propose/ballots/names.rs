@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
-use saylau_columns::words::key;
 use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
 use saylau_sheets::natural::natural;
 use saylau_statement::Assumed;
@@ -19,11 +18,11 @@ use crate::open::lists::facts::Facts;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::choices::{AGAINST_ALL, can_be_id, counts_invalid, role};
-use crate::words::near::in_brackets;
+use crate::words::near::{in_brackets, is_sure_spelling, mixes_scripts};
 use crate::words::{self, Spoilt, match_key};
 
 /// The separators between names in one cell that the counting engine supports.
-const SEPARATORS: [char; 2] = ['|', ';'];
+pub(super) const SEPARATORS: [char; 2] = ['|', ';'];
 
 /// All separators that people write between names in one cell.
 const ALL_SEPARATORS: [char; 6] = ['|', ';', ',', '/', '+', '&'];
@@ -507,16 +506,9 @@ impl NameResolver<'_> {
                 .copied()
                 .max_by_key(|name| (!mixes_scripts(name), is_a_name(name), self.ballots(name)))
         };
-        let letters = |name: &str| {
-            key(words::whole(name)).replace('ё', "е").replace(|letter: char| !letter.is_alphanumeric(), "")
-        };
         let mut same = BTreeMap::new();
         for name in self.votes.keys().filter(|name| !self.asking.hints.same.iter().any(|(_, said)| said == *name)) {
-            let is_sure = |usual: &str| {
-                match_key(name) != match_key(usual)
-                    || (letters(name) == letters(usual) && !letters(name).is_empty())
-                    || mixes_scripts(name)
-            };
+            let is_sure = |usual: &str| match_key(name) != match_key(usual) || is_sure_spelling(name, usual);
             let is_slip = |usual: &str| {
                 self.stand_together(name, usual)
                     && (VARIANT_RARITY * self.ballots(name) <= self.ballots(usual)
@@ -631,13 +623,6 @@ impl NameResolver<'_> {
             *role == "against-all" || (*role == "write-in" && self.asking.choices.kind == DraftKind::Custom)
         })
     }
-}
-
-/// Whether a word in `name` mixes Latin and Cyrillic letters, a sign of the wrong keyboard layout.
-fn mixes_scripts(name: &str) -> bool {
-    let is_cyrillic = |letter: char| ('Ѐ'..='ӿ').contains(&letter);
-    name.split_whitespace()
-        .any(|word| word.contains(is_cyrillic) && word.contains(|letter: char| letter.is_ascii_alphabetic()))
 }
 
 /// Whether no polling station has both names, as happens when each clerk keeps to one spelling.

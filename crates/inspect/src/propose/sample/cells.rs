@@ -7,6 +7,7 @@ use saylau_sheets::form::Question;
 
 use super::grids::is_placeholder;
 use crate::request::hints::Hints;
+use crate::words::near::{differ_on_purpose, is_sure_spelling};
 use crate::words::{self, Spoilt, is_all};
 
 /// `>` separates ranks only if more than one in this many cells contains it; fewer may be free text.
@@ -120,7 +121,7 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
     let is_no_rank = |name: &str| {
         is_ranked && (is_placeholder(name) || (is_all(name, "unranked") && !name.contains(char::is_uppercase)))
     };
-    let mut alike: BTreeMap<Result<bool, String>, Vec<(&str, usize)>> = BTreeMap::new();
+    let mut alike: BTreeMap<Result<bool, String>, Vec<_>> = BTreeMap::new();
     for (&name, &times) in names {
         let said = hints.same.iter().find(|(spelling, _)| spelling == name).map(|(_, meant)| meant.as_str());
         let abstains = is_all(name, "abstains");
@@ -135,11 +136,8 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
             Some(Spoilt::Overvoted) if said.is_none() => &mut question.overvoted,
             _ => {
                 let meant = said.unwrap_or(name);
-                let kin = alike
-                    .entry(answer(meant).filter(|_| is_motion).ok_or_else(|| words::match_key(meant)))
-                    .or_default();
-                kin.push((meant, times));
-                kin.extend((meant != name).then_some((name, 0)));
+                let key = answer(meant).filter(|_| is_motion).ok_or_else(|| words::match_key(meant));
+                alike.entry(key).or_default().push((name, meant, times));
                 continue;
             }
         };
@@ -147,14 +145,23 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
     }
     for (answer, spellings) in alike {
         let is_usual = |name: &str| name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase);
-        let known = spellings.iter().filter(|(name, times)| {
-            *times > 0 && answer.as_ref().ok().is_none_or(|is_yes| words::answer(name) == Some(*is_yes))
-        });
-        let usual = known.max_by_key(|(name, times)| (is_usual(name), *times)).map(|(name, _)| *name);
+        let known = spellings
+            .iter()
+            .filter(|(_, name, _)| answer.as_ref().ok().is_none_or(|is_yes| words::answer(name) == Some(*is_yes)));
+        let usual = known.max_by_key(|(_, name, times)| (is_usual(name), *times)).map(|(_, name, _)| *name);
         let usual = usual.unwrap_or(if answer == Ok(true) { "Yes" } else { "No" });
-        question.same.extend(
-            spellings.iter().filter(|(name, _)| *name != usual).map(|(name, _)| ((*name).to_owned(), usual.to_owned())),
-        );
+        // A look-alike may be another candidate. The ballot paper says so, or the user, or else the names are checked.
+        let is_stated = |name: &str| {
+            hints.candidates.is_some() || hints.same.iter().any(|(spelling, said)| spelling == name && said == name)
+        };
+        for (name, meant, _) in spellings {
+            let is_apart = answer.is_err()
+                && !is_sure_spelling(meant, usual)
+                && (is_stated(meant) || is_stated(usual) || differ_on_purpose(meant, usual));
+            let counted = if is_apart { meant } else { usual };
+            let others = [name, meant].into_iter().filter(|spelling| *spelling != counted);
+            question.same.extend(others.map(|spelling| (spelling.to_owned(), counted.to_owned())));
+        }
     }
 }
 

@@ -83,6 +83,8 @@ pub(super) struct Sample<'s> {
     pub told: Vec<ColumnOption>,
     /// The columns that identify a ballot, if each rank has its own row.
     pub together: Vec<Position>,
+    /// Whether a column has the number of marks in each row, as tellers keep it to find overvotes.
+    pub counts_marks: bool,
 }
 
 /// One column of a [`Sample`].
@@ -108,7 +110,7 @@ impl<'s> Sample<'s> {
             Column { kind: column.classify(rows.len()), ..column }
         };
         let columns = header.headings.iter().enumerate().map(column).collect();
-        let mut sample = Self { header, rows, columns, told: Vec::new(), together: Vec::new() };
+        let mut sample = Self { header, rows, columns, told: Vec::new(), together: Vec::new(), counts_marks: false };
         sample.doubt_voters();
         for ColumnOption { role, columns } in told {
             let kind = match role {
@@ -152,6 +154,12 @@ impl<'s> Sample<'s> {
 
     pub(super) fn first(&self, kind: Kind) -> Option<usize> {
         self.all(kind).next()
+    }
+
+    /// Whether most numbers in a column are one more than the one above.
+    pub(super) fn counts_up(&self, at: usize) -> bool {
+        let numbers: Vec<u64> = self.rows.iter().filter_map(|row| row[at].parse().ok()).collect();
+        2 * numbers.windows(2).filter(|pair| pair[1].checked_sub(pair[0]) == Some(1)).count() > self.rows.len()
     }
 
     /// The most certain way in which most rows identify their voter, and the columns that do so together.

@@ -137,17 +137,28 @@ impl FormEvidence {
         let is_weighed =
             sample.first(Kind::Is(Role::Weight)).is_some_and(|at| !has(&sample.columns[at].heading.text, "portion"));
         let abstains = columns().any(|column| column.mostly(is_answer) && column.count_cells(takes_no_side) > 0);
+        let has_several = |question: &Question| {
+            let is_titled = sample.columns[question.columns[0].0].heading.of.is_some();
+            (is_titled && asked.choices.votes_each > Some(1))
+                || Grid::new(sample, &question.positions().collect::<Vec<_>>()).has_several()
+        };
         // The table reader would take each response number for a station, and publish it.
         let approves = sample.first(Kind::Voter(Voter::Response)).is_some()
             && sample.rows.len() > FEW_APPROVAL_ROWS
-            && matches!(questions, [only] if only.holds == Holds::Marks && Grid::new(sample, &only.positions().collect::<Vec<_>>()).has_several());
+            && matches!(questions, [only] if only.holds == Holds::Marks && has_several(only));
         // The reader of lists would make a contest of each of `Vote 1` and `Vote 2`.
-        let has_several_votes = sample.first(Kind::Is(Role::Ballot)).is_some()
-            && questions.iter().any(|question| {
-                let is_numbered = |at: &Position| Numbered::parse(&sample.columns[at.0].heading.text).is_some();
-                question.holds == Holds::Names && question.columns.len() > 1 && question.columns.iter().all(is_numbered)
-            });
-        figures == 0
+        let may_be_numbered = sample.first(Kind::Is(Role::Ballot)).is_some() || !asked.choices.has_one_vote();
+        let has_slots = questions.iter().any(|question| {
+            let is_numbered = |at: &Position| Numbered::parse(&sample.columns[at.0].heading.text).is_some();
+            question.holds == Holds::Names
+                && question.columns.len() > 1
+                && (asked.choices.votes_each > Some(1) || (may_be_numbered && question.columns.iter().all(is_numbered)))
+        });
+        let has_several_votes =
+            has_slots || (sample.counts_marks && self.places.is_empty() && asked.choices.votes_each > Some(1));
+        let are_no_totals =
+            || columns().all(|column| column.is_told) || self::figures(sample).all(|at| sample.counts_up(at));
+        (figures == 0 || (has_several_votes && are_no_totals()))
             && is_voted
             && self.own_places.is_empty()
             && (is_ranked || has_several_votes || (self.places.is_empty() && (is_weighed || abstains || approves)))
@@ -268,10 +279,15 @@ fn find_questions(
         let grid = || Grid::new(sample, &question.positions().collect::<Vec<_>>());
         let has_points = || grid().highest() > 1;
         let is_odd = question.holds == Holds::Marks && !asked.insists;
-        (is_odd
-            && question
-                .positions()
-                .any(|at| sample.columns[at].has_figures() && !sample.columns[at].may_be_candidate_column()))
+        // A table of results ranks each candidate once.
+        let is_standings = question.rank.is_some()
+            && !(around.is_form || asked.choices.counts_rounds())
+            && sample.columns[question.columns[0].0].values.len() == sample.rows.len();
+        is_standings
+            || (is_odd
+                && question
+                    .positions()
+                    .any(|at| sample.columns[at].has_figures() && !sample.columns[at].may_be_candidate_column()))
             || (is_odd && questions.len() == 1 && grid().is_sparse())
             || (question.holds.is_by_candidate()
                 && (around.may_be_protocols || (is_odd && !around.is_form))
@@ -369,10 +385,14 @@ fn build_form(
             say!("rows with “{}” are no ballots, and are not counted", equals)
         }
     }));
+    let has_evident_vote = asked.choices.decides() && questions.iter().any(|question| is_voted_on(sample, question));
     for question in &questions {
         let title = visible(&question.title);
         let is_told = sample.columns[question.columns[0].0].is_told;
         let columns = range(&question.positions().collect::<Vec<_>>());
+        if has_evident_vote && !is_voted_on(sample, question) {
+            assumed.push(say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}"));
+        }
         if question.from_zero {
             assumed.push(say!("every ballot has one rank 0, which is taken for the first preference; if it means no rank, say --same 0=0"));
         }

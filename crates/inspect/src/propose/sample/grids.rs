@@ -153,6 +153,16 @@ impl Grid {
             && SPARSE_ONE_IN * self.rows.iter().filter(|row| row.iter().any(|mark| *mark > 0)).count() < self.rows.len()
     }
 
+    /// The index of a first or last column that says how many marks each row has in the others.
+    pub(super) fn number_of_marks(&self) -> Option<usize> {
+        let last = self.rows.first()?.len().checked_sub(1).filter(|_| self.highest() > 1)?;
+        [last, 0].into_iter().find(|total| {
+            self.rows.iter().all(|row| {
+                row.iter().sum::<u64>() == 2 * row[*total] && (0..=last).all(|at| at == *total || row[at] < 2)
+            })
+        })
+    }
+
     /// Whether most ballots have more than one mark.
     pub(super) fn has_several(&self) -> bool {
         2 * self.rows.iter().filter(|row| row.iter().sum::<u64>() > 1).count() > self.rows.len()

@@ -69,8 +69,10 @@ impl Header {
                 .map(|at| Heading::from_two_rows(question(at.min(first.len() - 1)), cell(second, at)));
             return Some(Self { skip, rows: 2, headings: headings.collect(), is_survey });
         }
-        let headings =
-            first.iter().map(|cell| if headed { Heading::from_one_row(cell) } else { Heading::default() }).collect();
+        let headings = first
+            .iter()
+            .map(|cell| if headed { Heading::from_one_row(cell, first) } else { Heading::default() })
+            .collect();
         Some(Self { skip, rows: usize::from(headed), headings, is_survey: false })
     }
 }
@@ -82,13 +84,18 @@ fn is_survey_metadata(cell: &str) -> bool {
 
 impl Heading {
     /// Parses a one-row heading, such as `Whom do you choose? [Jane Doe]`, `MAYOR||JANE DOE||DEM` or
-    /// `Mayor - Jane Doe`.
-    fn from_one_row(cell: &str) -> Self {
+    /// `Mayor - Jane Doe`, in the header `row`.
+    fn from_one_row(cell: &str, row: &[String]) -> Self {
+        // A slash also stands between two languages, but then no other heading begins alike.
+        let is_shared = |(title, _): &(&str, &str)| {
+            row.iter().any(|other| other != cell && other.rsplit_once(" / ").is_some_and(|(own, _)| own == *title))
+        };
         let of = cell.split_once("||").map(|(title, name)| (title, name.split("||").next().unwrap_or(name)));
         let of = of
             .or_else(|| cell.strip_suffix(']')?.rsplit_once('['))
             .or_else(|| cell.split_once(" - "))
-            .or_else(|| cell.rsplit_once(": "));
+            .or_else(|| cell.rsplit_once(": "))
+            .or_else(|| cell.rsplit_once(" / ").filter(is_shared));
         Self {
             own: cell.to_owned(),
             text: cell.to_owned(),

@@ -69,6 +69,7 @@ pub(super) fn find(sample: &mut Sample, choices: &DraftChoices, hints: &Hints) -
         finder.add_grids()?;
         finder.add_single_columns();
         finder.drop_constants();
+        finder.join_single_votes();
     }
     if let Some((rank, kind)) =
         rank.filter(|(rank, _)| finder.found.iter().flat_map(Question::positions).all(|at| at != *rank))
@@ -293,7 +294,11 @@ impl QuestionFinder<'_, '_> {
         let runs: Vec<(String, Vec<usize>)> =
             runs.map(|run| (title(&run[0]).cloned().unwrap_or_default(), self.without_ballot_terms(run))).collect();
         let is_alone = runs.iter().filter(|(_, run)| run.len() > 1).count() == 1;
-        for (title, run) in runs {
+        for (title, mut run) in runs {
+            if let Some(total) = Grid::new(self.sample, &run).number_of_marks() {
+                self.sample.columns[run.remove(total)].kind = Kind::Is(Role::Beside);
+                self.sample.counts_marks = true;
+            }
             if run.len() < 2 || run.iter().all(|at| self.sample.columns[*at].filled == 0) {
                 continue;
             }
@@ -363,6 +368,20 @@ impl QuestionFinder<'_, '_> {
             {
                 self.add_alone(at);
             }
+        }
+    }
+
+    /// Joins columns that have room for one name each, if a voter has as many votes as there are of them.
+    fn join_single_votes(&mut self) {
+        let has_one_name =
+            |question: &Question| question.columns.len() == 1 && question.separator.is_none() && !question.is_ranked();
+        let columns: Vec<usize> = self.found.iter().flat_map(Question::positions).collect();
+        if self.choices.votes_each == Some(columns.len() as u64)
+            && self.found.iter().all(has_one_name)
+            && self.are_one_vote(&columns)
+        {
+            self.found.clear();
+            self.add_names(String::new(), &columns, Holds::Names);
         }
     }
 

@@ -95,16 +95,24 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
         && papers.iter().all(is_alike)
 }
 
-/// Removes the sheet that sums all others from `results`, and returns a note about it. Fails with a question if a sheet
+/// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet
 /// is named as a total but differs from the sum.
 pub(crate) fn remove_summary(
     results: &mut Vec<TableReading>,
     choices: &DraftChoices,
 ) -> Result<Option<Message>, DraftError> {
-    if !are_sheets(results) || choices.kind == DraftKind::Custom {
+    let is_custom = choices.kind == DraftKind::Custom;
+    if !are_sheets(results)
+        || !choices.decides()
+        || (is_custom && (choices.answers() || results.iter().any(|taken| taken.contests().count() > 1)))
+    {
         return Ok(None);
     }
     let all: Vec<_> = results.iter().map(votes).collect();
+    // A society's sheets with different names are different offices.
+    if is_custom && (all.len() < 3 || !all[0].keys().any(|name| all.iter().all(|own| own.contains_key(name)))) {
+        return Ok(None);
+    }
     let of_others = |at: usize| {
         let mut sums: BTreeMap<String, u64> = BTreeMap::new();
         for (name, votes) in all.iter().enumerate().filter(|(other, _)| *other != at).flat_map(|(_, votes)| votes) {
@@ -118,7 +126,15 @@ pub(crate) fn remove_summary(
             && (0..all.len()).all(|other| other == at || results[at].is_apart_from(&results[other]))
     };
     if let Some(at) = (0..all.len()).find(|at| of_others(*at) == all[*at] && !has_own_stations(*at)) {
-        let label = label(&results.remove(at));
+        let summary = results.remove(at);
+        let label = label(&summary);
+        // Without the summary, each sheet of a society would fill the seats by itself.
+        if is_custom && !are_places(results, choices) {
+            *results = vec![summary];
+            return Ok(Some(sanitized(&say!(
+                "the sheet “{label}” is the sum of the others, and is counted in their place"
+            ))));
+        }
         return Ok(Some(sanitized(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
     }
     let is_total =

@@ -1,0 +1,130 @@
+//! Checks whether a candidate may be a total, or a number of voters or ballots in words that nobody listed.
+
+use saylau_statement::documented;
+use saylau_tally::message::say;
+
+use super::names::exclude_option;
+use super::papers::{Paper, PlaceResult};
+use super::places::has_ballots;
+use crate::ask::ledger::Ledger;
+use crate::check::law::sum;
+use crate::check::names::may_be_line;
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::words::choices::{has_capitals, is_full_name, role};
+use crate::words::has;
+use crate::words::wording::sanitized;
+
+/// Warns of a leader whose figures, wording or position suit a line of the protocol.
+pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let is_sum = |name: &usize| {
+        let own = |place: &PlaceResult| votes_of(place, *name);
+        [0, 1].into_iter().any(|spoilt| {
+            paper.places.iter().all(|place| own(place) == sum([place.votes() - own(place), spoilt * place.invalid]))
+        })
+    };
+    let leader = (0..paper.names.len()).max_by_key(|name| paper.votes[*name]);
+    let has_rivals = paper.votes.iter().filter(|votes| **votes > 0).count() > 2;
+    let is_stated = paper.places[0].taken.open.statement.is_some();
+    let Some(at) = leader.filter(|at| has_rivals && !request.hints.explains(paper.names[*at])) else {
+        return;
+    };
+    let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
+    let is_open = request.choices.decides() && request.hints.candidates.is_none() && role(name).is_none();
+    // In a single place that is just half of the votes, and a total would stand last.
+    if is_stated && is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
+        ledger.remark(sanitized(&say!(
+            "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
+        )));
+    } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader)
+        || (is_open && may_be_voters(paper, at, request))
+    {
+        ledger.warn(sanitized(&say!(
+            "“{name}” leads by far in every place; if this column counts voters or ballots, {option} leaves it out"
+        )));
+    } else if is_open && leads_from_outside(paper, at, request) {
+        ledger.remark(sanitized(&say!(
+            "“{name}” leads in every place and is unlike the other candidates; if it counts voters or ballots, {option} leaves it out"
+        )));
+    }
+}
+
+/// Warns of a first or last name that is unlike the others and, without leading, takes a seat or denies a majority.
+pub(super) fn check_ends(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    if request.hints.candidates.is_some() || (request.choices.has_one_vote() && has_ballots(&paper.places[0])) {
+        return;
+    }
+    for at in [0, paper.names.len() - 1] {
+        let name = paper.names[at];
+        if paper.votes.iter().any(|votes| *votes > paper.votes[at])
+            && (is_outside(paper, at, is_full_name) || stands_apart(paper, at))
+            && role(name).is_none()
+            && !request.hints.explains(name)
+            && paper.depends_on(|_, figure| figure.name == at)
+            && let Some(option) = exclude_option(paper, at)
+        {
+            ledger.remark(may_be_line(name, &option));
+        }
+    }
+}
+
+/// Whether a name may be a word for the voters: no place has more ballots, and it is not written like its rivals, or it
+/// stands where a society's own table would have its members.
+fn may_be_voters(paper: &Paper, name: usize, request: &Request) -> bool {
+    let own = paper.names[name];
+    let mut rivals = paper.names.iter().filter(|other| **other != own && role(other).is_none()).peekable();
+    let first = &paper.places[0];
+    let is_own_table = request.choices.kind == DraftKind::Custom
+        && first.taken.is_wide()
+        && first.taken.station.iter().all(|at| documented(&first.taken.table.columns[*at].name).is_none());
+    let stands_for_members =
+        is_own_table && name == 0 && first.on_list.is_none() && paper.names.len() > 2 && paper.places.len() > 1;
+    let is_unlike = !is_full_name(own)
+        && (has(own, "members")
+            || stands_for_members
+            || (!paper.law.are_lists && rivals.peek().is_some() && rivals.all(|rival| is_full_name(rival))));
+    let holds_the_others = |place: &PlaceResult| {
+        let own = votes_of(place, name);
+        own >= place.votes() - own && !has_ballots(place)
+    };
+    is_unlike && paper.places.iter().all(holds_the_others)
+}
+
+fn votes_of(place: &PlaceResult, name: usize) -> u64 {
+    sum(place.figures.iter().filter(|one| one.name == name).map(|one| one.votes))
+}
+
+/// Whether a name leads everywhere from outside the block of candidates, by its wording or its position. No sum gives
+/// away a number of ballots where voters have several votes, or where a second such line stands beside it.
+fn leads_from_outside(paper: &Paper, name: usize, request: &Request) -> bool {
+    let lacks_keywords =
+        |name: &str| !["of-ballots", "members", "voters", "present"].iter().any(|words| has(name, words));
+    let traits: [fn(&str) -> bool; 4] = [lacks_keywords, is_full_name, has_capitals, |name| !name.contains(' ')];
+    let leads = |place: &PlaceResult| {
+        let own = votes_of(place, name);
+        place.figures.iter().all(|one| one.votes <= own) && !(request.choices.has_one_vote() && has_ballots(place))
+    };
+    paper.places.iter().all(leads)
+        && (traits.into_iter().any(|is_usual| is_outside(paper, name, is_usual)) || stands_apart(paper, name))
+}
+
+/// Whether most candidates have a trait, and a name stands before or after all of those. Lists are named in any way.
+fn is_outside(paper: &Paper, name: usize, is_usual: fn(&str) -> bool) -> bool {
+    let usual: Vec<usize> = (0..paper.names.len()).filter(|at| is_usual(paper.names[*at])).collect();
+    !paper.law.are_lists && 2 * usual.len() > paper.names.len() && !(usual[0]..=usual[usual.len() - 1]).contains(&name)
+}
+
+/// Whether other rows or columns, such as the invalid ballots, separate a name from an unbroken run of most names.
+fn stands_apart(paper: &Paper, name: usize) -> bool {
+    let PlaceResult { taken, figures, .. } = &paper.places[0];
+    let mut positions: Vec<(usize, bool)> = if taken.is_wide() {
+        let columns = taken.table.at(&taken.reading.roles.choices);
+        columns.iter().map(|column| (column.at, column.name == paper.names[name])).collect()
+    } else {
+        figures.iter().map(|one| (one.row, one.name == name)).collect()
+    };
+    positions.sort_unstable();
+    let mut runs = positions.chunk_by(|one, next| one.0 + 1 == next.0);
+    positions.iter().any(|(_, is_own)| *is_own)
+        && runs.any(|run| 2 * run.len() > positions.len() && run.iter().all(|(_, is_own)| !is_own))
+}

@@ -1,0 +1,155 @@
+//! The files of tellers in societies and schools. What is right follows from counting the few rows by hand.
+
+use super::{Desk, numbered, outcome};
+
+const ONE_SEAT: &str = "a.csv --rule plurality --seats 1 --date 2025-05-01";
+const TWO_SEATS: &str = "a.csv --rule plurality --seats 2 --votes-each 2 --date 2025-05-01";
+const VOTES: [(&str, u64); 4] = [("Ash", 21), ("Elm", 10), ("Oak", 16), ("Yew", 3)];
+
+fn with(text: &str) -> Desk {
+    let desk = Desk::new();
+    desk.save("a.csv", text);
+    desk
+}
+
+#[track_caller]
+fn elects_ash_and_oak(text: &str, more: &[&str]) -> Desk {
+    let desk = with(text);
+    assert_eq!(desk.certify(TWO_SEATS, more), [outcome(&VOTES, "elected", &["Ash", "Oak"])].into(), "{text}");
+    desk.said("verify out --inputs out-election");
+    desk
+}
+
+fn without_numbers(text: &str) -> String {
+    text.lines().flat_map(|line| [line.split_once(',').unwrap().1, "\n"]).collect()
+}
+
+fn form(questions: &str, answers: &[(&str, usize)]) -> String {
+    let rows = answers.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times)).zip(0..60);
+    rows.fold(format!("Timestamp,{questions}\n"), |text, (row, at)| text + &format!("2025-05-01 09:{at:02}:00,{row}\n"))
+}
+
+#[test]
+fn a_column_for_each_of_a_voters_votes_is_one_contest() {
+    let rows = [("Ash,Oak", 12), ("Elm,Oak", 4), ("Ash,Elm", 3), ("Elm,Yew", 3), ("Ash,", 6)];
+    for header in ["Paper,Vote 1,Vote 2", "No,Кандидат 1,Кандидат 2", "Ballot,Left,Right"] {
+        let text = numbered(header, &rows);
+        elects_ash_and_oak(&text, &[]);
+        elects_ash_and_oak(&text, &["--column=choice=2,3"]);
+        elects_ash_and_oak(&without_numbers(&text), &[]);
+    }
+}
+
+#[test]
+fn the_number_of_marks_is_neither_a_candidate_nor_a_constituency() {
+    let rows = [("1,,1,,2", 12), (",1,1,,2", 4), ("1,1,,,2", 3), (",1,,1,2", 3), ("1,,,,1", 6)];
+    for number in ["№", "Ballot", "Paper"] {
+        elects_ash_and_oak(&numbered(&format!("{number},Ash,Elm,Oak,Yew,Marks"), &rows), &[]);
+    }
+}
+
+#[test]
+fn ballots_with_a_single_mark_do_not_make_a_station_a_constituency() {
+    let rows = [("N,x,,x,", 12), ("S,,x,x,", 4), ("S,x,x,,", 3), ("N,,x,,x", 3), ("N,x,,,", 6)];
+    elects_ash_and_oak(&numbered("ballot,station,Ash,Elm,Oak,Yew", &rows), &[]);
+}
+
+#[test]
+fn a_slash_may_stand_between_the_question_and_the_candidate() {
+    let rows = [("Ash,,Oak,", 12), (",Elm,Oak,", 4), ("Ash,Elm,,", 3), (",Elm,,Yew", 3), ("Ash,,,", 6)];
+    elects_ash_and_oak(&numbered("ID,Who? / Ash,Who? / Elm,Who? / Oak,Who? / Yew", &rows), &[]);
+}
+
+#[test]
+fn neither_standings_nor_signatures_are_places() {
+    let text = "Кандидат,Урна 1,Урна 2,Урна 3,Итого,Место\nAsh,7,8,6,21,1\nElm,5,2,3,10,3\nOak,4,7,5,16,2\nYew,1,0,2,3,4\n\
+        Недействительные,1,0,0,1,\nВсего бюллетеней,11,10,9,30,\n,,,,,\nПредседатель комиссии,,Каримова,,,\n";
+    assert!(!elects_ash_and_oak(text, &[]).read("out/results.csv").contains("Каримова"));
+    let text = "Кандидат,Урна 1,Урна 2,Место\nAsh,15,6,1\nElm,7,3,3\nOak,11,5,2\nYew,1,2,4\n";
+    elects_ash_and_oak(text, &["--reading=1"]);
+}
+
+#[test]
+fn a_number_of_ballots_takes_no_seat_in_silence() {
+    let people = "Candidate,Votes\nAnn Ash,21\nBo Elm,10\nCy Oak,16\nDi Yew,3\nSpoilt,1\n";
+    for line in ["Papers returned", "Проголосовало пайщиков"] {
+        let text = format!("{people}{line},29\n");
+        let run = with(&text).run(&format!("certify {TWO_SEATS} --out out"), &[]);
+        assert!(
+            run.stdout.starts_with("Ann Ash and Cy Oak") || run.stderr.contains(&format!("What is “{line}”?")),
+            "{}",
+            run.said()
+        );
+    }
+    let surnames = "Ash,21\nElm,10\nOak,16\nYew,3\nSpoilt,1\n";
+    for (line, rows) in [
+        ("Returned", format!("{surnames}Returned,29\n")),
+        ("Envelopes opened", format!("Envelopes opened,29\n{surnames}")),
+    ] {
+        let text = format!("Candidate,Votes\n{rows}");
+        assert!(with(&text).said(&format!("certify {TWO_SEATS} --out o")).contains(&format!("“{line}” leads")));
+        elects_ash_and_oak(&text, &[&format!("--skip=Candidate={line}")]);
+    }
+    assert!(!with(people).said(&format!("certify {TWO_SEATS} --out o")).contains("warning"));
+}
+
+#[test]
+fn a_form_keeps_apart_the_look_alikes_that_are_two_candidates() {
+    for (one, other, code) in [("А нұсқасы", "Ә нұсқасы", 2), ("Java", "Java++", 2), ("Қалиев", "Калиев", 0)]
+    {
+        let text = form("Who?", &[(one, 10), (other, 9), ("Бек", 15)]);
+        let run = with(&text).run(&format!("certify {ONE_SEAT} --out out"), &[]);
+        assert!(run.code == Some(code) && run.said().contains(&format!("{other}={other}")), "{}", run.said());
+        for option in ["--candidates=c.csv", &format!("--same={other}={other}")] {
+            assert_eq!(
+                with(&text).save("c.csv", format!("candidate\n{one}\n{other}\nБек\n")).certify(ONE_SEAT, &[option]),
+                [outcome(&[(one, 10), (other, 9), ("Бек", 15)], "elected", &["Бек"])].into()
+            );
+        }
+    }
+}
+
+#[test]
+fn classes_with_kazakh_letters_each_elect_their_own() {
+    let ballots = numbered("ballot,constituency,choice", &[("5А,Ash", 9), ("5А,Elm", 4), ("5Ә,Oak", 7), ("5Ә,Yew", 3)]);
+    for text in [&ballots, "constituency,candidate,votes\n5А,Ash,9\n5А,Elm,4\n5Ә,Oak,7\n5Ә,Yew,3\n"] {
+        let expected = [
+            outcome(&[("Ash", 9), ("Elm", 4)], "elected", &["Ash"]),
+            outcome(&[("Oak", 7), ("Yew", 3)], "elected", &["Oak"]),
+        ];
+        assert_eq!(with(text).certify(ONE_SEAT, &[]), expected.into());
+    }
+}
+
+#[test]
+fn a_column_that_is_no_vote_can_be_left_out() {
+    let answers = form("Your staircase,Who?", &[("Left,Ash", 6), ("Right,Ash", 3), ("Right,Elm", 2), ("Left,Elm", 2)]);
+    assert!(with(&answers).said(&format!("certify {ONE_SEAT} --out o")).contains("--column none=2"));
+    let marks = numbered("ballot,Late,Ash,Elm", &[("x,x,", 1), (",x,", 8), (",,x", 4)]);
+    for text in [answers, marks] {
+        let (desk, listed) = (with(&text), format!("{ONE_SEAT} --candidates c.csv"));
+        let asked = desk.save("c.csv", "candidate\nAsh\nElm\n").refused(&listed, 2);
+        assert!(asked.contains("--column none=2"), "{asked}");
+        assert_eq!(
+            desk.certify(&listed, &["--column=none=2"]),
+            [outcome(&[("Ash", 9), ("Elm", 4)], "elected", &["Ash"])].into()
+        );
+    }
+}
+
+#[test]
+fn more_votes_than_the_valid_ballots_hold_get_a_warning() {
+    for (ballots, warns) in [(27, true), (28, false)] {
+        let text = format!(
+            "Кандидат;Голоса\nAsh;21\nElm;10\nOak;16\nYew;3\nБюллетеней в урне;{ballots}\nИз них недействительных;3\n"
+        );
+        assert_eq!(with(&text).said(&format!("certify {TWO_SEATS} --out o")).contains("There are 50 votes"), warns);
+    }
+}
+
+#[test]
+fn a_line_among_the_people_of_a_protocol_gets_a_warning_even_if_it_loses() {
+    let text = "Число выборщиков;37\nОсталось невыданных;10\nAnn Ash;15\nBo Elm;11\nНедействительных бюллетеней;1\n";
+    let said = with(text).said(&format!("certify {ONE_SEAT} --out o"));
+    assert!(said.contains("“Осталось невыданных” is counted as a candidate"), "{said}");
+}
