@@ -17,8 +17,8 @@ use super::rows::values;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::choices::{counts_invalid, counts_voting_method, is_protocol_line, role};
-use crate::words::folded;
 use crate::words::header_role;
+use crate::words::place_key;
 use crate::words::{has, is_all};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
@@ -209,12 +209,12 @@ pub(crate) fn join_contests(table: &mut Table) {
         values.sort_by_key(|(_, rows)| std::cmp::Reverse(*rows));
         let mut usual: BTreeMap<String, String> = BTreeMap::new();
         let mut others = Vec::new();
-        for (text, _) in values.into_iter().filter(|(text, _)| !folded(text).is_empty()) {
-            let name = usual.entry(folded(text)).or_insert_with(|| text.to_owned());
+        for (text, _) in values.into_iter().filter(|(text, _)| !place_key(text).is_empty()) {
+            let name = usual.entry(place_key(text)).or_insert_with(|| text.to_owned());
             others.extend((words::key(name) != words::key(text)).then(|| (text.to_owned(), name.clone())));
         }
         if !others.is_empty() {
-            column.rename(|text| usual.get(&folded(text)).cloned());
+            column.rename(|text| usual.get(&place_key(text)).cloned());
             table.notes.extend(others.iter().map(|(written, name)| say!("“{written}” is counted as “{name}”.")));
         }
     }

@@ -165,7 +165,7 @@ pub(crate) fn match_key(name: &str) -> String {
 }
 
 /// A place without what the eye passes over.
-pub(crate) fn folded(place: &str) -> String {
+pub(crate) fn place_key(place: &str) -> String {
     fold(place) + &serial_letters(place)
 }
 

@@ -36,8 +36,8 @@ fn letters(name: &str) -> String {
 
 /// Whether a name that looks like the `usual` one can only be that name: it has the same letters, or mixes scripts.
 pub(crate) fn is_sure_spelling(name: &str, usual: &str) -> bool {
-    ((letters(name) == letters(usual) && !letters(name).is_empty()) || mixes_scripts(name))
-        && !differ_on_purpose(name, usual)
+    let own = letters(name);
+    ((!own.is_empty() && own == letters(usual)) || mixes_scripts(name)) && !differ_on_purpose(name, usual)
 }
 
 /// Whether two names that look alike differ only in what would tell them apart: a Cyrillic letter that stands alone,

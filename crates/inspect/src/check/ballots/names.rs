@@ -61,13 +61,15 @@ impl ContestBallots<'_> {
         let mut names = Names::new(asking.file.clone(), papers.collect(), origin, self, &law);
         let allowed: Vec<&str> = found.allowed.iter().flatten().map(String::as_str).collect();
         let known = BTreeSet::from_iter(&allowed);
-        let is_off_the_paper = found.allowed.is_some()
-            && !asking.choices.answers()
-            && contest.follows.is_none()
-            && !ballots.is_empty()
-            && ballots.keys().all(|name| !known.contains(&name.as_str()))
-            && ballots.keys().all(|name| meant_by(name, allowed.iter().copied()).is_none());
-        if let Some((header, columns)) = self.one_of_several_votes().filter(|_| is_off_the_paper) {
+        let is_off_the_paper = || {
+            found.allowed.is_some()
+                && !asking.choices.answers()
+                && contest.follows.is_none()
+                && !ballots.is_empty()
+                && ballots.keys().all(|name| !known.contains(&name.as_str()))
+                && ballots.keys().all(|name| meant_by(name, allowed.iter().copied()).is_none())
+        };
+        if let Some((header, columns)) = self.one_of_several_votes().filter(|_| is_off_the_paper()) {
             let question = say!("Nobody under “{header}” is in the list of candidates. Is it a vote of this election?");
             let ways = [
                 Answer::new([Argument::column("none", columns)], say!("no, leave it out")),

@@ -22,7 +22,7 @@ use crate::propose::totals::stations::station_in_title;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
-use crate::words::folded;
+use crate::words::place_key;
 use crate::words::wording::{joined, sanitized};
 
 /// Two stations hardly have identical figures by chance if at least two of the figures are this large.
@@ -97,7 +97,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         };
         let is_telling = figures.iter().filter(|(_, votes)| *votes >= telling).count() > 1;
         let station = place.station();
-        let name: Vec<String> = station.iter().map(|cell| folded(cell)).collect();
+        let name: Vec<String> = station.iter().map(|cell| place_key(cell)).collect();
         let same_name: &PlaceResult = by_name.entry(name).or_insert(place);
         let same_figures: &PlaceResult = by_figures.entry((figures, place.invalid, place.on_list)).or_insert(place);
         let is_file = station.is_empty() && place.figures.len() > 1 && place.votes() >= MIN_DISTINCTIVE_VOTES;
@@ -124,7 +124,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let (firsts, seconds): (BTreeSet<_>, BTreeSet<_>) =
         pairs.iter().map(|(first, again)| (std::ptr::from_ref(*first), std::ptr::from_ref(*again))).unzip();
     // `103` and `0103` in a stated column are one station, whatever depends on it.
-    let number = |place: &PlaceResult| place.station().into_iter().map(folded).collect::<Vec<_>>();
+    let number = |place: &PlaceResult| place.station().into_iter().map(place_key).collect::<Vec<_>>();
     let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
         again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
             && [first, again].iter().all(|place| place.station().pop().is_some_and(|own| own.parse::<u64>().is_ok()))
@@ -206,7 +206,7 @@ fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
         return;
     }
     let mut shared = copies::of_shared_stations(paper.places.iter(), |place| {
-        (std::ptr::from_ref(place.taken), place.station().into_iter().map(folded).collect())
+        (std::ptr::from_ref(place.taken), place.station().into_iter().map(place_key).collect())
     });
     if let Some([first, again]) = shared.next() {
         ledger.warn(copies::both_counted(&first.called(), &again.called()));

@@ -156,6 +156,7 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
         };
         for (name, meant, _) in spellings {
             let is_apart = answer.is_err()
+                && meant != usual
                 && !is_sure_spelling(meant, usual)
                 && (is_stated(meant) || is_stated(usual) || differ_on_purpose(meant, usual));
             let counted = if is_apart { meant } else { usual };

@@ -1,9 +1,11 @@
 //! Parses the header rows of a form export. Google and Microsoft Forms write one row, SurveyMonkey puts the choices in
 //! a second, and Qualtrics writes up to three.
 
+use std::collections::BTreeSet;
+
 use saylau_columns::words::norm;
 
-use crate::words::{has, is_all, phrase_index};
+use crate::words::{has, is_all, phrase_index, repeated};
 
 /// The number of rows searched for the header.
 const HEADER_SEARCH_ROWS: usize = 40;
@@ -69,9 +71,12 @@ impl Header {
                 .map(|at| Heading::from_two_rows(question(at.min(first.len() - 1)), cell(second, at)));
             return Some(Self { skip, rows: 2, headings: headings.collect(), is_survey });
         }
+        // A slash also stands between two languages, but then no other heading begins alike.
+        let slashed: BTreeSet<_> = first.iter().filter_map(|cell| cell.rsplit_once(" / ")).collect();
+        let questions = repeated(slashed.into_iter().map(|(title, _)| title));
         let headings = first
             .iter()
-            .map(|cell| if headed { Heading::from_one_row(cell, first) } else { Heading::default() })
+            .map(|cell| if headed { Heading::from_one_row(cell, &questions) } else { Heading::default() })
             .collect();
         Some(Self { skip, rows: usize::from(headed), headings, is_survey: false })
     }
@@ -84,18 +89,14 @@ fn is_survey_metadata(cell: &str) -> bool {
 
 impl Heading {
     /// Parses a one-row heading, such as `Whom do you choose? [Jane Doe]`, `MAYOR||JANE DOE||DEM` or
-    /// `Mayor - Jane Doe`, in the header `row`.
-    fn from_one_row(cell: &str, row: &[String]) -> Self {
-        // A slash also stands between two languages, but then no other heading begins alike.
-        let is_shared = |(title, _): &(&str, &str)| {
-            row.iter().any(|other| other != cell && other.rsplit_once(" / ").is_some_and(|(own, _)| own == *title))
-        };
+    /// `Mayor - Jane Doe`. A slash divides it only behind one of these `questions`.
+    fn from_one_row(cell: &str, questions: &BTreeSet<&str>) -> Self {
         let of = cell.split_once("||").map(|(title, name)| (title, name.split("||").next().unwrap_or(name)));
         let of = of
             .or_else(|| cell.strip_suffix(']')?.rsplit_once('['))
             .or_else(|| cell.split_once(" - "))
             .or_else(|| cell.rsplit_once(": "))
-            .or_else(|| cell.rsplit_once(" / ").filter(is_shared));
+            .or_else(|| cell.rsplit_once(" / ").filter(|(title, _)| questions.contains(title)));
         Self {
             own: cell.to_owned(),
             text: cell.to_owned(),

@@ -295,15 +295,16 @@ impl QuestionFinder<'_, '_> {
             runs.map(|run| (title(&run[0]).cloned().unwrap_or_default(), self.without_ballot_terms(run))).collect();
         let is_alone = runs.iter().filter(|(_, run)| run.len() > 1).count() == 1;
         for (title, mut run) in runs {
-            if let Some(total) = Grid::new(self.sample, &run).number_of_marks() {
+            let mut grid = Grid::new(self.sample, &run);
+            if let Some(total) = grid.number_of_marks() {
                 self.sample.columns[run.remove(total)].kind = Kind::Is(Role::Beside);
                 self.sample.counts_marks = true;
+                grid = Grid::new(self.sample, &run);
             }
             if run.len() < 2 || run.iter().all(|at| self.sample.columns[*at].filled == 0) {
                 continue;
             }
             let has_zeros = run.iter().any(|at| self.sample.columns[*at].values.contains_key("0"));
-            let grid = Grid::new(self.sample, &run);
             let is_doubtful = |holds: &Holds| {
                 let lacks_ranks =
                     self.choices.counts_rounds() && is_alone && self.found.is_empty() && *holds != Holds::Ranks;

@@ -15,8 +15,8 @@ use saylau_tally::text::{Id, is_control};
 use super::accounts;
 use super::reading::TableReading;
 use crate::words::figures::first_number;
-use crate::words::folded;
 use crate::words::has;
+use crate::words::place_key;
 
 /// A contest with the figures of each of its places.
 pub(crate) struct Copied {
@@ -139,7 +139,7 @@ pub(crate) fn tell_stations_apart(results: &mut [TableReading]) {
     let mut homes = BTreeMap::new();
     let is_shared = results.iter().zip(&areas).any(|(taken, areas)| {
         let cells = |columns: &[usize], row: u32| {
-            taken.table.at(columns).iter().map(|column| folded(column.text(row as usize))).collect::<Vec<_>>()
+            taken.table.at(columns).iter().map(|column| place_key(column.text(row as usize))).collect::<Vec<_>>()
         };
         taken.reading.facts.list.chunk_by(|one, next| one.place == next.place).any(|place| {
             let home = cells(areas, place[0].row);
