@@ -72,7 +72,7 @@ fn neither_standings_nor_signatures_are_places() {
 #[test]
 fn a_number_of_ballots_takes_no_seat_in_silence() {
     let people = "Candidate,Votes\nAnn Ash,21\nBo Elm,10\nCy Oak,16\nDi Yew,3\nSpoilt,1\n";
-    for line in ["Papers returned", "Проголосовало пайщиков"] {
+    for line in ["Papers handed in", "Проголосовало пайщиков"] {
         let text = format!("{people}{line},29\n");
         let run = with(&text).run(&format!("certify {TWO_SEATS} --out out"), &[]);
         assert!(
@@ -124,7 +124,7 @@ fn classes_with_kazakh_letters_each_elect_their_own() {
 #[test]
 fn a_column_that_is_no_vote_can_be_left_out() {
     let answers = form("Your staircase,Who?", &[("Left,Ash", 6), ("Right,Ash", 3), ("Right,Elm", 2), ("Left,Elm", 2)]);
-    assert!(with(&answers).said(&format!("certify {ONE_SEAT} --out o")).contains("--column none=2"));
+    assert!(with(&answers).said(&format!("certify {ONE_SEAT} --out o")).contains("Found 1 warning"));
     let marks = numbered("ballot,Late,Ash,Elm", &[("x,x,", 1), (",x,", 8), (",,x", 4)]);
     for text in [answers, marks] {
         let (desk, listed) = (with(&text), format!("{ONE_SEAT} --candidates c.csv"));
@@ -138,12 +138,17 @@ fn a_column_that_is_no_vote_can_be_left_out() {
 }
 
 #[test]
-fn more_votes_than_the_valid_ballots_hold_get_a_warning() {
-    for (ballots, warns) in [(27, true), (28, false)] {
+fn more_votes_than_the_valid_ballots_hold_stop_the_certification() {
+    for (ballots, code) in [(27, 3), (28, 0)] {
         let text = format!(
             "Кандидат;Голоса\nAsh;21\nElm;10\nOak;16\nYew;3\nБюллетеней в урне;{ballots}\nИз них недействительных;3\n"
         );
-        assert_eq!(with(&text).said(&format!("certify {TWO_SEATS} --out o")).contains("There are 50 votes"), warns);
+        let desk = with(&text);
+        let run = desk.run(&format!("certify {TWO_SEATS} --out o"), &[]);
+        assert_eq!((run.code, run.stderr.contains("more-votes-than-valid-ballots")), (Some(code), code == 3));
+        // An election stored by an earlier release keeps its result.
+        desk.save("o-election/election.toml", desk.read("o-election/election.toml").replace("revision = 2\n", ""));
+        desk.said("certify o-election --out earlier");
     }
 }
 
@@ -152,4 +157,44 @@ fn a_line_among_the_people_of_a_protocol_gets_a_warning_even_if_it_loses() {
     let text = "Число выборщиков;37\nОсталось невыданных;10\nAnn Ash;15\nBo Elm;11\nНедействительных бюллетеней;1\n";
     let said = with(text).said(&format!("certify {ONE_SEAT} --out o"));
     assert!(said.contains("“Осталось невыданных” is counted as a candidate"), "{said}");
+}
+
+#[test]
+fn several_votes_allow_any_control_figure_that_they_can_come_from() {
+    // 50 votes are on 25 to 50 valid ballots.
+    let desk = with("Candidate,Votes\nAsh,21\nElm,10\nOak,16\nYew,3\nSpoilt,2\n");
+    for (ballots, code) in [(26, 3), (27, 0), (30, 0), (52, 0), (53, 3)] {
+        let run = desk.run(&format!("certify {TWO_SEATS} --expect ballots={ballots} --out o{ballots}"), &[]);
+        assert_eq!((run.code, run.stdout.contains("ballots not reconciled")), (Some(code), code == 0), "{ballots}");
+    }
+}
+
+#[test]
+fn a_refusal_shows_the_doubts_about_the_reading() {
+    let text = "Число выборщиков;37\nОсталось невыданных;10\nБюллетеней в урне;27\nAnn Ash;15\nBo Elm;11\nНедействительных;1\n";
+    let said = with(text).run(&format!("certify {ONE_SEAT} --out o"), &[]).stderr;
+    assert!(said.contains("Not certified") && said.contains("1=Осталось невыданных"), "{said}");
+}
+
+#[test]
+fn votes_against_are_passed_over_only_if_they_reject_no_winner() {
+    let text = |valid: u64| {
+        let rows = VOTES.map(|(name, votes)| format!("{name};{votes};{}\n", valid - votes)).concat();
+        format!(
+            "Избрано делегатов;50;\nБюллетеней в урне;{};\nНедействительных;1;\n;;\nФ.И.О.;«За»;«Против»\n{rows}",
+            valid + 1
+        )
+    };
+    elects_ash_and_oak(&text(28), &[]);
+    with(&text(40)).refused(TWO_SEATS, 2);
+    elects_ash_and_oak(&text(40), &["--column=choice=1", "--column=votes=2"]);
+}
+
+#[test]
+fn a_name_in_two_grids_is_left_out_of_each() {
+    let header = "Chair [Ash],Chair [Elm],Chair [Late],Treasurer [Oak],Treasurer [Yew],Treasurer [Late]";
+    let desk = with(&form(header, &[("x,,,x,,", 9), (",x,,,x,", 4), (",,x,,,x", 1)]));
+    let listed = format!("{ONE_SEAT} --candidates Ash,Elm,Oak,Yew");
+    assert!(desk.refused(&listed, 2).contains("--column none=4"));
+    assert!(desk.refused(&format!("{listed} --column none=4"), 2).contains("--column none=7"));
 }

@@ -4,10 +4,12 @@ mod controls;
 mod damage;
 mod documents;
 mod law;
+mod layouts;
 mod literal;
 mod paper;
 mod proposed;
 mod protocols;
+mod sheets;
 mod stated;
 mod strict;
 

@@ -45,6 +45,11 @@ pub(crate) struct StationEntry {
 }
 
 impl StationEntry {
+    /// Whether the source of its protocol asks for the rules that stored elections were counted without.
+    pub(crate) fn is_revised(&self, scope: &Scope, inputs: &Inputs) -> bool {
+        self.origin().is_some_and(|origin| scope.settings.sources[inputs.usages[origin.usage].source].is_revised())
+    }
+
     pub(crate) fn of_protocol(Origin { usage, place }: Origin, count: StationCount) -> Self {
         Self { first_row: Some((NonZeroUsize::MIN.saturating_add(usage), place.line, place.start)), count }
     }

@@ -476,7 +476,8 @@ fn protocol_contradictions(scope: &Scope, inputs: &Inputs, assembled: &Assembled
                 let message = say!("the figures of the station `{}` cannot be added up: {error}", entry.count.station);
                 Error::new(ErrorKind::Overflow, "", message)
             })?;
-            for mut finding in doubts {
+            let excess = impossible::excess_votes(count, votes_each).filter(|_| entry.is_revised(scope, inputs));
+            for mut finding in doubts.into_iter().chain(excess) {
                 if *group != SourceGroup::Count {
                     finding = as_check_finding(&finding);
                 }

@@ -98,7 +98,9 @@ fn choice(table: &Table) -> Choice<'_> {
 
 /// Collects the proposed readings of a table from all layouts that may apply.
 pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
-    if table.told.columns_with(Is::Option).next().is_some() {
+    // A table is turned so that its rows are places. The header beside their names is that of the candidates.
+    let is_turned = table.turned && table.named(Header::Choice).is_empty() && !table.told.says_votes();
+    if is_turned || table.told.columns_with(Is::Option).next().is_some() {
         return place_a_row(table);
     }
     let (rows, choice) = (table.rows(), choice(table));

@@ -87,6 +87,7 @@ codes! {
     PartMissing = "part-missing", PartRepeated = "part-repeated", PartLacksOption = "part-lacks-option",
     PartHasFindings = "part-has-findings", PartFigures = "part-figures", StationInTwoParts = "station-in-two-parts",
     ListCandidates = "list-candidates", ListDeputies = "list-deputies",
+    MoreVotesThanValidBallots = "more-votes-than-valid-ballots",
 }
 
 impl Code {

@@ -227,6 +227,9 @@ finding-more-ballots-than-present = There { $ballots-plural ->
 } present.
     .heading = More ballots than electors present
     .help = Compare both figures with the minutes of the sitting, and correct the one that is wrong.
+finding-more-votes-than-valid-ballots = The ballots less the invalid ones ({ $valid }) can hold at most { $most } votes, but the votes add up to { $votes }.
+    .heading = More votes than the valid ballots can hold
+    .help = Compare the figures with the signed protocol, and check how many votes a voter has.
 finding-more-present-than-electors = { $present } { $present-plural ->
     [one] elector is
    *[other] electors are

@@ -233,6 +233,9 @@ finding-more-ballots-than-present = На { $ballots } { $ballots-plural ->
 }.
     .heading = Бюллетеней больше, чем присутствующих выборщиков
     .help = Сверьте оба числа с протоколом заседания и исправьте неверное.
+finding-more-votes-than-valid-ballots = В бюллетенях за вычетом недействительных ({ $valid }) голосов может быть не больше { $most }, а их { $votes }.
+    .heading = Голосов больше, чем возможно в действительных бюллетенях
+    .help = Сверьте числа с подписанным протоколом и проверьте, сколько голосов у избирателя.
 finding-more-present-than-electors = { $present-plural ->
     [one] Присутствует
     [few] Присутствуют

@@ -239,7 +239,7 @@ fn the_voters_who_received_a_ballot_are_not_those_on_the_list() {
 
 #[test]
 fn the_sheets_of_a_society_elect_once_if_one_sums_the_others() {
-    for [one, two] in [["Урна 1", "Урна 2"], ["Station 1", "Station 2"]] {
+    for [one, two] in [["Цех", "Склад"], ["Station 1", "Station 2"]] {
         let sheets = [
             (one, "Candidate,Votes\nAsh,30\nElm,11\n"),
             (two, "Candidate,Votes\nAsh,12\nElm,20\n"),

@@ -45,7 +45,11 @@ pub(crate) fn check(
         findings.extend(differences(control, &stations, election));
         if control.ballots.is_some() {
             // A station's own number of ballots would hide lost votes among invalid ballots that nobody states.
-            stations.retain(|(_, one)| control.invalid.is_some() || is_accounted_for(&one.count));
+            stations.retain(|(at, one)| {
+                let [ballots, invalid] = bounds(&one.count, election.contests[*at].votes_each);
+                ballots.0 == ballots.1
+                    && ((control.invalid.is_some() && invalid.0 == invalid.1) || is_accounted_for(&one.count))
+            });
             confirmed.extend(stations.iter().map(|(at, one)| (*at, &one.constituency, &one.station)));
         }
     }
@@ -77,24 +81,37 @@ fn covers(control: &ControlFigures, (contest, one): Station) -> bool {
         && control.station.as_deref().is_none_or(is_named)
 }
 
+/// The fewest and the most that a figure can be.
+type Bounds = (u64, u64);
+
+/// The ballots and the invalid ballots of a station. Where a voter has several votes, these do not tell how many
+/// ballots they came from.
+fn bounds(count: &Count, votes_each: u64) -> [Bounds; 2] {
+    let [in_boxes, invalid, valid] =
+        [Account::InBoxes, Account::Invalid, Account::Valid].map(|line| count.account(line));
+    let votes = count.votes_cast().unwrap_or(u64::MAX);
+    let (fewest, most) = valid.map_or((votes.div_ceil(votes_each), votes), |valid| (valid, valid));
+    // Blank ballots are among the invalid ones, but a table may state them alone.
+    let spoilt = [Account::Blank, Account::Overvoted]
+        .into_iter()
+        .filter(|_| in_boxes.or(invalid).is_none())
+        .filter_map(|line| count.account(line));
+    let least = spoilt.fold(ballots(count, votes_each), u64::saturating_add);
+    let cast = (least, in_boxes.unwrap_or(least.saturating_add(most - fewest)));
+    let rest = (cast.1.saturating_sub(most), cast.0.saturating_sub(fewest));
+    [cast, invalid.map_or(rest, |invalid| (invalid, invalid))]
+}
+
 fn differences(control: &ControlFigures, stations: &[Station], election: &Election) -> Vec<Finding> {
-    let cast = |(at, one): &Station| {
-        // Blank ballots are among the invalid ones, but a table may state them alone.
-        let are_alone = one.count.account(Account::InBoxes).or(one.count.account(Account::Invalid)).is_none();
-        let spoilt = [Account::Blank, Account::Overvoted]
-            .into_iter()
-            .filter(|_| are_alone)
-            .filter_map(|line| one.count.account(line));
-        spoilt.fold(ballots(&one.count, election.contests[*at].votes_each), u64::saturating_add)
-    };
-    let invalid = |station @ (_, one): &Station| {
-        let valid = || one.count.account(Account::Valid).or(one.count.votes_cast().ok()).unwrap_or(u64::MAX);
-        one.count.account(Account::Invalid).unwrap_or_else(|| cast(station).saturating_sub(valid()))
-    };
+    let add = |sum: Bounds, more: Bounds| (sum.0.saturating_add(more.0), sum.1.saturating_add(more.1));
+    let [cast, invalid] = stations
+        .iter()
+        .map(|(at, one)| bounds(&one.count, election.contests[*at].votes_each))
+        .fold([(0, 0); 2], |sums, more| [add(sums[0], more[0]), add(sums[1], more[1])]);
     let figures = [
-        ("ballots", control.ballots, stations.iter().map(cast).fold(0, u64::saturating_add)),
-        ("invalid", control.invalid, stations.iter().map(invalid).fold(0, u64::saturating_add)),
-        ("stations", control.stations, stations.len() as u64),
+        ("ballots", control.ballots, cast),
+        ("invalid", control.invalid, invalid),
+        ("stations", control.stations, (stations.len() as u64, stations.len() as u64)),
     ];
     let mut about = LaterCode::ControlFigureDiffers.finding(Severity::Blocking);
     if let [only] = control.contests[..] {
@@ -108,7 +125,8 @@ fn differences(control: &ControlFigures, stations: &[Station], election: &Electi
     {
         about.values.extend(name.clone().map(|name| (key.to_owned(), Value::Text(name))));
     }
-    let differs = |(figure, expected, counted): (&str, Option<u64>, u64)| {
+    let differs = |(figure, expected, (fewest, most)): (&str, Option<u64>, Bounds)| {
+        let counted = expected?.max(fewest).min(most);
         let expected = expected.filter(|expected| *expected != counted)?;
         let finding = about
             .clone()

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use rayon::prelude::*;
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use saylau_columns::numbering::Numbering;
-use saylau_definition::SourceSettings;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
@@ -46,9 +45,8 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
     let own_name = |row: usize| rows[row].count.station.as_str().rsplit('/').next().unwrap_or_default();
     let numbering = LazyCell::new(|| Numbering::of((0..rows.len()).map(own_name)));
     for (row, others) in &sums {
-        let source = rows[*row].origin().map(|origin| &scope.settings.sources[inputs.usages[origin.usage].source]);
         // A station with its number counts, whatever its figures.
-        let counts = source.is_some_and(SourceSettings::is_revised) && numbering.has(own_name(*row));
+        let counts = rows[*row].is_revised(scope, inputs) && numbering.has(own_name(*row));
         let finding =
             Finding::new(Code::StationSumOfOthers, if counts { Severity::Warning } else { Severity::Blocking })
                 .with("station", Value::Text(rows[*row].count.station.to_string()));

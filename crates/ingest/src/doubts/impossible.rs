@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_tally::count::{Account, ContestCount, StationCount};
+use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
 use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
@@ -31,6 +31,15 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount]) -> Vec<Finding
         findings.extend(found.into_iter().map(|finding| finding.about(&contest.id)));
     }
     findings
+}
+
+/// Reports more votes than a station's ballots less the invalid ones can hold. Where a voter has several votes, the
+/// relations of a protocol check this only if the valid ballots are stated.
+pub(crate) fn excess_votes(count: &Count, votes_each: u64) -> Option<Finding> {
+    let valid = count.account(Account::InBoxes)?.saturating_sub(count.account(Account::Invalid)?);
+    let most = valid.checked_mul(votes_each).filter(|_| votes_each > 1 && count.account(Account::Valid).is_none());
+    check_at_most(LaterCode::MoreVotesThanValidBallots, ("votes", count.votes_cast().ok()), ("most", most))
+        .map(|finding| finding.with("valid", valid))
 }
 
 /// Adds the constituency to a finding, unless it is the whole nation.

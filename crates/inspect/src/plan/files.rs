@@ -86,7 +86,9 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         return Err(Stop::NoBallots);
     }
     if let Some(error) = met.into_iter().flatten().find_map(Result::err) {
-        return Err(error.into());
+        // The column may be in a sheet of totals, beside one that merely lists people.
+        let may_be_elsewhere = has_books && !others.is_empty() && choices.tells(&[Role::Votes]);
+        return Err(if may_be_elsewhere { Stop::NoBallots } else { error.into() });
     }
     for file in empty {
         let name = visible(&file.file_name().unwrap_or_default().to_string_lossy());

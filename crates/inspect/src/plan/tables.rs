@@ -8,12 +8,13 @@ use saylau_cvr::words::list_ballots_alone;
 use saylau_ingest::Options;
 use saylau_reading::column::Kind;
 use saylau_reading::verdict::Checked;
+use saylau_reading::words::Word;
 use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::Caveats;
-use saylau_statement::{Assumed, Open, Vote};
+use saylau_statement::{Assumed, Open, Statement, Vote};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{self, choose_reading};
@@ -49,6 +50,7 @@ use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
 use crate::state::{self, OpenFiles, OpenTable, open_with_options};
+use crate::words::has;
 use crate::words::wording::sanitized;
 
 /// The opened tables, classified as results, registers or unreadable.
@@ -107,6 +109,16 @@ fn plan_opened(mut opened: OpenFiles, request: &Request) -> Result<Plan, TallyEr
     }
     if let ([], [], [file, ..]) = (&exports[..], &opened.tables[..], &opened.markup[..]) {
         return Err(unknown_markup(file).into());
+    }
+    // Some protocols of a set may look like lists of ballots.
+    let is_document =
+        |open: &OpenTable| open.is_rearranged && open.statement.as_ref().is_some_and(Statement::is_protocol);
+    if !opened.tables.is_empty()
+        && opened.tables.iter().all(is_document)
+        && !look.described
+        && exports.iter().any(|export| export.system == System::List)
+    {
+        return plan_as_table(request);
     }
     if let [table] = &opened.tables[..]
         && exports.iter().all(|export| export.system == System::List)
@@ -234,6 +246,21 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
     })
 }
 
+/// The warning that sheets with the same choices each get a result, although their names do not say why.
+fn separate_sheets_warning(results: &[TableReading], choices: &DraftChoices) -> Option<Message> {
+    let names_contest = |label: String| {
+        Word::Office.is_in(&label) || ["constituency", "round", "motion"].iter().any(|what| has(&label, what))
+    };
+    let is_doubtful = choices.rule.is_some()
+        && sheets::are_sheets(results)
+        && !sheets::are_places(results, choices)
+        && results.iter().all(|taken| taken.contests().count() == 1)
+        && !results.iter().map(label).all(names_contest)
+        && may_be_parts(results);
+    is_doubtful
+        .then(|| say!("each sheet has a result of its own; if they are places of one vote, add --column station=file"))
+}
+
 pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
     let look = InspectOptions { max_bytes: options.max_bytes, described: true, ..*look };
     let opened = state::open(paths, &look, &DraftChoices::default(), false).ok().filter(|opened| opened.are_sheets);
@@ -252,10 +279,30 @@ fn classify_sheets<'t>(
     choices: &DraftChoices,
 ) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
     let (mut sorted, mut asked) = (ClassifiedTables::default(), 0);
-    for open in &opened.tables {
+    for (at, open) in opened.tables.iter().enumerate() {
         let sheet = open.files[0].sheet().unwrap_or_default();
         let checked = totals::read(open, choices);
-        if !open.given.is_empty() && checked.verdict.first().is_some() {
+        // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
+        let has_twin =
+            || opened.tables.iter().any(|other| !std::ptr::eq(open, other) && sheets::are_alike(open, other));
+        let is_meant = at == 0 || (choices.decides() && has_twin());
+        let has_reading = checked.verdict.first().is_some();
+        if choices.reading.is_some() && !(is_meant && has_reading) {
+            sorted.unread.push(open);
+            continue;
+        }
+        if let Verdict::Ask(question) = &checked.verdict
+            && has_reading
+            && (choices.reading.is_some() || (choices.decides() && has_twin()))
+        {
+            // The readings are numbered by their figures, which differ from sheet to sheet.
+            let chosen = sorted.results.iter().find(|taken| taken.is_chosen).map(|taken| &taken.reading.says);
+            let same = question.readings.iter().position(|reading| Some(&reading.says) == chosen);
+            let reading = same.map(|at| at + 1).or(choices.reading);
+            sorted.add(choose_reading(open, checked, &DraftChoices { reading, ..choices.clone() })?);
+            continue;
+        }
+        if !open.given.is_empty() && has_reading {
             sorted.add(choose_reading(open, checked, choices)?);
             continue;
         }
@@ -376,7 +423,10 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     check::totals::check(&sorted.results, &papers, together, &sorted.unread, request, &mut ledger);
     // They hold every figure, and the count needs the room.
     drop(papers);
-    if let Some(warning) = other_sheets_warning(first.open, request) {
+    if let Some(warning) = separate_sheets_warning(&sorted.results, &request.choices) {
+        ledger.remark(warning);
+    }
+    if let Some(warning) = other_sheets_warning(first.open, request).filter(|_| sorted.results.len() == 1) {
         ledger.warn(warning);
     }
     for left_out in &sorted.left_out {
@@ -416,7 +466,7 @@ fn count_classified(
     let mut beside: Vec<Source> =
         registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
     let together = results.len() == 1 || belong_together(&results, choices);
-    let are_places = sheets::are_places(&results, choices);
+    let (are_sheets, are_places) = (sheets::are_sheets(&results), sheets::are_places(&results, choices));
     let assumed = |left_out: &[Message], together: bool| -> Vec<Assumed> {
         let apart = match () {
             () if are_places => Some(say!("each sheet counts as a place, and the sheets are added up")),
@@ -475,8 +525,8 @@ fn count_classified(
     let (mut attempt, is_apart) = attempted(caveats)?;
     // The header may mean something else, or the votes of a candidate may be missing from every row.
     let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
-    let is_torn = is_apart && may_be_parts(&results);
-    let warnings: Vec<Message> = unchecked.chain(is_torn.then(counted_apart)).collect();
+    let warnings: Vec<Message> =
+        unchecked.chain((is_apart && !are_sheets && may_be_parts(&results)).then(counted_apart)).collect();
     let mut reading = Shown::default();
     if !warnings.is_empty() && choices.decides() {
         reading.unsettled.extend(warnings.iter().cloned().map(Answer::advice));
@@ -536,15 +586,13 @@ fn papers(results: &[TableReading]) -> BTreeSet<BTreeSet<String>> {
     results.iter().flat_map(TableReading::contests).map(paper).collect()
 }
 
-/// Whether tables in two files may be parts of one contest: they have the same title, or none, and share two choices.
+/// Whether two tables may be parts of one contest: they have the same title, or none, and share two choices.
 fn may_be_parts(results: &[TableReading]) -> bool {
     let share = |one: &TableReading, other: &TableReading| {
         let choices: BTreeSet<(&str, String)> = one.contests().flat_map(titled_choices).collect();
         other.contests().any(|contest| titled_choices(contest).filter(|choice| choices.contains(choice)).count() > 1)
     };
-    results.iter().enumerate().any(|(at, one)| {
-        results[..at].iter().any(|other| one.open.files[0].path != other.open.files[0].path && share(one, other))
-    })
+    results.iter().enumerate().any(|(at, one)| results[..at].iter().any(|other| share(one, other)))
 }
 
 fn titled_choices(contest: &saylau_reading::Contest) -> impl Iterator<Item = (&str, String)> {

@@ -29,6 +29,11 @@ impl<'t> ColumnOption<'t> {
         })
     }
 
+    /// Whether this is `station=file`, which in a workbook means its sheets.
+    pub(crate) fn names_sheets(&self) -> bool {
+        self.role == Role::Station && self.columns == "file"
+    }
+
     /// The error for when this option cannot be applied.
     pub(crate) fn refused(&self, why: Message) -> DraftError {
         DraftError::ask(format!("`--column {}`", self.text), why, [])
@@ -44,6 +49,11 @@ impl DraftChoices {
     /// The parsed `--column` options. Invalid ones are skipped, having been rejected before any file was opened.
     pub(crate) fn told(&self) -> impl Iterator<Item = ColumnOption<'_>> {
         self.columns.iter().filter_map(|text| ColumnOption::parse(text).ok())
+    }
+
+    /// Whether the user says that each sheet of a workbook is a station.
+    pub(crate) fn has_sheet_for_each_station(&self) -> bool {
+        self.told().any(|told| told.names_sheets())
     }
 
     /// Whether a `--column` gives one of these roles.

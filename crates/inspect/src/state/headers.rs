@@ -16,7 +16,7 @@ use super::columns::hint;
 use super::rows::values;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use crate::words::choices::{counts_invalid, counts_voting_method, is_protocol_line, role};
+use crate::words::choices::{counts_invalid, counts_voting_method, is_protocol_line, may_count_votes, role};
 use crate::words::header_role;
 use crate::words::place_key;
 use crate::words::{has, is_all};
@@ -41,6 +41,11 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
         .filter(|_| choices.decides() && !choices.answers());
     let has_votes =
         table.columns.iter().any(|column| column.header == Some(Header::Votes) || role(&column.name) == Some("no"));
+    // On a question, `Votes for` is an answer, and not the votes of whoever a row names.
+    let has_votes_for = choices.answers()
+        && !is_long
+        && !choices.describe_votes()
+        && table.columns.iter().any(|column| column.header == Some(Header::Votes) && role(&column.name) == Some("yes"));
     let role = |column: &Column| {
         let (is_figure, says) = (column.kind == Kind::Figure, header_role(&column.name));
         let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
@@ -55,6 +60,16 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             // The voters who received a ballot are not those on the list.
             (Some(words::Account::Electors), Some(role @ Role::Account(Account::Issued)))
                 if is_figure && choices.decides() =>
+            {
+                hint(role)
+            }
+            // In Kazakh, one word says that votes were cast and that ballots were issued.
+            (None, Some(role @ Role::Account(Account::Issued)))
+                if is_figure
+                    && choices.decides()
+                    && rivals > 1
+                    && column.header == Some(Header::Votes)
+                    && !may_count_votes(&column.name) =>
             {
                 hint(role)
             }
@@ -75,6 +90,7 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             {
                 Is::Header(Header::Votes)
             }
+            _ if has_votes_for && is_figure && matches!(role(&column.name), Some("yes" | "no")) => Is::Option,
             // A number on the ballot paper cannot stand for the lines that have none, such as the invalid ballots.
             _ if is_figure
                 && column.header == Some(Header::List)

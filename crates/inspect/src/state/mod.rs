@@ -114,7 +114,9 @@ pub(crate) fn open_with_options(
         Ok(()) => opener.grids.iter().any(|(_, file)| is_workbook(file.read_as.as_ref())),
         Err(error) => !error.sheets_meant().is_empty(),
     };
-    if let ([(path, name)], true) = (&files[..], is_book && look.sheet.is_none() && !choices.picks_one_sheet()) {
+    // An answer about one station's sheet holds for the sheets of the others.
+    let is_for_all = !choices.picks_one_sheet() || (choices.decides() && choices.contest.is_none());
+    if let ([(path, name)], true) = (&files[..], is_book && look.sheet.is_none() && is_for_all) {
         opener.add_other_sheets(path, name)?;
     }
     let Opener { grids, mut opened, .. } = opener;
@@ -123,6 +125,8 @@ pub(crate) fn open_with_options(
         opened.tables = build_tables(grids, choices, said, |_| opened.exports.is_empty())?;
         return Ok(opened);
     }
+    let columns = choices.told().filter(|told| !told.names_sheets()).map(|told| told.text.to_owned()).collect();
+    let choices = &DraftChoices { columns, ..choices.clone() };
     let (mut first, mut unfit) = (None, None);
     let skips = |(_, file): &(Grid, File)| {
         said.filters.iter().find(|filter| file.sheet().is_some_and(|sheet| filter.skips_sheet(sheet)))

@@ -148,6 +148,7 @@ impl<'s> RowOptions<'s> {
         let meant = |text: &str| meant.get(&key(text)).map(|name| (*name).clone());
         let invalid: BTreeSet<String> = self.invalid.iter().map(|name| key(name)).collect();
         let has_people = table.columns.iter().any(|column| column.header == Some(Header::Choice));
+        let has_votes = choices.decides() && table.columns.iter().any(|column| column.header == Some(Header::Votes));
         for column in &mut table.columns {
             let chooses = match column.header {
                 Some(Header::Party | Header::List) => !has_people || column.kind == Kind::Text,
@@ -162,8 +163,9 @@ impl<'s> RowOptions<'s> {
                     column.rename_header(name);
                 }
             }
-            if chooses || (has_names && !invalid.is_empty()) {
-                let is_line = |text: &str| chooses && words::account(text).is_none() && counts_invalid(text);
+            let has_lines = chooses || (has_names && column.header.is_none() && has_votes && !has_people);
+            if has_lines || (has_names && !invalid.is_empty()) {
+                let is_line = |text: &str| has_lines && words::account(text).is_none() && counts_invalid(text);
                 let no_votes = self.no_votes(
                     column
                         .texts

@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::near::in_brackets;
-use super::{Spoilt, abbreviates, has};
+use super::{Spoilt, abbreviates, has, has_digit};
 use crate::words::is_all;
 
 /// Whether the name of a choice means an abstention or a blank ballot.
@@ -112,10 +112,9 @@ pub(crate) fn is_head_count(label: &str) -> bool {
         || is_all(last, "how-many")
         || label.to_lowercase().starts_with("number of ")
         || words::begins_total(label);
-    let has_votes = label.split(' ').any(|word| words::header(word) == Some(words::Header::Votes));
     // In English, `Paper ballots` need not count any.
     (says_number || (!label.is_ascii() && headers::read(label) == Some(Says::Ballots)))
-        && !has_votes
+        && !may_count_votes(label)
         && !words::names_choice(label)
         && role(label).is_none()
 }
@@ -157,6 +156,13 @@ pub(crate) fn account_named_by(text: &str, known: Option<words::Account>) -> Opt
 /// Whether a label counts voters or ballots: it is a known word for them, or a sentence about them. A name has capitals
 /// after its first word, or calls itself a party.
 pub(crate) fn is_protocol_line(label: &str) -> bool {
+    // A line in two languages has a capital for each.
+    if let Some((one, other)) = label.split_once(" / ").filter(|_| label.len() <= LONGEST_LINE)
+        && is_protocol_line(one)
+        && is_protocol_line(other)
+    {
+        return true;
+    }
     let counts = |account: Option<words::Account>| account.is_some_and(|account| account < words::Account::Total);
     let is_account = |text: &str| matches!(headers::read(text), Some(Says::Account(_) | Says::Part(_)));
     let label = label.trim_start_matches(|sign: char| !sign.is_alphabetic());
@@ -165,11 +171,12 @@ pub(crate) fn is_protocol_line(label: &str) -> bool {
             let begins_so = counts(words::account(first))
                 || is_mostly_known(label)
                 || words::hints_at_account(label)
+                || has(label, "how-many")
                 || Word::Remark.begins(label);
             !rest.contains(char::is_uppercase)
                 && !rest.contains(['»', '"', '”'])
                 && (counts(words::header_account(label))
-                    || (begins_so && is_account(label) && !words::names_choice(label)))
+                    || (begins_so && is_account(label) && !words::names_choice(label) && !is_all(first, "association")))
         })
     };
     label.len() <= LONGEST_LINE && role(label).is_none() && (counts(words::account(label)) || is_sentence())
@@ -205,4 +212,14 @@ pub(crate) fn sounds_like_line(label: &str) -> bool {
 pub(crate) fn heads_station(label: &str) -> bool {
     Word::Poll.heads(label)
         || (headers::read(label) == Some(Says::Station) && has(label, "row-number") && !is_protocol_line(label))
+}
+
+/// Whether a label such as `Total votes` may count the votes, and not their ballots.
+pub(crate) fn may_count_votes(label: &str) -> bool {
+    label.split(' ').any(|word| words::header(word) == Some(words::Header::Votes))
+}
+
+/// Whether a name is that of a numbered polling station.
+pub(crate) fn names_station(name: &str) -> bool {
+    has_digit(name) && has(name, "station")
 }

@@ -5,12 +5,12 @@ use saylau_columns::words::norm;
 use saylau_tally::text::Language;
 use saylau_words::number_words::in_words;
 
-use super::{has_digit, is, whole_number};
+use super::{has_digit, is, is_all, whole_number};
 use crate::words::near::in_brackets;
 
 /// Whether a cell is meant as a figure, sound or mistyped, and not as a day, a time or a share.
 pub(crate) fn is_figure(cell: &str) -> bool {
-    let digits = in_brackets(cell).map_or(cell, |(digits, _)| digits);
+    let digits = in_brackets(cell).map_or(without_unit(cell), |(digits, _)| digits);
     let is_share = digits.rsplit_once(['.', ',']).is_some_and(|(_, last)| ![0, 3].contains(&last.len()));
     let is_day = digits.matches(['.', '/', '-']).count() > 1;
     (has_digit(digits)
@@ -28,7 +28,13 @@ pub(crate) fn without_words(cell: &str) -> &str {
             Language::ALL.into_iter().any(|language| numerals(&in_words(number, language)) == numerals(words))
         })
     };
-    in_brackets(cell).filter(agree).map_or(cell, |(digits, _)| digits)
+    in_brackets(cell).filter(agree).map_or(without_unit(cell), |(digits, _)| digits)
+}
+
+/// The digits of `43 votes`.
+fn without_unit(cell: &str) -> &str {
+    let is_unit = |(digits, unit): &(&str, &str)| whole_number(digits).is_some() && is_all(unit, "unit");
+    cell.rsplit_once(' ').filter(is_unit).map_or(cell, |(digits, _)| digits)
 }
 
 /// The words of a number, without those that people may leave out, as in "(one) hundred (and) five".

@@ -185,7 +185,8 @@ impl ChoiceChecks<'_, '_> {
             }
             Numbers::Account(Account::Electors) if column.whole() > 0 && !words::is_away(&column.name) => {
                 let (all, electors) = (self.columns.whole(), column.whole());
-                let apart = ratio(all, electors) <= RARE || ratio(all, electors) >= TOO_MANY_VOTES;
+                let most = electors.saturating_mul(self.table.told.votes_each.unwrap_or(1).into());
+                let apart = ratio(all, electors) <= RARE || ratio(all, most) >= TOO_MANY_VOTES;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))
             }
             // A small arithmetic error in the source is no contradiction.

@@ -448,9 +448,15 @@ fn introduces_lines(label: &str) -> bool {
 /// Whether a text above a repeated header may be the title of a part of the same election: a round, or a station
 /// that has no seats or stations of its own. The first table needs a title too.
 fn may_head_part(grid: &Grid, row: usize, head: &[usize]) -> bool {
-    let text = |row: usize| grid.stores[0].text(row);
+    let text =
+        |row: usize| grid.stores.iter().map(|store| store.text(row)).find(|cell| !cell.is_empty()).unwrap_or_default();
+    // `Shift 1`, `Shift 2`.
+    let is_in_series = || {
+        let first = head[0] - 1;
+        text(first) != text(row) && text(first).replace(char::is_numeric, "") == text(row).replace(char::is_numeric, "")
+    };
     let is_station = || {
-        Word::Poll.is_in(text(row))
+        (Word::Poll.is_in(text(row)) || is_in_series())
             && !Word::Seats.is_in(text(row))
             && !head.iter().any(|header| Word::Poll.heads(text(*header)))
     };

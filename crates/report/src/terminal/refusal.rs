@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::{Outcome, Question, QuestionKind, Step};
 use saylau_tally::relations;
 use saylau_tally::text::{Id, Language};
@@ -77,6 +77,11 @@ impl Refusal<'_> {
         if self.certification.can_be_certified() {
             return text;
         }
+        // A misreading may be the cause, and its warning has the option that mends it.
+        let doubts = self.certification.findings.iter().filter(|finding| {
+            self.is_drafted && finding.severity == Severity::Warning && finding.code == Code::ReadingAssumed
+        });
+        say_by_code(&mut text, doubts.collect(), self.certification, words, self.picture, "refusal-all");
         findings(&mut text, self.certification, words, self.picture);
         self.questions(&mut text, words);
         text += &words.plain("refusal");

@@ -22,6 +22,8 @@ pub struct TotalsSource {
     pub left_out: bool,
     pub written: TableFormat,
     pub turned: bool,
+    /// Where each column of a turned table stands among the file's rows. The engine numbers rows of empty cells too.
+    pub filled_rows: Vec<usize>,
     /// The first and last line of the header; `lines` has those of the data, if other rows surround it.
     pub header: (u64, u64),
     pub lines: Option<(u64, u64)>,
@@ -206,7 +208,7 @@ impl TotalsSource {
     /// A column's position in `election.toml`. With stacked tables, their title column comes first and shifts the
     /// others.
     fn position(&self, column: usize) -> usize {
-        column + usize::from(self.tables.is_some())
+        self.filled_rows.get(column - 1).unwrap_or(&column) + usize::from(self.tables.is_some())
     }
 
     /// Refers to each of `columns` in `election.toml`, by header or else by position.

@@ -60,6 +60,7 @@ impl LooseEnds<'_> {
 
             read.check_thousands_in_weights(ledger);
             read.check_total_rows(self.request, ledger);
+            read.files.form.iter().flat_map(|form| &form.doubts).for_each(|doubt| ledger.remark(doubt.clone()));
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
                 part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));

@@ -184,7 +184,7 @@ impl Rows for ContestBallots<'_> {
         for part in &self.contest.parts {
             let read = &self.all[part.table];
             let choice = &read.table.columns[part.choice];
-            if let Some(at) = read.column_of_candidate(name) {
+            if let Some(at) = read.column_of_candidate(name, self.contest) {
                 return Some(Answer::new([Argument::column("none", at + 1)], say!("no votes of its own")));
             }
             let is_it =
@@ -218,8 +218,9 @@ impl Rows for ContestBallots<'_> {
 
 impl BallotSet {
     /// The column of marks, ranks or scores that is headed by a name.
-    fn column_of_candidate(&self, name: &str) -> Option<usize> {
-        let questions = self.files.form.iter().flat_map(|guess| &guess.form.questions);
+    fn column_of_candidate(&self, name: &str, contest: &Contest) -> Option<usize> {
+        let is_meant = |question: &&Question| contest.in_file.as_ref().is_none_or(|own| is_of(question, &own.name));
+        let questions = self.files.form.iter().flat_map(|guess| &guess.form.questions).filter(is_meant);
         let of_forms = questions.flat_map(|question| question.candidates.iter().zip(question.positions()));
         let marks = self.table.columns.iter().filter_map(|column| match &column.at {
             ColumnSource::Marks(columns) => Some(column.values.iter().zip(columns.iter().copied())),
@@ -229,11 +230,13 @@ impl BallotSet {
     }
 }
 
+fn is_of(question: &Question, contest: &str) -> bool {
+    question.contest.is_some() || folded(&question.title) == contest
+}
+
 /// The cells of a form, each with its column, in which the question of this `contest` has a `name`.
 fn cells_of_form<'f>(files: &'f FileSet, contest: &str, name: &'f str) -> Option<Vec<(usize, &'f str)>> {
-    let is_meant = |question: &&Question| {
-        !question.holds.is_by_candidate() && (question.contest.is_some() || folded(&question.title) == contest)
-    };
+    let is_meant = |question: &&Question| !question.holds.is_by_candidate() && is_of(question, contest);
     let question = files.form.as_ref()?.form.questions.iter().find(is_meant)?;
     let cells = files.rows.iter().flat_map(|row| question.columns.iter().map(|at| (at.0, row[at.0].as_str())));
     let found: Vec<_> = cells.filter(|(_, cell)| question.names(cell).iter().any(|(_, own)| *own == name)).collect();

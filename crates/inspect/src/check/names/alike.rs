@@ -145,8 +145,9 @@ impl Names<'_> {
         }
     }
 
-    /// Warns of a name on which the outcome depends, if it is one slip from a more frequent one or on a single ballot.
-    pub(super) fn check_deciding_slips(&self, near: &BTreeMap<&str, Vec<&str>>, ledger: &mut Ledger) {
+    /// Warns of a name that is one slip from a more frequent one, or on a single ballot. Unless it is long and rare, only
+    /// if the outcome depends on it.
+    pub(super) fn check_slips(&self, near: &BTreeMap<&str, Vec<&str>>, ledger: &mut Ledger) {
         let is_open = |name: &str| self.law.request.hints.same.iter().all(|(_, meant)| meant != name);
         for (at, paper) in self.papers.iter().enumerate().filter(|_| self.origin != Origin::Totals) {
             let votes = |name: &str| self.votes[name].get(&at).copied().unwrap_or(0);
@@ -156,13 +157,14 @@ impl Names<'_> {
                 (!self.choices().decides() || self.origin == Origin::Form || self.law.are_lists).then_some(false);
             for &name in paper.names.iter().filter(|name| is_open(name)) {
                 let decides = |meant: &&&str| self.depends_on(&[(name, Some(meant))]);
+                let is_typo =
+                    |meant: &str| votes(name).saturating_mul(STRAY_RARITY) < votes(meant) && is_one_slip(name, meant);
+                let is_likely = |meant: &&&str| name.chars().count() > MEDIUM_NAME && is_typo(meant);
                 let is_slip = |meant: &&&str| {
-                    let is_rare = votes(name).saturating_mul(STRAY_RARITY) < votes(meant);
                     (votes(name), name) < (votes(meant), **meant)
                         && name.chars().count() >= SHORT_NAME
                         && !has_digit(name)
-                        && ((is_rare && is_one_slip(name, meant))
-                            || (!self.law.are_lists && differ_by_initials(name, meant)))
+                        && (is_typo(meant) || (!self.law.are_lists && differ_by_initials(name, meant)))
                         && !differ_by_label(name, meant)
                 };
                 let tips_the_scale = || {
@@ -175,6 +177,8 @@ impl Names<'_> {
                     ledger.warn(counted_apart(name, &say!("it is nearly “{meant}”")));
                 } else if votes(name) == 1 && role(name).is_none() && *one_decides.get_or_insert_with(tips_the_scale) {
                     ledger.warn(counted_apart(name, &say!("it is on a single ballot, which could change the outcome")));
+                } else if let Some(meant) = near[name].iter().filter(is_slip).find(is_likely) {
+                    ledger.remark(counted_apart(name, &say!("it is nearly “{meant}”")));
                 }
             }
         }

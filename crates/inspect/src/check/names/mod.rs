@@ -130,7 +130,7 @@ impl<'n> Names<'n> {
         grave.iter().take(MAX_REPORTED).for_each(|doubt| self.ask(doubt, true, ledger));
         if grave.is_empty() {
             self.check_spellings_of_places(&near, ledger);
-            self.check_deciding_slips(&near, ledger);
+            self.check_slips(&near, ledger);
             self.warn_of_lines(&usual, ledger);
         }
     }

@@ -59,6 +59,12 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if request.choices.decides() && open.statement.is_some() && stated.is_none() {
             check_proposed(taken, column, role, ledger);
         }
+        if request.choices.decides()
+            && role.is_place()
+            && table.title_column().is_some_and(|titles| titles.at == column.at)
+        {
+            check_titles(taken, column, ledger);
+        }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
         if !namesakes.is_empty() {
             ask_about_namesakes(taken, column, &namesakes, papers, ledger);
@@ -79,6 +85,18 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     } else if role.is_place() && taken.is_wide() && column.kind == Kind::Figure && choices[0] < column.at {
         ledger.remark(sanitized(&say!(
             "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
+        )));
+    }
+}
+
+/// Warns if tables are added up whose titles are a numbered series that names no places: they may be repeated votes.
+fn check_titles(taken: &TableReading, titles: &Column, ledger: &mut Ledger) {
+    let [.., one, last] = &titles.texts[1..] else { return };
+    let is_place = Word::Poll.is_in(last) || header_role(last).is_some_and(Role::is_place);
+    if !is_place && one.replace(char::is_numeric, "").ends_with(&last.replace(char::is_numeric, "")) {
+        let option = Argument::new("only", format_args!("{}={last}", column_word(taken.open, titles.at)));
+        ledger.remark(sanitized(&say!(
+            "the tables are added up as places; if they are repeated votes, {option} counts the last"
         )));
     }
 }

@@ -59,9 +59,6 @@ pub(crate) fn check(
                 ledger.remark(warning);
             }
         }
-        if let Some(each) = request.choices.votes_each.filter(|each| *each > 1 && request.choices.decides()) {
-            sums::check_several_votes(taken, each, ledger);
-        }
         if request.choices.decides() {
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
@@ -82,6 +79,8 @@ pub(crate) fn check(
         places::check(paper, request, ledger);
         outsiders::check_leader(paper, request, ledger);
         outsiders::check_ends(paper, request, ledger);
+        outsiders::check_left_out(paper, request, ledger);
+        outsiders::check_stations(paper, request, ledger);
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);
     }

@@ -1,6 +1,11 @@
-//! Checks whether a candidate may be a total, or a number of voters or ballots in words that nobody listed.
+//! Checks whether a candidate may be a total, or a number of voters or ballots in words that nobody listed, and
+//! whether what is taken for the voters may be a list.
 
-use saylau_statement::documented;
+use std::collections::BTreeMap;
+
+use saylau_reading::words;
+use saylau_statement::{Role, documented};
+use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::names::exclude_option;
@@ -11,9 +16,10 @@ use crate::check::law::sum;
 use crate::check::names::may_be_line;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::words::choices::{has_capitals, is_full_name, role};
-use crate::words::has;
+use crate::state::columns::role_of;
+use crate::words::choices::{has_capitals, is_full_name, names_station, role};
 use crate::words::wording::sanitized;
+use crate::words::{has, header_role};
 
 /// Warns of a leader whose figures, wording or position suit a line of the protocol.
 pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger) {
@@ -65,6 +71,51 @@ pub(super) fn check_ends(paper: &Paper, request: &Request, ledger: &mut Ledger) 
         {
             ledger.remark(may_be_line(name, &option));
         }
+    }
+}
+
+/// Warns if every candidate is named like a polling station: then the table was read the wrong way round.
+pub(super) fn check_stations(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    if let [name, _, ..] = paper.names[..]
+        && request.hints.candidates.is_none()
+        && paper.names.iter().all(|name| names_station(name))
+    {
+        ledger.remark(sanitized(&say!(
+            "the choices, such as “{name}”, are named like stations; name the columns of the candidates and their votes with --column"
+        )));
+    }
+}
+
+/// Warns of a label that is left out because it speaks of voters, although they are fewer than the votes. A list may be
+/// named after its voters.
+pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    if request.hints.candidates.is_some() || !(paper.law.are_lists || request.choices.rule.is_some()) {
+        return;
+    }
+    let taken = paper.places[0].taken;
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let may_be_name = |label: &str| {
+        !paper.names.contains(&label)
+            && header_role(label) == Some(Role::Account(Account::OnList))
+            && words::account(label).is_none()
+            && !["how-many", "of-which", "way", "summary"].iter().any(|meaning| has(label, meaning))
+    };
+    let mut figures = BTreeMap::<&str, u64>::new();
+    let place = &paper.places[0];
+    if taken.is_wide() {
+        let free = table.columns.iter().filter(|column| role_of(&taken.open.given, column.at).is_none());
+        figures.extend(free.map(|column| (column.name.as_str(), column.number(place.row))));
+    } else if let (&[labels], &[votes, ..]) = (&roles.choices[..], &roles.votes[..]) {
+        let rows = place.figures.iter().flat_map(|one| [one.row.saturating_sub(1), one.row + 1]);
+        let rows = rows.filter(|row| *row < table.rows());
+        figures.extend(rows.map(|row| (table.columns[labels].name_of(row), table.columns[votes].number(row))));
+    }
+    let fewest_voters = place.votes() / request.choices.votes_each.unwrap_or(1).max(1);
+    for (label, _) in figures.iter().filter(|(label, figure)| (1..fewest_voters).contains(figure) && may_be_name(label))
+    {
+        ledger.remark(sanitized(&say!(
+            "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
+        )));
     }
 }
 

@@ -7,14 +7,12 @@ use saylau_reading::words::{is_name, is_way, norm};
 use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
-use saylau_tally::text::Id;
 
 use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
 use crate::propose::totals::reading::{self, TableReading};
-use crate::propose::totals::stations::Copied;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
@@ -61,21 +59,6 @@ pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
         say!("The total is {total}, and the votes add up to {votes}. Which is right?"),
         [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
     );
-}
-
-/// Warns of more votes than the ballots less the invalid ones can hold. Where a voter has several, the engine checks
-/// them against valid ballots only if those are stated.
-pub(super) fn check_several_votes(taken: &TableReading, each: u64, ledger: &mut Ledger) {
-    let contests = Copied::of_table(taken);
-    let excess = contests.iter().flat_map(|contest| &contest.stations).find_map(|(place, count)| {
-        let valid = count.account(Account::InBoxes)?.checked_sub(count.account(Account::Invalid)?)?;
-        let (votes, most) = (count.votes_cast().ok()?, valid.checked_mul(each)?);
-        let place = if place == Id::nation().as_str() { &taken.open.files[0].name } else { place };
-        (votes > most && count.account(Account::Valid).is_none()).then(|| say!("there are {votes} votes in “{place}”, and its valid ballots ({valid}) hold {most} at most; check the figures and --votes-each"))
-    });
-    if let Some(excess) = excess {
-        ledger.warn(sanitized(&excess));
-    }
 }
 
 /// Asks before a quorum rests on a column `voters` that equals the ballots everywhere: it may count those who came.

@@ -23,6 +23,7 @@ use self::numbers::number_format;
 use self::rows::totals;
 use super::contest::{CONTEST, may_stand};
 use super::options::{from_headers, from_names};
+use crate::open::File;
 use crate::propose::totals::accounts::adds_up;
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::choices::{DraftChoices, DraftKind};
@@ -98,6 +99,7 @@ impl TotalsLayout {
         let source = TotalsSource {
             left_out,
             turned: table.turned,
+            filled_rows: if table.turned { filled_rows(taken.open)? } else { Vec::new() },
             file: table.file_column().map(|column| column.at + 1),
 
             station: positions(&taken.station),
@@ -307,6 +309,16 @@ impl TotalsLayout {
     pub(crate) fn listed(self) -> Self {
         Self { listed: true, says: Vec::new(), ..self }
     }
+}
+
+/// The positions of the rows that have a filled cell; `None` if the files differ in them.
+fn filled_rows(open: &OpenTable) -> Option<Vec<usize>> {
+    let of_file = |file: &File| {
+        let rows = file.rows(&(1..=file.text_bytes.min(u16::MAX.into())).collect()).into_values();
+        (1..).zip(rows).filter(|(_, row)| row.cells.iter().any(|cell| !cell.is_empty())).map(|(at, _)| at).collect()
+    };
+    let mut all: BTreeSet<Vec<usize>> = open.files.iter().map(of_file).collect();
+    all.pop_first().filter(|_| all.is_empty())
 }
 
 /// A map from each choice's name to its id, and each id with its column positions.

@@ -46,6 +46,8 @@ pub(super) const ONE_ROW_EACH_PERCENT: usize = 60;
 pub(crate) struct FormGuess {
     pub form: Form,
     pub assumed: Vec<Message>,
+    /// The warnings about questions that may be no votes.
+    pub doubts: Vec<Message>,
     /// Whether a voter's several rows could together be one ballot.
     pub may_join: bool,
     /// The votes per voter in each question, if its columns reveal that.
@@ -386,12 +388,13 @@ fn build_form(
         }
     }));
     let has_evident_vote = asked.choices.decides() && questions.iter().any(|question| is_voted_on(sample, question));
+    let mut doubts = Vec::new();
     for question in &questions {
         let title = visible(&question.title);
         let is_told = sample.columns[question.columns[0].0].is_told;
         let columns = range(&question.positions().collect::<Vec<_>>());
-        if has_evident_vote && !is_voted_on(sample, question) {
-            assumed.push(say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}"));
+        if has_evident_vote && asked.hints.candidates.is_none() && !is_voted_on(sample, question) {
+            doubts.push(say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}"));
         }
         if question.from_zero {
             assumed.push(say!("every ballot has one rank 0, which is taken for the first preference; if it means no rank, say --same 0=0"));
@@ -419,7 +422,7 @@ fn build_form(
     let (skip_rows, header_rows) = (sample.header.skip, sample.header.rows);
     let votes_each = questions.iter().map(|question| votes_each(sample, question)).collect();
     let form = Form { delimiter: asked.delimiter, skip_rows, header_rows, voter, keep, weight, not_ballots, questions };
-    Ok(FormGuess { form, assumed, may_join, votes_each })
+    Ok(FormGuess { form, assumed, doubts, may_join, votes_each })
 }
 
 /// Whether a voter's rows could be one ballot: they share a timestamp, and each names a different choice.

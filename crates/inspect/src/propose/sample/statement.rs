@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use saylau_columns::words;
 use saylau_statement::{Basis, Role, Shape, Statement, Vote};
 
 use super::columns::ColumnOption;
@@ -78,7 +79,10 @@ fn are_protocols(rows: &[Vec<String>]) -> bool {
         let at = row.iter().rposition(is_figure)?;
         row[..at].iter().any(|cell| seen.insert(cell) && is_line(cell)).then_some(at)
     });
-    line.is_some_and(|at| {
+    // The header of the candidates may stand below the first lines.
+    let heads_votes = |cell: &String| words::header(cell) == Some(words::Header::Votes);
+    let head = || rows.iter().filter(|row| !row.iter().any(is_figure)).find_map(|row| row.iter().position(heads_votes));
+    line.or_else(head).is_some_and(|at| {
         2 * rows.iter().map(|row| &row[at]).filter(|cell| is_figure(cell)).collect::<BTreeSet<_>>().len() > rows.len()
     })
 }

@@ -156,6 +156,8 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
         };
         let wholes = columns.iter().filter(is_whole);
         let whole = match account {
+            // Where a voter has several votes, their sum says too little; `pick_ballots` chooses.
+            Account::InBoxes if table.told.votes_each > Some(1) => None,
             Account::OnList => wholes.max_by_key(|column| column.whole()),
             // The ballots may be split over two boxes or piles. If the columns together are still close to the votes,
             // they are all parts.
@@ -195,7 +197,8 @@ impl SumFinder<'_> {
                 accounts.insert(account, vec![free.remove(at)]);
             }
         };
-        find(accounts, Account::Valid, &|column, _| self.add_up_to(&[self.votes], &[column]));
+        let has_one_vote = self.table.told.votes_each.is_none_or(|votes| votes == 1);
+        find(accounts, Account::Valid, &|column, _| has_one_vote && self.add_up_to(&[self.votes], &[column]));
         let (ballots, has_valid) = (accounts.get(&Account::InBoxes).cloned(), accounts.contains_key(&Account::Valid));
         find(accounts, Account::Invalid, &|column, free| {
             // A column of zeros is part of any sum.

@@ -2,6 +2,7 @@
 //! question of its reaches the user only if the answers differ there.
 
 pub(crate) mod accounts;
+mod boxes;
 mod columns;
 mod figures;
 pub(crate) mod reading;

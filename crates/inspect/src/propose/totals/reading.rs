@@ -84,12 +84,13 @@ impl<'t> TableReading<'t> {
             is_chosen,
             has_doubtful_leader: false,
         };
+        taken.pick_ballots();
         taken.withdraw_mistaken_accounts();
         taken
     }
 
     /// Whether an option or a documented header says where an account stands.
-    fn is_stated(&self, account: Account) -> bool {
+    pub(super) fn is_stated(&self, account: Account) -> bool {
         let is_stated = |at: &usize| {
             role_of(&self.open.given, *at).or_else(|| documented(&self.table.columns[*at].name))
                 == Some(Role::Account(account))

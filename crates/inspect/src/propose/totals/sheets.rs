@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::{Account, Word, begins_total, ends_in_total, key};
+use saylau_reading::column::{Column, Kind};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
@@ -11,6 +12,7 @@ use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::propose::totals::stations::station_in_title;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use crate::state::OpenTable;
 use crate::words::figures::first_number;
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
@@ -40,7 +42,21 @@ pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
         && own.iter().all(|(name, votes)| others.get(name).is_none_or(|others| others == votes))
 }
 
-fn are_sheets(results: &[TableReading]) -> bool {
+/// Whether two sheets have the same headers, and the same names among those or in a column.
+pub(crate) fn are_alike(one: &OpenTable, other: &OpenTable) -> bool {
+    let is_name = |column: &&Column| {
+        column.kind == Kind::Figure && !column.name.is_empty() && column.header.is_none() && column.account.is_none()
+    };
+    let share_labels = |(own, theirs): (&Column, &Column)| {
+        let labels: BTreeSet<_> = own.texts[1..].iter().collect();
+        own.kind == Kind::Text && 2 * theirs.texts.iter().filter(|text| labels.contains(text)).count() > labels.len()
+    };
+    let columns = &one.table.columns;
+    one.headers == other.headers
+        && (columns.iter().filter(is_name).count() > 1 || columns.iter().zip(&other.table.columns).any(share_labels))
+}
+
+pub(crate) fn are_sheets(results: &[TableReading]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
 }
 
@@ -56,7 +72,11 @@ pub(crate) fn are_stations(results: &[TableReading], choices: &DraftChoices) -> 
             .find(|(account, _)| is_numbered && *account == Account::Electors)
             .map(|(_, voters)| *voters)
     };
-    results.iter().all(|taken| Word::Poll.begins(&label(taken)) || has(&label(taken), "station"))
+    let is_station = |label: String| {
+        Word::Poll.begins(label.trim_start_matches(|sign: char| !sign.is_alphabetic())) || has(&label, "station")
+    };
+    choices.has_sheet_for_each_station()
+        || results.iter().map(label).all(is_station)
         || results.iter().map(voters).collect::<Option<BTreeSet<_>>>().is_some_and(|voters| voters.len() > 1)
         || results.iter().filter_map(|taken| station_in_title(taken, 0)).collect::<BTreeSet<_>>().len() == results.len()
 }
@@ -90,9 +110,13 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     let is_alike =
         |paper: &BTreeSet<String>| paper.len() == all.len() || (paper.len() > 2 && 2 * paper.len() > all.len());
     are_sheets(results)
-        && (is_one_contest(choices) || is_referendum || are_stations)
-        && results.iter().all(is_place)
-        && papers.iter().all(is_alike)
+        && if choices.has_sheet_for_each_station() {
+            results.iter().all(|taken| taken.contests().count() == 1)
+        } else {
+            (is_one_contest(choices) || is_referendum || are_stations)
+                && results.iter().all(is_place)
+                && papers.iter().all(is_alike)
+        }
 }
 
 /// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet

@@ -15,21 +15,21 @@ use saylau_statement::{Meaning, Role, Shape, Statement, documented};
 use saylau_tally::count::Account;
 
 use crate::request::choices::DraftChoices;
-use crate::request::choices::DraftKind;
 use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
-use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line};
+use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line, may_count_votes, role};
+use crate::words::figures::is_figure;
 use crate::words::header_role;
 use crate::words::{answer, has};
 
 /// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
 /// `None` if an option says that the sheet is something else.
 pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usize; 2])> {
-    if !choices.decides() || !choices.has_one_vote() || choices.reading.is_some() {
+    if !choices.decides() || choices.reading.is_some() {
         return None;
     }
-    let (table, at @ [labels, figures]) = scattered::gather(grid, choices.kind != DraftKind::Custom)?;
+    let (table, at @ [labels, figures]) = scattered::gather(grid, choices)?;
     // Where lists are chosen, the names of their candidates are no labels.
     if choices.vote() == Vote::Lists
         && table.columns.iter().any(|column| column.at != labels && column.header == Some(Header::Party))
@@ -52,7 +52,7 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     let is_beside = |column: &&Column| {
         matches!(column.kind, Kind::Empty | Kind::Share)
             || statement.role(column.at) == Some(Role::Beside)
-            || (statement.role(column.at).is_none() && numbers_lines(column))
+            || (statement.role(column.at).is_none() && numbers_lines(table, column))
             || (statement.role(column.at).is_none()
                 && (has(&column.name, "other-day") || (has_people && column.header == Some(Header::Party))))
     };
@@ -74,7 +74,9 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     }
     let lines = lines(statement, labels);
     let listed = names(labels).filter(|name| statement.meaning(name) == Some(Meaning::Listed)).count();
-    let has_sentences = lines.iter().any(|line| words::account(line).is_none() && !is_no_vote(line));
+    let has_sentences = lines.iter().any(|line| words::account(line).is_none() && !is_no_vote(line))
+        || (statement.vote() == Vote::Question
+            && names(labels).any(|name| role(name).is_some() && may_count_votes(name)));
     let are_votes = figures.header == Some(Header::Votes) || words::speaks_of_votes(&figures.name);
     let signs = lines.len() + usize::from(are_votes) + usize::from(listed > 1);
     let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
@@ -129,13 +131,18 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
             is_sentence && row > 0 && row + 1 == labels.distinct && table.lines[row] > table.lines[row - 1] + 1
         }
     };
+    // Where the lines come first, no candidate stands above them: a label with a text there is an address or the like.
+    let first_line =
+        (0..labels.distinct).find(|row| is_figure(figures.text(*row)) && !heads_station(labels.name_of(*row)));
+    let head = first_line.filter(|row| lines.contains(&labels.name_of(*row))).unwrap_or(0);
     // The head of a protocol may have the station and the day as such lines too.
     let is_heading = |row: &usize| {
         let label = labels.name_of(*row);
         statement.meaning(label) != Some(Meaning::Listed)
             && (documented(label).is_some_and(|role| role.is_place() || role == Role::Time)
                 || heads_station(label)
-                || Word::Constituency.heads(label)
+                || (*row < head && !lines.contains(&label) && figures.text(*row).contains(char::is_alphabetic))
+                || (Word::Constituency.heads(label) && !(lines.contains(&label) && is_figure(figures.text(*row))))
                 || (figures.text(*row).is_empty() && is_remark(*row)))
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
@@ -151,8 +158,8 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
 }
 
 /// Whether a first column numbers the lines, or the candidates among them.
-fn numbers_lines(column: &Column) -> bool {
-    column.at == 0
+fn numbers_lines(table: &Table, column: &Column) -> bool {
+    table.columns[..column.at].iter().all(|margin| margin.kind == Kind::Empty)
         && column.header.is_none_or(|header| header == Header::Ballot)
         && column.texts.get(1).is_some_and(|first| first.trim_end_matches(['.', ')']) == "1")
         && column.texts[1..].iter().all(|text| text.len() < "10.10".len())
@@ -176,7 +183,7 @@ fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
         match all.values_mut().find(|other| **other == account) {
             None if matches!(account, Some(Account::Invalid | Account::Valid | Account::Blank)) => {}
             _ if is_part => account = None,
-            Some(other @ Some(Account::InBoxes)) => *other = None,
+            Some(other @ Some(Account::InBoxes)) if !may_count_votes(line) => *other = None,
             None | Some(Some(Account::Invalid | Account::Blank)) => {}
             Some(_) => account = None,
         }

@@ -9,12 +9,13 @@ use saylau_columns::words::{self, Account, Header, Word};
 use saylau_reading::column::Column;
 use saylau_reading::grid::Class;
 use saylau_reading::{Grid, Table};
-use saylau_statement::says_total;
+use saylau_statement::{DraftRule, says_total};
 
 use crate::Role;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
-use crate::words::choices::{is_protocol_line, role};
+use crate::words::choices::{abstains, is_protocol_line, role};
 use crate::words::figures::first_number;
 use crate::words::figures::{is_figure, labelled_figure, without_words};
 use crate::words::{has, has_digit, header_role, is_all, whole_number};
@@ -66,7 +67,8 @@ struct Sheet<'g> {
 }
 
 /// The table of such a protocol, with the columns of its labels and figures; `None` for any other sheet.
-pub(super) fn gather(grid: &Grid, is_by_law: bool) -> Option<(Table, [usize; 2])> {
+pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usize; 2])> {
+    let is_by_law = choices.kind != DraftKind::Custom;
     let mut sheet = Sheet { is_by_law, blocks: vec![Block::default()], ..Sheet::default() };
     let lines = grid.lines();
     if lines.len() > MAX_ROWS {
@@ -76,7 +78,8 @@ pub(super) fn gather(grid: &Grid, is_by_law: bool) -> Option<(Table, [usize; 2])
         sheet.add(line, cells)?;
     }
     let at = sheet.columns()?;
-    (sheet.is_scattered(at) && sheet.is_explained()).then(|| (sheet.table(at), at))
+    (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against(choices))
+        .then(|| (sheet.table(at), at))
 }
 
 fn is_name(label: &str) -> bool {
@@ -91,12 +94,25 @@ impl<'g> Head<'g> {
     fn find(line: u64, cells: &[&'g str]) -> Option<Self> {
         let names = |cell: &&str| {
             words::names_choice(cell)
+                || is_all(cell, "full-name")
+                || has(cell, "candidates")
+                || Word::Called.is(cell)
                 || matches!(words::header(cell), Some(Header::Choice | Header::Party | Header::List))
         };
         let label = cells.iter().position(names).filter(|_| !cells.iter().any(|cell| is_figure(cell)))?;
-        let votes =
-            (label + 1..cells.len()).find(|at| words::speaks_of_votes(cells[*at]) && !cells[*at].contains('%'))?;
+        let are_votes = |cell: &str| {
+            role(cell).map_or_else(
+                || words::speaks_of_votes(cell) || words::header(cell) == Some(Header::Votes),
+                |role| role == "yes",
+            )
+        };
+        let votes = (label + 1..cells.len()).find(|at| are_votes(cells[*at]) && !cells[*at].contains('%'))?;
         Some(Self { line, cells: cells.to_vec(), at: [label, votes] })
+    }
+
+    /// The column of the votes against each candidate.
+    fn against(&self) -> Option<usize> {
+        self.cells.iter().position(|header| role(header) == Some("no"))
     }
 
     /// Whether a row without a figure describes somebody as the rows of the table do.
@@ -112,6 +128,9 @@ impl<'g> Head<'g> {
         let is_office = words::header(header) == Some(Header::Contest) || Word::Office.is(cell);
         match header_role(header) {
             _ if self.at.contains(&at) || cell.is_empty() || has(header, "other-day") => true,
+            _ if self.against().is_some_and(|against| at == against || abstains(header)) => true,
+            // `Decision`: elected or not.
+            Some(Role::Choice) => at > self.at[1] && !is_figure(cell) && !words::names_choice(header),
             Some(role) => matches!(role, Role::RowNumber | Role::Beside | Role::Party),
             None if is_office => is_by_law && !is_figure(cell) && !words::is_constituency(header),
             None if is_figure(cell) => at < self.at[0],
@@ -152,6 +171,10 @@ impl<'g> Sheet<'g> {
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
             (Some(head), [], None) if at == head.at[0] && head.may_lack_figure(&cells) => return None,
+            (None, [], None) if cells[at + 1..].iter().any(|cell| words::header(cell) == Some(Header::Votes)) => {
+                self.notes.push((line, Class::Header));
+                return Some(());
+            }
             (_, [], None) => return self.add_text(line, label, ""),
             (_, &[number], _) if heads_station(label) => return self.add_text(line, label, cells[number]),
             (Some(head), ..) if is_name(label) || figures.len() > 1 => {
@@ -225,6 +248,8 @@ impl<'g> Sheet<'g> {
         let hides_head = |head: &Head| {
             let is_below = self.blocks.len() == 1 && self.entries().any(|entry| entry.line < head.line);
             self.has_other_figures
+                || head.against().is_some()
+                || (is_below && self.entries().filter(|entry| is_protocol_line(entry.label)).count() == 1)
                 || (is_below && head.cells[at[0]..].iter().filter(|cell| !cell.is_empty()).count() > 2)
                 || words::header_account(head.cells[at[1]]) == Some(Account::Electors)
         };
@@ -236,7 +261,9 @@ impl<'g> Sheet<'g> {
         });
         (self.blocks.len() > 1 && !begins_with_head)
             || self.head.as_ref().is_some_and(hides_head)
-            || self.entries().any(|entry| is_elsewhere(entry) || entry.figure.ends_with(')'))
+            || self.entries().any(|entry| {
+                is_elsewhere(entry) || entry.figure.ends_with(')') || without_words(entry.figure) != entry.figure
+            })
     }
 
     /// Whether it has lines of a protocol and choices, the same in every block, and no row that may have lost its figure.
@@ -248,6 +275,21 @@ impl<'g> Sheet<'g> {
         };
         (1..all.len()).contains(&all.iter().filter(|label| is_protocol_line(label)).count())
             && if self.blocks.len() == 1 { first.unexplained.is_empty() } else { self.blocks.iter().all(is_alike) }
+    }
+
+    /// Whether votes against decide nothing: the user names the column that counts, or the most votes win and those who
+    /// have them are not rejected by as many.
+    fn may_ignore_votes_against(&self, choices: &DraftChoices) -> bool {
+        let Some(against) = self.head.as_ref().and_then(Head::against) else { return true };
+        let both =
+            |entry: &Entry| Some((whole_number(entry.figure), whole_number(entry.cells.get(against)?).unwrap_or(0)));
+        let mut all: Vec<_> = self.entries().filter(|entry| is_name(entry.label)).filter_map(both).collect();
+        all.sort_unstable();
+        let mut leaders = all.iter().rev().zip(0..choices.seats.unwrap_or(1));
+        choices.tells(&[Role::Votes])
+            || (choices.rule == Some(DraftRule::Plurality)
+                && all.len() > 1
+                && leaders.all(|((votes, against), _)| *votes > Some(*against)))
     }
 
     /// The columns keep their positions in the file, and the titles of stations follow them.

@@ -1,0 +1,53 @@
+//! Picks the figure of the ballots in the boxes, where several labels sound like it or one counts votes.
+
+use std::collections::BTreeMap;
+
+use saylau_tally::count::Account;
+
+use super::reading::TableReading;
+use crate::words::choices::may_count_votes;
+
+impl TableReading<'_> {
+    /// Keeps only those labels of the ballots in the boxes that are added up. The sum of the votes is not their number,
+    /// and "Voted" beside "Ballots in the box" is the same number once more.
+    pub(super) fn pick_ballots(&mut self) {
+        let labels = self.figures_of(Account::InBoxes);
+        if labels.is_empty() || self.is_stated(Account::InBoxes) {
+            return;
+        }
+        let options = self.reading.contests.iter().flat_map(|contest| &contest.options);
+        let votes: u128 = options.map(|(.., votes)| u128::from(*votes)).sum();
+        let each = self.table.told.votes_each.unwrap_or(1).max(1);
+        let differ = each > 1 || self.figures_of(Account::Invalid).iter().any(|(_, invalid)| *invalid > 0);
+        let (mut others, mut parts): (Vec<_>, Vec<_>) =
+            labels.into_iter().partition(|(label, figure)| differ && *figure == votes && may_count_votes(label));
+        if parts.iter().all(|(_, figure)| figure.saturating_mul(each.into()) >= votes) {
+            // Some voters take their ballot away, so the smallest figure is that of the boxes.
+            parts.sort_by_key(|(_, figure)| *figure);
+            others.extend(parts.into_iter().skip(1));
+        }
+        let is_kept = |label: &str| others.iter().all(|(other, _)| other != label);
+        self.account_rows.retain(|label, _| is_kept(label));
+        if let Some(mut columns) = self.accounts.remove(&Account::InBoxes) {
+            columns.retain(|at| is_kept(&self.table.columns[*at].name));
+            self.accounts.extend((!columns.is_empty()).then_some((Account::InBoxes, columns)));
+        }
+    }
+
+    /// The labels of an account, each with its sum over the counted places.
+    fn figures_of(&self, account: Account) -> BTreeMap<String, u128> {
+        let (facts, mut sums) = (&self.reading.facts, BTreeMap::new());
+        for column in self.accounts.get(&account).filter(|_| self.is_wide()).iter().flat_map(|at| self.table.at(at)) {
+            let rows = facts.list.chunk_by(|one, next| one.row == next.row);
+            *sums.entry(column.name.clone()).or_default() +=
+                rows.map(|row| u128::from(column.number(row[0].row as usize))).sum::<u128>();
+        }
+        for (choice, name) in
+            (0..).zip(&facts.choices).filter(|(_, name)| self.account_rows.get(&name.text) == Some(&account))
+        {
+            let own = facts.list.iter().filter(|fact| fact.choice == choice);
+            sums.insert(name.text.clone(), own.map(|fact| u128::from(fact.figure)).sum());
+        }
+        sums
+    }
+}

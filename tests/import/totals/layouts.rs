@@ -1,0 +1,145 @@
+//! The same protocols give the same votes, ballots and invalid ballots however they are laid out.
+
+use super::{CLUB, Election, LISTS, PRESIDENT};
+
+const TWO_VOTES: [&str; 4] = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
+const REFERENDUM: [&str; 3] = ["--kind=referendum", "--date=2022-06-05", "--amends-constitution=no"];
+
+/// A label with its figures in three stations.
+type Line = (&'static str, [u64; 3]);
+
+const VOTES: [Line; 3] = [("Ann Ash", [102, 47, 122]), ("Bo Elm", [114, 91, 94]), ("Cy Oak", [80, 37, 78])];
+const SUMS: [u64; 3] = [296, 175, 294];
+const INVALID: [u64; 3] = [19, 12, 1];
+const BALLOTS: [u64; 3] = [315, 187, 295];
+
+/// The lines with a column for each station, a row for each, and a row for each figure.
+fn layouts(header: &str, lines: &[Line]) -> [String; 3] {
+    let each = |write: &dyn Fn(&Line) -> String| lines.iter().map(write).collect::<String>();
+    let turned = each(&|(label, [one, two, three])| format!("{label};{one};{two};{three}\n"));
+    let wide = [0, 1, 2].map(|at| format!("\n2{at}{}", each(&|(_, figures)| format!(";{}", figures[at]))));
+    let long = [0, 1, 2].map(|at| each(&|(label, figures)| format!("2{at};{label};{}\n", figures[at])));
+    [
+        format!("Result;;;\n;;;\n{header};Station 20;Station 21;Station 22\n{turned}"),
+        format!("Station{}{}\n", each(&|(label, _)| format!(";{label}")), wide.concat()),
+        format!("Station;{header};Votes\n{}", long.concat()),
+    ]
+}
+
+#[track_caller]
+fn shows(kind: &[&str], table: &str, figures: &[&str]) {
+    let run = Election::of(kind, table).certify(&[]).run;
+    let shown = run.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(figures.iter().all(|figure| shown.contains(&format!("{figure} "))), "{table}\n{}", run.said());
+}
+
+#[track_caller]
+fn count_alike(kind: &[&str], header: &str, lines: &[Line], ballots: &str) {
+    for table in layouts(header, &[&VOTES, lines].concat()) {
+        shows(kind, &table, &["Ann Ash 271", "Bo Elm 299", "Cy Oak 195", "Spoilt 32", ballots]);
+    }
+}
+
+#[test]
+fn a_row_of_empty_cells_moves_no_line() {
+    let lines = [("Действительных", SUMS), ("Число бюллетеней, признанных недействительными", INVALID)];
+    count_alike(&PRESIDENT, "Показатель", &lines, "Ballots 797");
+}
+
+#[test]
+fn stations_are_not_elected_for_standing_beside_the_header_of_the_candidates() {
+    let lines = [("Тізім бойынша", [748, 492, 850]), ("Берілген бюллетеньдер", BALLOTS), ("Жарамсыз", INVALID)];
+    let [turned, ..] = layouts("Үміткердің аты-жөні", &[VOTES, lines].concat());
+    shows(&PRESIDENT, &turned, &["Ann Ash 271", "Ballots 797"]);
+    Election::of(&CLUB, "Candidate,Votes\nStation 1,30\nStation 2,20\n").finds(&[], "are named like stations");
+}
+
+#[test]
+fn the_sum_of_the_votes_is_not_the_number_of_ballots() {
+    for total in ["Total votes", "Всего голосов", "Барлық дауыс"] {
+        let lines = |ballots| [(total, SUMS), ("Total ballots", ballots), ("Spoilt", INVALID)];
+        count_alike(&PRESIDENT, "Candidate", &lines(BALLOTS), "Ballots 797");
+        count_alike(&TWO_VOTES, "Candidate", &lines([170, 105, 150]), "Ballots 425");
+    }
+}
+
+#[test]
+fn those_who_voted_are_not_added_to_their_ballots() {
+    let lines = [("Voted", [171, 105, 150]), ("Papers returned", [170, 105, 150]), ("Spoilt", INVALID)];
+    count_alike(&TWO_VOTES, "Candidate", &lines, "Ballots 425");
+}
+
+#[test]
+fn invalid_ballots_are_known_under_any_header() {
+    let [.., long] = layouts("Показатель", &[&VOTES[..], &[("из них недействительных", INVALID)]].concat());
+    shows(&[&PRESIDENT[..], &["--reading=1"]].concat(), &long, &["Spoilt 32", "Ballots 797"]);
+}
+
+#[test]
+fn a_referendum_is_read_in_its_usual_words() {
+    for voters in ["Electorate", "Общее число граждан, имеющих право участвовать в референдуме"]
+    {
+        let protocol = format!("Item;Votes\n{voters};320\nVotes for;92\nVotes against;162\nSpoilt papers;16\n");
+        shows(&REFERENDUM, &protocol, &["92 of 270", "Voters 320"]);
+    }
+    let table = "Station;Electorate;Spoilt;Votes for;Votes against\n21;557;18;159;274\n22;400;2;129;206\n";
+    shows(&REFERENDUM, table, &["288 of 788", "Voters 957"]);
+}
+
+#[test]
+fn a_list_that_is_named_after_voters_is_not_dropped_in_silence() {
+    let tables = |name| {
+        let lines =
+            [("Число избирателей в списке", [748, 492, 850]), ("Недействительных", INVALID), (name, [40, 31, 52])];
+        layouts("Партия", &[lines, VOTES].concat())
+    };
+    for table in &tables("Союз избирателей города")[..2] {
+        shows(&LISTS, table, &["Союз избирателей города 123"]);
+    }
+    for table in &tables("Голос избирателей")[..2] {
+        let election = Election::of(&LISTS, table);
+        election.finds(&["--reading=1"], "“Голос избирателей” is not counted");
+        let paper = "--candidates=Ann Ash,Bo Elm,Cy Oak,Голос избирателей";
+        assert!(election.votes(&[paper]).ends_with("Голос избирателей 123"));
+    }
+}
+
+#[test]
+fn a_protocol_may_have_an_address_units_and_two_languages() {
+    for head in [
+        "Участок №;301\nАдрес;ул. Школьная, 4\nЧисло избирателей в списке;180\nНедействительных;6\n",
+        "Число избирателей в списке;180 чел.\nНедействительных;6 шт.\nКандидат;Голосов\n",
+        "Тізімдегі сайлаушылар саны / Число избирателей в списке;180\nЖарамсыз бюллетеньдер саны / Число недействительных бюллетеней;6\n",
+    ] {
+        shows(&PRESIDENT, &format!("{head}Ash;52\nElm;30\nOak;18\n"), &["Ash 52", "Ballots 106", "Voters 180"]);
+    }
+}
+
+#[test]
+fn a_question_offers_to_add_up_the_columns_of_places() {
+    for (kind, header) in [(&LISTS[..], "Party;Station 1;Station 2"), (&CLUB, "Показатель;Участок 1;Участок 2")]
+    {
+        let election =
+            Election::of(kind, &format!("{header}\nAnn Ash;82;135\nBo Elm;110;192\nCy Oak;46;68\nSpoilt;11;19\n"));
+        election.asks(&[], "these columns are added up");
+        election.ends_in(&["--column=choice=1", "--column=votes=2,3"], "Bo Elm", "Ann Ash 217, Bo Elm 302, Cy Oak 114");
+    }
+}
+
+#[test]
+fn tables_under_numbered_titles_are_added_up_with_a_warning() {
+    let election = Election::of(
+        &CLUB,
+        "Shift 1;\nCandidate;Votes\nAsh;33\nElm;27\n;\nShift 2;\nCandidate;Votes\nAsh;20\nElm;24\n",
+    );
+    election.ends_in(&[], "if they are repeated votes", "Ash 53, Elm 51");
+    election.ends_in(&["--only=title=Shift 2"], "Elm is elected", "Ash 20, Elm 24");
+}
+
+#[test]
+fn a_header_below_the_lines_of_each_station_may_have_any_word() {
+    let block = |station, yes| {
+        format!("Station {station};\nRegistered voters;400\nSpoilt papers;4\nItem;Votes\nYes;{yes}\nNo;100\n;\n")
+    };
+    shows(&REFERENDUM, &(block(21, 133) + &block(22, 163)), &["Yes 296", "Ballots 504"]);
+}

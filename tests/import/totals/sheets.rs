@@ -1,0 +1,41 @@
+//! Workbooks with a sheet for each place: no answer loses a sheet.
+
+use super::{CLUB, Election, LISTS};
+
+#[test]
+fn sheets_with_the_same_candidates_are_added_up_or_get_a_warning() {
+    let named = |one, two| {
+        let sheets = [(one, "Candidate,Votes\nAsh,30\nElm,11\n"), (two, "Candidate,Votes\nAsh,12\nElm,20\n")];
+        Election::of_sheets(&CLUB, &sheets)
+    };
+    named("Урна 1", "Урна 2").finds(&[], "the sheets are added up");
+    named("1-жәшік", "2-жәшік").finds(&[], "the sheets are added up");
+    named("Цех", "Склад").finds(&[], "add --column station=file");
+    named("Цех", "Склад").ends_in(&["--column=station=file"], "the sheets are added up", "Ash 42, Elm 31");
+    assert!(!named("Chair", "Treasurer").certify(&[]).findings.contains("warning"));
+}
+
+#[test]
+fn an_answer_about_one_station_holds_for_the_others() {
+    let sheets =
+        [("Station 1", "Ann Ash,30\nBo Elm,11\nCy Oak,7\n"), ("Station 2", "Ann Ash,12\nBo Elm,40\nCy Oak,5\n")];
+    let votes = Election::of_sheets(&CLUB, &sheets).answered("Is that right?", &["--reading", "1"]);
+    assert_eq!(votes, "Ann Ash 42, Bo Elm 51, Cy Oak 12");
+}
+
+#[test]
+fn a_doubt_about_one_station_is_asked_and_drops_no_sheet() {
+    let [one, two, three] = [90, 40, 95]
+        .map(|voters| format!("Candidate,Votes\nAsh,{}\nElm,20\nOak,9\nRegistered voters,{voters}\n", voters / 5 + 20));
+    let rule = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
+    let election = Election::of_sheets(&rule, &[("Station 1", &one), ("Station 2", &two), ("Station 3", &three)]);
+    assert_eq!(election.answered("the number of voters", &["--reading", "1"]), "Ash 105, Elm 60, Oak 27");
+}
+
+#[test]
+fn an_answer_works_beside_a_sheet_of_something_else() {
+    let votes = "Territory,Ash,Elm,Oak\nNorth,604,844,1795\nSouth,971,1312,2588\nWest,617,943,1833\n";
+    let turnout = "Territory,Registered voters,Voted\nNorth,5000,3300\nSouth,7000,4900\nWest,5500,3400\n";
+    let election = Election::of_sheets(&LISTS, &[("Votes", votes), ("Turnout", turnout)]);
+    election.ends_in(&["--reading=1"], "“Turnout” has figures", "Ash 2192, Elm 3099, Oak 6216");
+}
