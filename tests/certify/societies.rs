@@ -84,6 +84,7 @@ fn a_number_of_ballots_takes_no_seat_in_silence() {
     let surnames = "Ash,21\nElm,10\nOak,16\nYew,3\nSpoilt,1\n";
     for (line, rows) in [
         ("Returned", format!("{surnames}Returned,29\n")),
+        ("Роздано", format!("Роздано,29\n{surnames}")),
         ("Envelopes opened", format!("Envelopes opened,29\n{surnames}")),
     ] {
         let text = format!("Candidate,Votes\n{rows}");
@@ -197,4 +198,12 @@ fn a_name_in_two_grids_is_left_out_of_each() {
     let listed = format!("{ONE_SEAT} --candidates Ash,Elm,Oak,Yew");
     assert!(desk.refused(&listed, 2).contains("--column none=4"));
     assert!(desk.refused(&format!("{listed} --column none=4"), 2).contains("--column none=7"));
+}
+
+#[test]
+fn a_question_offers_to_read_each_row_as_a_ballot() {
+    let rows = [("Ash; Oak,2", 12), ("Elm; Oak,2", 4), ("Ash; Elm,2", 3), ("Elm; Yew,2", 3), ("Ash,1", 6)];
+    let text = numbered("Ballot,Choice,Marks", &rows);
+    assert!(with(&text).refused(TWO_SEATS, 2).contains("--column choice=2 --column none=3"));
+    elects_ash_and_oak(&text, &["--column=choice=2", "--column=none=3"]);
 }

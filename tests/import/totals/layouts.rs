@@ -143,3 +143,15 @@ fn a_header_below_the_lines_of_each_station_may_have_any_word() {
     };
     shows(&REFERENDUM, &(block(21, 133) + &block(22, 163)), &["Yes 296", "Ballots 504"]);
 }
+
+#[test]
+fn the_mobile_boxes_are_added_to_the_stationary_ones() {
+    for more in ["", "Дата голосования;10.01.1999\n", "Число бюллетеней, выданных вне помещения;25\n"]
+    {
+        let protocol = format!(
+            "Кандидат;Голосов\n{more}Число бюллетеней в переносной урне;25\nЧисло бюллетеней в стационарных урнах;1233\n\
+             Недействительных;12\nAnn Ash;260\nBo Elm;768\nCy Oak;218\n"
+        );
+        shows(&PRESIDENT, &protocol, &["Bo Elm 768", "Ballots 1,258"]);
+    }
+}

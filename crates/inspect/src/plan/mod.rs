@@ -4,6 +4,7 @@
 //! A matching profile is tried first. Otherwise the files are read as ballots, or else as totals or the export of a
 //! voting system.
 
+mod alternatives;
 mod ballots;
 mod files;
 mod parts;

@@ -9,6 +9,7 @@ use saylau_reading::{Question, Reading, Verdict};
 use saylau_tally::count;
 use saylau_tally::message::{Message, say};
 
+use super::alternatives;
 use crate::ask::common::is_the_runoff;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{self, Answer, Argument};
@@ -21,13 +22,10 @@ use crate::propose::totals::has_only_names;
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
-use crate::state::columns::{column_word, ensure_obeyed};
-use crate::words::choices::{bare_name, is_full_name, names_station, role};
-use crate::words::wording::{range, sanitized};
-use crate::words::{has, whole_number};
-
-/// The most columns that are offered as the votes.
-const MAX_OFFERED: usize = 6;
+use crate::state::columns::ensure_obeyed;
+use crate::words::choices::{bare_name, role};
+use crate::words::has;
+use crate::words::wording::sanitized;
 
 /// A plausible reading sets aside at most one row in this many, or two rows of a short table.
 const ROWS_PER_SET_ASIDE: usize = 10;
@@ -220,8 +218,7 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
             )
         })
         .collect();
-    answers.extend(each_column_alone(open, &offered));
-    answers.extend(candidates_in_rows(open, &offered).into_iter().flatten().filter(|_| choices.decides()));
+    answers.extend(alternatives::beside(open, &offered, choices));
     answers.extend(skip_duplicates_advice(open));
     if check == "places-in-several-files" && open.files.len() == 2 && choices.may_have_runoff() {
         answers.push(is_the_runoff());
@@ -245,59 +242,6 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
     DraftError::Asked(vec![
         ask::Question::new(file, sanitized(&say!("{} [{check}]", question.text)), answers).with_details(lines),
     ])
-}
-
-/// Where the first reading adds up two columns of votes, the answers that count one alone, unless those are `offered`.
-fn each_column_alone(open: &OpenTable, offered: &[(usize, Reading)]) -> Vec<Answer> {
-    let Some((&[choice], votes @ [_, _])) =
-        offered.first().map(|(_, reading)| (&reading.roles.choices[..], &reading.roles.votes[..]))
-    else {
-        return Vec::new();
-    };
-    let others = votes.iter().filter(|at| offered.iter().all(|(_, reading)| reading.roles.votes != [**at]));
-    others.map(|at| votes_in(open, choice, *at)).collect()
-}
-
-/// Where a column may list the candidates and no `offered` reading counts their votes, the answers that do.
-fn candidates_in_rows(open: &OpenTable, offered: &[(usize, Reading)]) -> Option<Vec<Answer>> {
-    let columns = &open.table.columns;
-    if !open.given.is_empty() || open.is_rearranged || open.table.turned {
-        return None;
-    }
-    let has_stations = columns.iter().any(|column| names_station(&column.name));
-    let people = columns.iter().find(|column| {
-        column.kind == Kind::Text
-            && matches!(column.header, None | Some(Header::Choice | Header::Party | Header::List))
-            && column.distinct == column.filled
-            && (has_stations || column.texts.iter().filter(|name| is_full_name(name)).count() > 1)
-    })?;
-    let has_figures = |column: &&Column| {
-        matches!(column.account, None | Some(Account::Total))
-            && !has(&column.name, "other-day")
-            && 2 * column.texts.iter().filter(|cell| whole_number(cell).is_some()).count() >= column.texts.len()
-    };
-    let figures = columns[people.at + 1..].iter().filter(has_figures);
-    let parts: Vec<usize> =
-        figures.clone().take_while(|column| column.account.is_none()).map(|column| column.at).collect();
-    let sum = (parts.len() > 1).then(|| {
-        let options =
-            [Argument::column("choice", column_word(open, people.at)), Argument::column("votes", range(&parts))];
-        Answer::new(options, say!("each row is a candidate, and these columns are added up"))
-    });
-    let alone = figures.filter(|column| !names_station(&column.name)).take(MAX_OFFERED);
-    let counts_them = |Reading { roles, .. }: &Reading| {
-        roles.choices.contains(&people.at) && !matches!(roles.votes[..], [only] if names_station(&columns[only].name))
-    };
-    (!offered.iter().any(|(_, reading)| counts_them(reading)))
-        .then(|| sum.into_iter().chain(alone.map(|votes| votes_in(open, people.at, votes.at))).collect())
-}
-
-fn votes_in(open: &OpenTable, choice: usize, votes: usize) -> Answer {
-    let header = Some(open.headers[votes].clone()).filter(|header| !header.is_empty());
-    Answer::new(
-        [("choice", choice), ("votes", votes)].map(|(role, at)| Argument::column(role, column_word(open, at))),
-        say!("only “{}” counts", header.unwrap_or_else(|| format!("column {}", votes + 1))),
-    )
 }
 
 /// Whether a reading is worth offering: somebody has votes, and few rows are set aside.

@@ -149,7 +149,7 @@ fn votes_of(place: &PlaceResult, name: usize) -> u64 {
 /// away a number of ballots where voters have several votes, or where a second such line stands beside it.
 fn leads_from_outside(paper: &Paper, name: usize, request: &Request) -> bool {
     let lacks_keywords =
-        |name: &str| !["of-ballots", "members", "voters", "present"].iter().any(|words| has(name, words));
+        |name: &str| !["of-ballots", "handled", "members", "voters", "present"].iter().any(|words| has(name, words));
     let traits: [fn(&str) -> bool; 4] = [lacks_keywords, is_full_name, has_capitals, |name| !name.contains(' ')];
     let leads = |place: &PlaceResult| {
         let own = votes_of(place, name);

@@ -5,12 +5,15 @@ use std::collections::BTreeMap;
 use saylau_tally::count::Account;
 
 use super::reading::TableReading;
+use crate::Role;
 use crate::words::choices::may_count_votes;
+use crate::words::header_role;
 
 impl TableReading<'_> {
     /// Keeps only those labels of the ballots in the boxes that are added up. The sum of the votes is not their number,
     /// and "Voted" beside "Ballots in the box" is the same number once more.
     pub(super) fn pick_ballots(&mut self) {
+        self.add_mobile_boxes();
         let labels = self.figures_of(Account::InBoxes);
         if labels.is_empty() || self.is_stated(Account::InBoxes) {
             return;
@@ -31,6 +34,22 @@ impl TableReading<'_> {
         if let Some(mut columns) = self.accounts.remove(&Account::InBoxes) {
             columns.retain(|at| is_kept(&self.table.columns[*at].name));
             self.accounts.extend((!columns.is_empty()).then_some((Account::InBoxes, columns)));
+        }
+    }
+
+    /// Completes a row of the stationary boxes with that of the mobile ones. A row has one meaning, so the stationary
+    /// boxes go unused if the mobile ones are needed to check the ballots issued outside, or another row has the whole.
+    fn add_mobile_boxes(&mut self) {
+        let rows = &mut self.account_rows;
+        let is_part = |label: &str| header_role(label) == Some(Role::Part(Account::InBoxes));
+        if !rows.keys().any(|label| is_part(label)) || rows.values().all(|line| *line != Account::InMobileBoxes) {
+            return;
+        }
+        if rows.iter().any(|(label, line)| matches!(line, Account::InBoxes | Account::IssuedOutside) && !is_part(label))
+        {
+            rows.retain(|label, _| !is_part(label));
+        } else {
+            rows.values_mut().filter(|line| **line == Account::InMobileBoxes).for_each(|line| *line = Account::InBoxes);
         }
     }
 

@@ -141,7 +141,7 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
         statement.meaning(label) != Some(Meaning::Listed)
             && (documented(label).is_some_and(|role| role.is_place() || role == Role::Time)
                 || heads_station(label)
-                || (*row < head && !lines.contains(&label) && figures.text(*row).contains(char::is_alphabetic))
+                || (*row < head && !lines.contains(&label) && figures.text(*row).contains(char::is_alphanumeric))
                 || (Word::Constituency.heads(label) && !(lines.contains(&label) && is_figure(figures.text(*row))))
                 || (figures.text(*row).is_empty() && is_remark(*row)))
     };
@@ -166,13 +166,17 @@ fn numbers_lines(table: &Table, column: &Column) -> bool {
 }
 
 /// The account of each line. Of two that sound alike, the first is the whole and the second a part of it, except that
-/// the ballots in the boxes follow the voters who came. `None` if an account has to be added up from its parts,
-/// which the guesser does where it knows all lines.
+/// the ballots in the boxes follow the voters who came. `None` if another account has to be added up from its
+/// parts, which the guesser does where it knows all lines.
 fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
     let mut all: BTreeMap<String, Option<Account>> = BTreeMap::new();
     let are_known = lines.iter().all(|line| words::header_account(line).is_some());
     for line in lines {
         let mut account = match header_role(line) {
+            Some(Role::Part(boxes @ Account::InBoxes) | Role::Account(boxes @ Account::InMobileBoxes)) if are_known => {
+                all.insert((*line).to_owned(), Some(boxes));
+                continue;
+            }
             Some(Role::Part(_)) if are_known => return None,
             Some(Role::Part(_) | Role::Account(Account::InMobileBoxes)) if !are_known => None,
             _ if is_no_vote(line) => Some(Account::Blank),
