@@ -155,3 +155,39 @@ fn the_mobile_boxes_are_added_to_the_stationary_ones() {
         shows(&PRESIDENT, &protocol, &["Bo Elm 768", "Ballots 1,258"]);
     }
 }
+
+#[test]
+fn a_table_of_people_above_the_header_is_not_dropped() {
+    let text =
+        "Ballots cast;52\nSpoilt;2\nFor captain;Votes\nAnn Ash;30\nBo Elm;20\nCandidate;Votes\nCy Oak;35\nDi Yew;15\n";
+    Election::of(&CLUB, text).stops(&[], "100 valid");
+}
+
+#[test]
+fn a_candidate_without_a_figure_gets_a_warning() {
+    for table in [
+        "Candidate;Votes\nAnn Ash;30\nBo Elm;\nCy Oak;20\nDi Yew;9\n",
+        ";Candidate;Votes\n;Ann Ash;30\n;Bo Elm;\n;Cy Oak;20\n;Di Yew;9\n",
+        "Candidate;Votes\nAnn Ash;30\nBo Elm;n/a\nCy Oak;20\nDi Yew;9\n",
+    ] {
+        Election::of(&TWO_VOTES, table).finds(&[], "“Bo Elm” has no figure in a.csv:3");
+    }
+}
+
+#[test]
+fn a_total_above_the_votes_and_the_invalid_ballots_gets_a_warning() {
+    let of = |total| Election::of(&CLUB, &format!("Candidate;Votes\nAsh;30\nElm;20\nOak;9\nSpoilt;2\nTotal;{total}\n"));
+    of(81).finds(&[], "total says 81");
+    assert_eq!([59, 61].map(|total| of(total).votes(&[])), ["Ash 30, Elm 20, Oak 9"; 2]);
+}
+
+#[test]
+fn one_damaged_figure_drops_no_protocol_unasked() {
+    let protocol = |voters, yes| {
+        format!(
+            "Протокол;\n;\nПо списку;{voters}\nВыдано бюллетеней;500\nНедействительных;1\nОтвет;Число голосов\nДа;{yes}\nНет;279\n"
+        )
+    };
+    let election = Election::of(&REFERENDUM, &protocol(740, "163")).and("b.csv", &protocol(810, "см. акт"));
+    election.asks(&[], "“b.csv” has the choices of the other tables");
+}

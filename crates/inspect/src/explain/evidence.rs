@@ -13,6 +13,7 @@ use saylau_tally::message::{Message, say};
 
 use crate::Role;
 use crate::ask::Argument;
+use crate::check::totals::gaps::excessive_total;
 use crate::check::totals::percentages::missing_votes;
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::{DraftChoices, DraftKind};
@@ -36,7 +37,7 @@ pub(crate) fn describe_evidence(taken: &TableReading, counted: Option<&Loaded>) 
     let misfit = taken.reading.misfit.is_some() || taken.contests().any(|contest| contest.misfit().is_some());
     if all > 0 && 100 * confirmed >= MIN_CONFIRMED_PERCENT * all {
         say!("The votes add up to the ballots in {confirmed} of {all} {all|place|places}.")
-    } else if misfit {
+    } else if misfit || excessive_total(taken).is_some() {
         say!("A total in the file is not the sum of its rows.")
     } else if !taken.table_roles().totals.is_empty() || taken.contests().all(has_total) {
         say!("The votes add up to the totals in the file.")

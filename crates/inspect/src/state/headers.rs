@@ -41,11 +41,7 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
         .filter(|_| choices.decides() && !choices.answers());
     let has_votes =
         table.columns.iter().any(|column| column.header == Some(Header::Votes) || role(&column.name) == Some("no"));
-    // On a question, `Votes for` is an answer, and not the votes of whoever a row names.
-    let has_votes_for = choices.answers()
-        && !is_long
-        && !choices.describe_votes()
-        && table.columns.iter().any(|column| column.header == Some(Header::Votes) && role(&column.name) == Some("yes"));
+    let has_votes_for = !is_long && has_votes_for(table, choices);
     let role = |column: &Column| {
         let (is_figure, says) = (column.kind == Kind::Figure, header_role(&column.name));
         let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
@@ -63,16 +59,7 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             {
                 hint(role)
             }
-            // In Kazakh, one word says that votes were cast and that ballots were issued.
-            (None, Some(role @ Role::Account(Account::Issued)))
-                if is_figure
-                    && choices.decides()
-                    && rivals > 1
-                    && column.header == Some(Header::Votes)
-                    && !may_count_votes(&column.name) =>
-            {
-                hint(role)
-            }
+            (None, Some(role)) if choices.decides() && rivals > 1 && counts_issued(column, role) => hint(role),
             (Some(account @ words::Account::Invalid), _)
                 if is_figure && choices.decides() && counts_invalid(&column.name) =>
             {
@@ -141,6 +128,21 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
     let is_untold = |at: usize| table.told.columns.iter().all(|(told, _)| *told != at);
     let roles = table.columns.iter().filter_map(|column| Some((column.at, role(column)?)));
     roles.chain(grouped_ballot_roles(table, choices).into_iter().flatten()).filter(|(at, _)| is_untold(*at)).collect()
+}
+
+/// Whether a question has a column `Votes for`. That is an answer, and not the votes of whoever a row names.
+fn has_votes_for(table: &Table, choices: &DraftChoices) -> bool {
+    choices.answers()
+        && !choices.describe_votes()
+        && table.columns.iter().any(|column| column.header == Some(Header::Votes) && role(&column.name) == Some("yes"))
+}
+
+/// Whether a column that passes for votes has the ballots issued. In Kazakh, one word means both cast and issued.
+fn counts_issued(column: &Column, says: Role) -> bool {
+    says == Role::Account(Account::Issued)
+        && column.kind == Kind::Figure
+        && column.header == Some(Header::Votes)
+        && !may_count_votes(&column.name)
 }
 
 /// Whether a column of ones and zeros says which rows count, like `is_test`. One headed `cancelled` counts ballots

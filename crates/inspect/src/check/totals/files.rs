@@ -18,6 +18,7 @@ use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
 use crate::state::columns::column_word;
 use crate::words::choices::role;
+use crate::words::whole_number;
 use crate::words::wording::sanitized;
 
 /// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
@@ -42,6 +43,13 @@ pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mu
             report_no_rows(&open.files[0], ledger);
         } else if table.columns.iter().any(|column| column.kind == Kind::Figure && !column.coded()) {
             ledger.warn(sanitized(&say!("“{name}” has figures, and is not counted")));
+        } else if results.iter().any(|taken| is_damaged_twin(open, taken)) {
+            let question = say!(
+                "“{name}” has the choices of the other tables, but not all its figures are numbers. Does it count?"
+            );
+            let correct = Answer::advice(say!("If so, correct it. If not, count without it."));
+            let skip = open.files[0].sheet().map(|sheet| leave_out("sheet", sheet));
+            ledger.ask(&open.called(), sanitized(&question), [correct].into_iter().chain(skip));
         }
     }
     for taken in results {
@@ -58,6 +66,18 @@ pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mu
             check_zero_formulas(taken, at, ledger);
         }
     }
+}
+
+/// Whether an unread table has the choices of a counted one in the same column, and some figures where that has votes.
+fn is_damaged_twin(open: &OpenTable, taken: &TableReading) -> bool {
+    let (columns, roles) = (&open.table.columns, &taken.reading.roles);
+    let (&[labels], &[votes, ..]) = (&roles.choices[..], &roles.votes[..]) else { return false };
+    let (Some(labels), Some(votes)) = (columns.get(labels), columns.get(votes)) else { return false };
+    let has_label = |name: &str| labels.name == name || labels.texts.iter().any(|text| **text == *name);
+    taken.contests().flat_map(|contest| &contest.options).filter(|(_, name, _)| has_label(name)).count() > 1
+        && (open.headers == taken.open.headers || taken.table.head.is_empty() || taken.open.is_rearranged)
+        && votes.kind != Kind::Figure
+        && votes.texts.iter().any(|text| whole_number(text).is_some())
 }
 
 fn report_no_rows(file: &File, ledger: &mut Ledger) {

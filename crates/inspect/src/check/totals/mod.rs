@@ -2,6 +2,7 @@
 
 mod columns;
 mod files;
+pub(crate) mod gaps;
 pub(crate) mod joined;
 pub(crate) mod long;
 mod names;
@@ -64,7 +65,10 @@ pub(crate) fn check(
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, ledger);
             rows::check_text_rows(taken, ledger);
-
+            gaps::check_empty(taken, ledger);
+            if let Some(warning) = gaps::excessive_total(taken) {
+                ledger.remark(warning);
+            }
             sums::check_places(taken, ledger);
             sums::check_ways(taken, ledger);
         }

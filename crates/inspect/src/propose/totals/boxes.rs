@@ -7,7 +7,7 @@ use saylau_tally::count::Account;
 use super::reading::TableReading;
 use crate::Role;
 use crate::words::choices::may_count_votes;
-use crate::words::header_role;
+use crate::words::{has, header_role};
 
 impl TableReading<'_> {
     /// Keeps only those labels of the ballots in the boxes that are added up. The sum of the votes is not their number,
@@ -24,9 +24,15 @@ impl TableReading<'_> {
         let differ = each > 1 || self.figures_of(Account::Invalid).iter().any(|(_, invalid)| *invalid > 0);
         let (mut others, mut parts): (Vec<_>, Vec<_>) =
             labels.into_iter().partition(|(label, figure)| differ && *figure == votes && may_count_votes(label));
-        if parts.iter().all(|(_, figure)| figure.saturating_mul(each.into()) >= votes) {
+        let is_whole = |(label, figure): &(String, u128)| {
+            let names_part = label.ends_with(char::is_numeric)
+                || has(label, "way")
+                || matches!(header_role(label), Some(Role::Part(_)));
+            !names_part && figure.saturating_mul(each.into()) >= votes
+        };
+        if parts.iter().all(is_whole) || (each > 1 && parts.iter().any(is_whole)) {
             // Some voters take their ballot away, so the smallest figure is that of the boxes.
-            parts.sort_by_key(|(_, figure)| *figure);
+            parts.sort_by_key(|part| (!is_whole(part), part.1));
             others.extend(parts.into_iter().skip(1));
         }
         let is_kept = |label: &str| others.iter().all(|(other, _)| other != label);

@@ -15,7 +15,7 @@ use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
-use crate::words::choices::{abstains, is_protocol_line, role};
+use crate::words::choices::{abstains, has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::figures::first_number;
 use crate::words::figures::{is_figure, labelled_figure, without_words};
 use crate::words::{has, has_digit, header_role, is_all, whole_number};
@@ -149,17 +149,19 @@ impl<'g> Sheet<'g> {
             return figures.all(|(cell, number)| whole_number(cell) == Some(number)).then_some(());
         };
         if let Some(head) = Head::find(line, &cells) {
-            // What stands above the table is no candidate.
+            // What stands above the table is no candidate, unless it is another table of people.
             let block = self.blocks.last_mut()?;
             let is_second = self.head.as_ref().is_some_and(|first| {
                 first.cells != head.cells || block.entries.iter().any(|entry| !entry.cells.is_empty())
             });
             let above: Vec<_> = block.entries.extract_if(.., |entry| !is_line(entry.label)).collect();
+            let has_people =
+                above.iter().filter(|entry| is_full_name(entry.label) && has_capitals(entry.label)).count() > 1;
             self.has_other_figures |= !above.is_empty();
             self.notes.extend(above.iter().map(|entry| (entry.line, Class::Note)).chain([(line, Class::Header)]));
             block.unexplained.clear();
             self.head = Some(head);
-            return (!is_second).then_some(());
+            return (!is_second && !has_people).then_some(());
         }
         if labels_shares(cells[at].split(char::is_numeric).next()?) && !cells[at..].iter().any(|cell| is_figure(cell)) {
             self.notes.push((line, Class::Shares));
@@ -171,7 +173,10 @@ impl<'g> Sheet<'g> {
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
             (Some(head), [], None) if at == head.at[0] && head.may_lack_figure(&cells) => return None,
-            (None, [], None) if cells[at + 1..].iter().any(|cell| words::header(cell) == Some(Header::Votes)) => {
+            (None, [], None)
+                if !has(label, "station")
+                    && cells[at + 1..].iter().any(|cell| words::header(cell) == Some(Header::Votes)) =>
+            {
                 self.notes.push((line, Class::Header));
                 return Some(());
             }
