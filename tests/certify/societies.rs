@@ -201,9 +201,10 @@ fn a_name_in_two_grids_is_left_out_of_each() {
 }
 
 #[test]
-fn a_question_offers_to_read_each_row_as_a_ballot() {
-    let rows = [("Ash; Oak,2", 12), ("Elm; Oak,2", 4), ("Ash; Elm,2", 3), ("Elm; Yew,2", 3), ("Ash,1", 6)];
-    let text = numbered("Ballot,Choice,Marks", &rows);
-    assert!(with(&text).refused(TWO_SEATS, 2).contains("--column choice=2 --column none=3"));
-    elects_ash_and_oak(&text, &["--column=choice=2", "--column=none=3"]);
+fn shuffled_serial_numbers_do_not_split_the_votes_of_a_ballot() {
+    let rows = [("Ash,Oak", 12), ("Elm,Oak", 4), ("Ash,Elm", 3), ("Elm,Yew", 3), ("Ash,", 6)];
+    let rows = rows.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times)).zip(1..);
+    let text = rows
+        .fold("Slip,Vote 1,Vote 2\n".to_owned(), |text, (row, at)| text + &format!("{},{row}\n", 100 + at * 389 % 887));
+    elects_ash_and_oak(&text, &[]);
 }

@@ -180,14 +180,3 @@ fn a_total_above_the_votes_and_the_invalid_ballots_gets_a_warning() {
     of(81).finds(&[], "total says 81");
     assert_eq!([59, 61].map(|total| of(total).votes(&[])), ["Ash 30, Elm 20, Oak 9"; 2]);
 }
-
-#[test]
-fn one_damaged_figure_drops_no_protocol_unasked() {
-    let protocol = |voters, yes| {
-        format!(
-            "Протокол;\n;\nПо списку;{voters}\nВыдано бюллетеней;500\nНедействительных;1\nОтвет;Число голосов\nДа;{yes}\nНет;279\n"
-        )
-    };
-    let election = Election::of(&REFERENDUM, &protocol(740, "163")).and("b.csv", &protocol(810, "см. акт"));
-    election.asks(&[], "“b.csv” has the choices of the other tables");
-}

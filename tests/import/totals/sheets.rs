@@ -39,3 +39,16 @@ fn an_answer_works_beside_a_sheet_of_something_else() {
     let election = Election::of_sheets(&LISTS, &[("Votes", votes), ("Turnout", turnout)]);
     election.ends_in(&["--reading=1"], "“Turnout” has figures", "Ash 2192, Elm 3099, Oak 6216");
 }
+
+#[test]
+fn one_damaged_figure_drops_no_sheet_unasked() {
+    let [one, two] = [(740, "163?"), (810, "163")].map(|(voters, yes)| {
+        format!(
+            "Протокол\n\nПо списку,{voters}\nВыдано бюллетеней,443\nБюллетеней в урне,443\nНедействительных,1\n\n\
+             Ответ,Число голосов\n«За»,{yes}\n«Против»,279\n\nПредседатель комиссии,Исаев Т.К.\n"
+        )
+    });
+    let kind = ["--kind=referendum", "--date=2022-06-05", "--amends-constitution=no"];
+    let election = Election::of_sheets(&kind, &[("Участок 21", &one), ("Участок 22", &two)]);
+    assert!(election.answered("Does it count?", &["--skip", "sheet=Участок 21"]).contains(" 163"));
+}

@@ -279,21 +279,27 @@ fn classify_sheets<'t>(
     choices: &DraftChoices,
 ) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
     let (mut sorted, mut asked) = (ClassifiedTables::default(), 0);
-    for (at, open) in opened.tables.iter().enumerate() {
+    let all: Vec<_> = opened.tables.iter().map(|open| (open, totals::read(open, choices))).collect();
+    let clear = all.iter().filter(|(_, checked)| matches!(checked.verdict, Verdict::Read(_))).map(|(open, _)| *open);
+    let mut models: Vec<&OpenTable> = clear.collect();
+    if models.is_empty() {
+        models.extend(&opened.tables);
+    }
+    for (at, (open, checked)) in all.into_iter().enumerate() {
         let sheet = open.files[0].sheet().unwrap_or_default();
-        let checked = totals::read(open, choices);
         // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
-        let has_twin =
-            || opened.tables.iter().any(|other| !std::ptr::eq(open, other) && sheets::are_alike(open, other));
-        let is_meant = at == 0 || (choices.decides() && has_twin());
+        let is_like =
+            |other: &OpenTable| choices.decides() && !std::ptr::eq(open, other) && sheets::are_alike(open, other);
+        let has_twin = || models.iter().copied().any(is_like);
+        let is_meant = || at == 0 || is_like(&opened.tables[0]) || has_twin();
         let has_reading = checked.verdict.first().is_some();
-        if choices.reading.is_some() && !(is_meant && has_reading) {
+        if choices.reading.is_some() && !(has_reading && is_meant()) {
             sorted.unread.push(open);
             continue;
         }
         if let Verdict::Ask(question) = &checked.verdict
             && has_reading
-            && (choices.reading.is_some() || (choices.decides() && has_twin()))
+            && (choices.reading.is_some() || has_twin())
         {
             // The readings are numbered by their figures, which differ from sheet to sheet.
             let chosen = sorted.results.iter().find(|taken| taken.is_chosen).map(|taken| &taken.reading.says);

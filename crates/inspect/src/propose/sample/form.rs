@@ -158,8 +158,17 @@ impl FormEvidence {
         });
         let has_several_votes =
             has_slots || (sample.counts_marks && self.places.is_empty() && asked.choices.votes_each > Some(1));
-        let are_no_totals =
-            || columns().all(|column| column.is_told) || self::figures(sample).all(|at| sample.counts_up(at));
+        // Serial numbers in the order in which the ballots left the box: all different, and of one length.
+        let are_serials = |at: usize| {
+            let numbers = &sample.columns[at].values;
+            numbers.len() == sample.rows.len()
+                && numbers.len() > FEW_APPROVAL_ROWS
+                && numbers.keys().map(|number| number.len()).collect::<BTreeSet<_>>().len() == 1
+        };
+        let are_no_totals = || {
+            columns().all(|column| column.is_told)
+                || self::figures(sample).all(|at| sample.counts_up(at) || (at == 0 && are_serials(at)))
+        };
         (figures == 0 || (has_several_votes && are_no_totals()))
             && is_voted
             && self.own_places.is_empty()

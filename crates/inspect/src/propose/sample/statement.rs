@@ -80,9 +80,10 @@ fn are_protocols(rows: &[Vec<String>]) -> bool {
         row[..at].iter().any(|cell| seen.insert(cell) && is_line(cell)).then_some(at)
     });
     // The header of the candidates may stand below the first lines.
-    let heads_votes = |cell: &String| words::header(cell) == Some(words::Header::Votes);
+    let heads_votes =
+        |cell: &String| words::header(cell) == Some(words::Header::Votes) && suggested_role(cell) != Some(Role::Choice);
     let head = || rows.iter().filter(|row| !row.iter().any(is_figure)).find_map(|row| row.iter().position(heads_votes));
-    line.or_else(head).is_some_and(|at| {
-        2 * rows.iter().map(|row| &row[at]).filter(|cell| is_figure(cell)).collect::<BTreeSet<_>>().len() > rows.len()
-    })
+    let figures = |at: usize| rows.iter().map(move |row| &row[at]).filter(|cell| is_figure(cell));
+    line.is_some_and(|at| 2 * figures(at).collect::<BTreeSet<_>>().len() > rows.len())
+        || head().is_some_and(|at| 2 * figures(at).count() > rows.len())
 }

@@ -48,7 +48,7 @@ impl TableReading<'_> {
     fn add_mobile_boxes(&mut self) {
         let rows = &mut self.account_rows;
         let is_part = |label: &str| header_role(label) == Some(Role::Part(Account::InBoxes));
-        if !rows.keys().any(|label| is_part(label)) || rows.values().all(|line| *line != Account::InMobileBoxes) {
+        if !rows.keys().any(|label| is_part(label)) {
             return;
         }
         if rows.iter().any(|(label, line)| matches!(line, Account::InBoxes | Account::IssuedOutside) && !is_part(label))
