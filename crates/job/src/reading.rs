@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_ingest::Loaded;
+use saylau_inspect::ask::{Argument, Remark};
 use saylau_inspect::{Plan, ShownColumn, ShownRows};
 use saylau_tally::finding::{self, Code, Severity};
 use saylau_tally::message::{Message, say};
@@ -23,6 +24,7 @@ pub struct Reading {
     /// Of ballots: whether a person gave every ballot paper.
     is_closed: Option<bool>,
     loose_ends: Vec<Finding>,
+    offers: Vec<Remark>,
     names_voters: bool,
 }
 
@@ -82,6 +84,7 @@ impl Reading {
             rows: plan.reading.rows.clone(),
             is_closed: plan.is_closed.filter(|_| plan.count.is_ok()),
             loose_ends: counted.loose_ends.into_iter().chain(unused).collect(),
+            offers: plan.reading.offers.clone(),
             names_voters: plan.names_voters,
             papers: counted.papers,
         }
@@ -121,6 +124,16 @@ impl Reading {
     /// What the files have and the election does not use.
     pub fn loose_ends(&self) -> &[Finding] {
         &self.loose_ends
+    }
+
+    /// The options that one of its warnings or notes names. A stored election has none: its reading is settled.
+    #[doc(hidden)]
+    pub fn offered_by(&self, finding: &Finding) -> &[Argument] {
+        let text = finding.text(Language::English);
+        self.offers
+            .iter()
+            .find(|remark| remark.text.get(Language::English) == text)
+            .map_or(&[], |remark| &remark.options)
     }
 
     /// Whether the files say who cast each ballot, so that the election's folder must not be published.

@@ -83,11 +83,12 @@ export function onThePage(text) {
 /** The same of a message, which must not vanish. @param {string} text */
 export const told = text => sentence(onThePage(text) || withControls(text));
 
-/** The answers that a finding names within its sentence. @param {Finding} finding @returns {Choice[]} */
-export function offeredBy({ code, text, help }) {
+/** The answers to a finding. @param {Finding} finding @returns {Choice[]} */
+export function offeredBy({ code, offered, values }) {
+  /** @param {string} role @param {string} name @returns {Choice} */
+  const columns = (role, name) => ({ options: [["column", `${role}=${values?.[name]?.text}`]] });
+  if (code === "columns-may-be-votes") return [columns("option", "choices"), columns("none", "positions")];
   if (code === "station-in-two-parts") return [{ options: [["column", OWN_NUMBERS]] }];
-  if (help.en.includes("with --merge-small")) return [{ options: [["merge-small", "yes"]] }];
-  const named = [...text.en.matchAll(OPTION)].map(([, name, word = ""]) => /** @type {Setting} */ ([name, unquoted(word)]));
-  const isAnswer = (/** @type {Setting} */ [name, value]) => ["column", "skip", "only", "same"].includes(name) && /=(?!(N|N-N|NAME|VALUE|…)$)/.test(value);
-  return named.filter(isAnswer).map(setting => ({ options: [setting] }));
+  if (code === "few-ballots" || code === "one-choice") return [{ options: [["merge-small", "yes"]] }];
+  return offered.map(setting => ({ options: [setting] }));
 }

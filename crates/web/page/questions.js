@@ -43,32 +43,32 @@ const answerButton = (choice, click) =>
 /** @param {Choice} choice */
 export const choiceButton = choice => answerButton(choice, () => reply([choice]));
 
-/** The files of votes, with the one that the question is about chosen. @param {string} question */
-function fileMenu(question) {
+/** The files of votes, with the likely runoff chosen. */
+function fileMenu() {
   const paths = used("votes").flatMap(({ name, isFolder, members }) => isFolder ? members.map(member => `${name}/${member.name}`) : [name]);
-  const about = question.match(/(?<=“).*?(?=”)/g)?.at(-1) ?? question.split(": ")[0];
+  const about = state.reply?.error?.likely["second-round"] ?? "";
   const fitting = paths.filter(path => [path, path.replace(/\.\w+$/, "")].some(name => `/${name}`.endsWith(`/${about}`)));
   return menu(["", ...paths].map(path => [path, path || words().choose]), fitting.length === 1 ? fitting[0] : "", () => {}, { required: "" });
 }
 
-/** The label and the control for what an answer leaves blank. @param {Setting} setting @param {string} question @returns {[string, HTMLInputElement | HTMLSelectElement] | undefined} */
-function blankOf([name, value], question) {
+/** The label and the control for what an answer leaves blank. @param {Setting} setting @returns {[string, HTMLInputElement | HTMLSelectElement] | undefined} */
+function blankOf([name, value]) {
   const [w, kind, tables] = [words(), BLANK.exec(value)?.[2], state.reply ? tablesOf(state.reply) : []];
   if (!kind) return undefined;
-  if (name === "second-round") return [w.uses[name], fileMenu(question)];
+  if (name === "second-round") return [w.uses[name], fileMenu()];
   if (name === "column" && value.endsWith("=N") && tables.length > 0) return [w.column, columnMenu(tables)];
   // There is one reason for all that is accepted, so a second finding adds to the first one's.
   const input = h("input", { type: kind === "DAY" ? "date" : "text", required: true, value: name === "reason" && chosenValue(name), list: kind === "NAME" && "known-names" });
   return [name === "second-date" ? w.fields[name] : labelOf(w.blanks, kind === "NUMBER" ? "N" : kind), input];
 }
 
-/** @param {Answer} answer @param {string} question */
-function answerView(answer, question) {
+/** @param {Answer} answer */
+function answerView(answer) {
   const { options, meaning, complete } = answer;
   if (complete) return choiceButton(answer);
   const file = options.find(([name, value]) => value === "FILE" && USES.includes(name) && name !== "second-round");
   if (file) return answerButton(answer, () => pick(file[0]));
-  const blanks = options.map(setting => blankOf(setting, question));
+  const blanks = options.map(setting => blankOf(setting));
   const filled = () => options.map(([name, value], at) =>
     /** @type {Setting} */ ([name, value.replace(BLANK, (_, before) => before + blanks[at]?.[1].value.trim())]));
   return form(() => reply([{ options: filled(), meaning }]), blanks.map(one => one && field(...one)), answerButton(answer));
@@ -97,7 +97,7 @@ export function questionView(question) {
   if (role && state.reply?.error?.undecided && Object.keys(state.reply.reading?.rows ?? {}).length > 0) {
     answers.push({ options: [["column", `${role}=N`]], meaning: NO_WORDS, complete: false });
   }
-  const buttons = question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(one => answerView(one, question.text.en));
+  const buttons = question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(answerView);
   return h("div", { class: "card question", role: "group", "aria-label": told(text) }, h("p", {}, told(text)), answers.length > 0 && h("div", { class: "answers" }, buttons));
 }
 
@@ -114,7 +114,7 @@ export function findingView(finding, acceptances = []) {
     where.length > 0 && h("small", {}, where.join(" · ")),
     help && (offered.length === 0 || finding.blocking) && h("small", {}, help),
     (lead || offered.length > 0) && h("div", { class: "answers" }, lead, offered.map(choiceButton)),
-    acceptances.length > 0 && h("details", { class: "acceptance" }, h("summary", {}, w.acceptTitle), acceptances.map(one => answerView(one, ""))));
+    acceptances.length > 0 && h("details", { class: "acceptance" }, h("summary", {}, w.acceptTitle), acceptances.map(answerView)));
 }
 
 export function choicesView() {

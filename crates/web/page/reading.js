@@ -36,11 +36,10 @@ export function warningsView({ count, first }, shown, questions = []) {
 }
 
 /** What a refusal says beside its questions and the answers that are buttons. @param {Refusal} error */
-function furtherView({ text, questions, undecided }) {
+function furtherView({ text, further, questions, undecided }) {
   if (undecided && questions.length > 0) return undefined;
   if (questions.some(({ answers }) => answers.some(answer => gives(answer, "reading")))) return h("p", { class: "aside" }, words().noAnswerFits);
-  const lines = text[language()].split("\n").filter(line => !/^\s*--[a-z]/.test(line) && !questions.some(one => one.text[language()].includes(line.trim())));
-  const rest = onThePage(lines.join("\n"));
+  const rest = onThePage((undecided ? text : further)[language()]);
   return rest && h("details", { id: "further", open: questions.every(({ answers }) => answers.length < 2) }, h("summary", {}, words().further), h("pre", {}, rest));
 }
 

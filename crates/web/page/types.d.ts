@@ -26,7 +26,7 @@ interface Row { file: string; line: number; takenFor: string; station: string; c
 interface Rows { sheet: string | null; turned: boolean; more: number; rows: Row[] }
 interface Paper { contest: string; constituency: string; title: Worded; place: Worded; votes: Worded<[string, number][]> }
 interface Finding {
-  code: string; text: Worded; help: Worded; warning: boolean; blocking: boolean;
+  code: string; text: Worded; help: Worded; offered: Setting[]; warning: boolean; blocking: boolean;
   place: [string, number] | null; contest: string | null; station: string | null;
   /** Each value under the name of its type. */
   values: Record<string, Record<string, unknown>> | null;
@@ -36,7 +36,11 @@ interface Reading { columns: Column[]; rows: Record<number, Rows | undefined>; p
 interface Answer { options: Setting[]; meaning: Worded; complete: boolean }
 interface Question { text: Worded; choose: number; answers: Answer[] }
 interface InputError { text: Worded; help: Worded; file: string; line: number | null; written: string | null; sheets: string[] }
-interface Refusal { text: Worded; input: InputError | null; undecided: boolean; questions: Question[]; warnings: Warnings }
+interface Refusal {
+  text: Worded; further: Worded; input: InputError | null; undecided: boolean; questions: Question[]; warnings: Warnings;
+  /** By option, the likely value where an answer leaves it blank. */
+  likely: Record<string, string | undefined>;
+}
 interface Result { id: string; headline: Worded; sha256: string; provisional: boolean; warnings: Warnings; basis: Finding | null }
 interface Station { id: string; constituency: string; votes: number[]; accounts: [string, number][] }
 interface Contest {

@@ -1,6 +1,6 @@
 //! What the page is told. Words come in all languages at once, so that a change of language counts nothing again.
 
-use saylau_inspect::{DraftKind, DraftRule, FirstRows, ShownRow, ShownRows, role_names};
+use saylau_inspect::{DraftError, DraftKind, DraftRule, FirstRows, ShownRow, ShownRows, ask, role_names};
 use saylau_job::{Answer, BallotPaper, Column, ElectionResult, Error, Finding, Question, Reading, Verification};
 use saylau_sheets::error::Error as InputError;
 use saylau_tally::law::Edition;
@@ -45,7 +45,7 @@ pub(crate) fn reading(reading: &Reading) -> Value {
         "columns": reading.columns().iter().map(column).collect::<Value>(),
         "rows": reading.rows().iter().map(|(at, one)| (at.to_string(), rows(one))).collect::<Value>(),
         "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
-        "looseEnds": reading.loose_ends().iter().map(finding).collect::<Value>(),
+        "looseEnds": reading.loose_ends().iter().map(|one| finding(one, Some(reading))).collect::<Value>(),
         "lines": worded(|language| reading.in_short().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
         "namesVoters": reading.names_voters(),
     })
@@ -63,20 +63,25 @@ pub(crate) fn result(result: &ElectionResult) -> Value {
         "headline": worded(|language| result.headline(language)),
         "sha256": result.documents().record_sha256(),
         "provisional": record.provisional,
-        "warnings": warnings(&findings),
-        "basis": findings.iter().find(|one| one.code() == "rests-on").map(finding),
+        "warnings": warnings(&findings, Some(result.reading())),
+        "basis": findings.iter().find(|one| one.code() == "rests-on").map(|one| finding(one, None)),
     })
 }
 
 pub(crate) fn error(error: &Error) -> Value {
     let answer = |one: &Answer| json!({ "options": one.options().collect::<Vec<_>>(), "meaning": worded(|language| one.meaning(language)), "complete": one.is_complete() });
+    let asked = error.cause().downcast_ref().map(DraftError::questions).unwrap_or_default();
+    let further: Vec<_> = asked.iter().flat_map(ask::Question::further).collect();
+    let arguments = asked.iter().flat_map(ask::Question::answers).flat_map(|answer| &answer.arguments);
     let question = |one: &Question| json!({ "text": worded(|language| one.text(language)), "choose": one.choose(), "answers": one.answers().iter().map(answer).collect::<Value>() });
     json!({
         "text": worded(|language| error.text(language)),
         "input": error.cause().downcast_ref().map(input_error),
+        "further": worded(|language| further.iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
+        "likely": arguments.filter_map(|one| Some((one.name, one.likely.as_deref()?))).collect::<Value>(),
         "undecided": error.is_undecided(),
         "questions": error.questions().iter().map(question).collect::<Value>(),
-        "warnings": warnings(error.findings()),
+        "warnings": warnings(error.findings(), error.reading()),
     })
 }
 
@@ -101,15 +106,17 @@ pub(crate) fn verification(verification: &Verification) -> Value {
     })
 }
 
-fn warnings(findings: &[Finding]) -> Value {
+fn warnings(findings: &[Finding], reading: Option<&Reading>) -> Value {
     let all = findings.iter().filter(|one| one.is_warning());
-    json!({ "count": all.clone().count(), "first": all.take(FINDINGS).map(finding).collect::<Value>() })
+    json!({ "count": all.clone().count(), "first": all.take(FINDINGS).map(|one| finding(one, reading)).collect::<Value>() })
 }
 
-fn finding(one: &Finding) -> Value {
+fn finding(one: &Finding, reading: Option<&Reading>) -> Value {
+    let offered = reading.map(|reading| reading.offered_by(one)).unwrap_or_default();
     json!({
         "text": worded(|language| one.text(language)),
         "help": worded(|language| one.help(language)),
+        "offered": offered.iter().map(|option| json!([option.name, option.value])).collect::<Value>(),
         "code": one.code(),
         "place": one.place(),
         "contest": one.of_count().map(|one| &one.contest),

@@ -11,7 +11,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use super::error::DraftError;
-use super::{Answer, Argument, Question};
+use super::{Answer, Argument, Question, Remark};
 use crate::Role;
 use crate::words::wording::range;
 
@@ -26,9 +26,8 @@ pub(crate) struct Ledger {
     unlisted: Vec<(String, Question)>,
     /// The columns that got one role by a guess, with the header of the first.
     guessed_roles: Vec<(Vec<usize>, String)>,
-    warnings: Vec<Message>,
-
-    lines: Vec<Message>,
+    warnings: Vec<Remark>,
+    lines: Vec<Remark>,
     /// The headers of the unused columns that have a line of their own.
     pub noted_columns: Vec<String>,
     /// The guesses, warnings and notes, which only `--strict` rejects, each with the option that settles it.
@@ -66,14 +65,15 @@ impl Ledger {
     }
 
     /// Records a warning. It appears in the result, so it must not name a voter or a local folder.
-    pub(crate) fn warn(&mut self, warning: Message) {
-        self.guess(Answer::advice(warning.clone()));
+    pub(crate) fn warn(&mut self, warning: impl Into<Remark>) {
+        let warning = warning.into();
+        self.guess(Answer::advice(warning.text.clone()));
         self.remark(warning);
     }
 
     /// Records a warning about a coincidence in what is stated. It is no loose end, so `--strict` lets it pass.
-    pub(crate) fn remark(&mut self, remark: Message) {
-        self.warnings.extend(Some(remark).filter(|remark| !self.warnings.contains(remark)));
+    pub(crate) fn remark(&mut self, remark: impl Into<Remark>) {
+        self.warnings.extend(Some(remark.into()).filter(|remark| !self.warnings.contains(remark)));
     }
 
     /// Records a note, which is shown with the reading.
@@ -85,15 +85,16 @@ impl Ledger {
     /// Records that a column is not used, with its `values` if they are few. `option` says that it does not matter.
     pub(crate) fn unused(&mut self, header: &str, option: Argument, values: Option<&Message>) {
         if let Some(values) = values {
-            self.tell(say!("“{header}” is not used ({}); it has {values}.", option));
+            let text = say!("“{header}” is not used ({}); it has {values}.", option);
+            self.tell(Remark::new(&text, [option.clone()]));
             self.noted_columns.push(header.to_owned());
         }
         self.guess(Answer::new([option], say!("“{header}” is not used")));
     }
 
     /// Records a line of the reading that is no loose end.
-    pub(crate) fn tell(&mut self, line: Message) {
-        self.lines.extend(Some(line).filter(|line| !self.lines.contains(line)));
+    pub(crate) fn tell(&mut self, line: impl Into<Remark>) {
+        self.lines.extend(Some(line.into()).filter(|line| !self.lines.contains(line)));
     }
 
     /// Records a guess, with the option that would confirm it.
@@ -133,7 +134,7 @@ impl Ledger {
 
     /// What the result says of the reading, with the warnings so far.
     pub(crate) fn caveats(&self, is_paper_given: Option<bool>) -> Caveats {
-        let warnings = self.warnings.clone();
+        let warnings = self.warnings.iter().map(|warning| warning.text.clone()).collect();
         Caveats {
             has_guessed_roles: Some(!self.guessed_roles.is_empty()),
             is_paper_given,
@@ -144,7 +145,13 @@ impl Ledger {
 
     /// The notes to show with the reading. Warnings are not included: they appear among the count's findings.
     pub(crate) fn lines(&self) -> impl Iterator<Item = Message> {
-        self.lines.iter().cloned()
+        self.lines.iter().map(|line| line.text.clone())
+    }
+
+    /// The warnings and notes that name options.
+    pub(crate) fn offers(&self) -> impl Iterator<Item = Remark> {
+        let all = self.warnings.iter().map(Remark::as_finding).chain(self.lines.iter().cloned());
+        all.filter(|remark| !remark.options.is_empty())
     }
 }
 

@@ -6,6 +6,7 @@ pub(crate) mod ledger;
 
 use std::{fmt, iter};
 
+use saylau_statement::Assumed;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::said_as_written;
 
@@ -22,11 +23,13 @@ pub struct Argument {
     pub value: String,
     /// Whether the value ends in a placeholder, such as `N` or `FILE`, that a person has to fill in.
     pub has_placeholder: bool,
+    /// What most likely belongs in its place.
+    pub likely: Option<String>,
 }
 
 impl Argument {
     pub(crate) fn new(name: &'static str, value: impl fmt::Display) -> Self {
-        Self { name, value: value.to_string(), has_placeholder: false }
+        Self { name, value: value.to_string(), has_placeholder: false, likely: None }
     }
 
     pub(crate) fn with_placeholder(self) -> Self {
@@ -88,6 +91,33 @@ impl ToMessage for Answer {
     }
 }
 
+/// A warning or a note, with the options that it names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Remark {
+    /// What it says.
+    pub text: Message,
+    /// Each can be given by itself.
+    pub options: Vec<Argument>,
+}
+
+impl Remark {
+    pub(crate) fn new(text: &Message, options: impl IntoIterator<Item = Argument>) -> Self {
+        Self { text: sanitized(text), options: options.into_iter().collect() }
+    }
+
+    /// The same as a warning among the findings of a count.
+    pub(crate) fn as_finding(&self) -> Self {
+        Self { text: Assumed::from(self.text.clone()).sentence(), options: self.options.clone() }
+    }
+}
+
+impl From<Message> for Remark {
+    fn from(text: Message) -> Self {
+        Self { text, options: Vec::new() }
+    }
+}
+
 /// Something that the files leave open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
@@ -122,6 +152,12 @@ impl Question {
     /// What it is about, and what it asks.
     pub fn headline(&self) -> Message {
         say!("{}: {}", self.about, self.text)
+    }
+
+    /// What it says besides the answers that options give: advice, and the lines below the answers.
+    pub fn further(&self) -> impl Iterator<Item = &Message> {
+        let advice = self.answers.iter().filter(|answer| answer.arguments.is_empty());
+        advice.map(|answer| &answer.meaning).chain(&self.details)
     }
 
     /// The answers that options give.

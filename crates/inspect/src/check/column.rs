@@ -9,7 +9,7 @@ use saylau_tally::message::say;
 
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
@@ -102,10 +102,11 @@ impl Ledger {
             // The column has a role, so it is not a loose end.
         } else if let Some(value) = Some(()).filter(|()| !column.is_harmless()).and_then(|()| deciding()) {
             let (skip, none) = (column.filter(value, RowFilter::skip), column.option());
-            self.warn(say!(
+            let text = say!(
                 "all rows are counted, whatever “{header}” says: {values}. Without those of “{}” the outcome is another; {skip} leaves them out, and {none} says that the column does not matter",
                 visible(value)
-            ));
+            );
+            self.warn(Remark::new(&text, [skip, none]));
         } else {
             self.unused(
                 &header,

@@ -16,6 +16,7 @@ use saylau_tally::message::{Message, say};
 use self::evidence::{describe_evidence, describe_grouping};
 use self::rows::ShownRows;
 use self::summary::ColumnSummary;
+use crate::ask::Remark;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::open::export::{Export, Members};
@@ -42,6 +43,8 @@ pub struct Shown {
     pub rows: BTreeMap<usize, ShownRows>,
     /// Notes on input that the election does not use, other than questions and warnings.
     pub loose_ends: Vec<Message>,
+    /// The warnings and notes that name options.
+    pub offers: Vec<Remark>,
     /// What `--strict` does not allow, each with the options that state it.
     pub(crate) unsettled: Vec<Answer>,
     /// The headers of the unused columns that have a line of their own.
@@ -65,6 +68,7 @@ impl Shown {
         self.rows.extend(other.rows.into_iter().map(|(at, rows)| (self.columns.len() + at, rows)));
         self.columns.extend(other.columns);
         self.loose_ends.extend(other.loose_ends);
+        self.offers.extend(other.offers);
         self.unsettled.extend(other.unsettled);
         self.noted_columns.extend(other.noted_columns);
     }
@@ -72,6 +76,7 @@ impl Shown {
     pub(crate) fn add_loose_ends(&mut self, ledger: &Ledger) {
         self.lines.extend(ledger.lines());
         self.loose_ends.extend(ledger.lines());
+        self.offers.extend(ledger.offers());
         self.unsettled.extend_from_slice(ledger.unsettled());
         self.noted_columns.extend_from_slice(&ledger.noted_columns);
         for column in &mut self.columns {

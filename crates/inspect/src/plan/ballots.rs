@@ -9,6 +9,7 @@ use super::files::{self, DescribedFiles};
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::ask::Argument;
+use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::names::ContestBallots;
@@ -266,7 +267,9 @@ fn checked_contests(
 /// Names the options that may settle a ballot number which stands twice.
 fn tell_of_repeats(all: &[BallotSet], ledger: &mut Ledger) {
     ledger.tell(say!("If a number that stands twice is one ballot, --keep first counts it once."));
-    all.iter().filter_map(BallotSet::restart_option).for_each(|option| ledger.tell(say!("{option}")));
+    for option in all.iter().filter_map(BallotSet::restart_option) {
+        ledger.tell(Remark::new(&say!("{option}"), option.arguments));
+    }
 }
 
 fn ensure_some_ballot(all: &[BallotSet], is_filtered: bool, asking: &BallotContext) -> Result<(), Stop> {

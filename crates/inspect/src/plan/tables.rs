@@ -20,9 +20,9 @@ use saylau_tally::message::{Message, say};
 use super::reading::{self, choose_reading};
 use super::{ballots, spellings};
 use crate::amend::plan::Plan;
-use crate::ask::Answer;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
 use crate::check;
 use crate::check::law::Law;
 use crate::check::totals::long;
@@ -247,7 +247,7 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
 }
 
 /// The warning that sheets with the same choices each get a result, although their names do not say why.
-fn separate_sheets_warning(results: &[TableReading], choices: &DraftChoices) -> Option<Message> {
+fn separate_sheets_warning(results: &[TableReading], choices: &DraftChoices) -> Option<Remark> {
     let names_contest = |label: String| {
         Word::Office.is_in(&label) || ["constituency", "round", "motion"].iter().any(|what| has(&label, what))
     };
@@ -257,8 +257,8 @@ fn separate_sheets_warning(results: &[TableReading], choices: &DraftChoices) -> 
         && results.iter().all(|taken| taken.contests().count() == 1)
         && !results.iter().map(label).all(names_contest)
         && may_be_parts(results);
-    is_doubtful
-        .then(|| say!("each sheet has a result of its own; if they are places of one vote, add --column station=file"))
+    let text = say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
+    is_doubtful.then(|| Remark::new(&text, [Argument::column("station", "file")]))
 }
 
 pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {

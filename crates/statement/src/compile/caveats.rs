@@ -29,9 +29,16 @@ impl Assumed {
         visible(&if self.about.is_empty() { why } else { format!("{why}: {}", self.about) }).into_owned()
     }
 
+    /// The assumption as a result has it.
+    #[doc(hidden)]
+    pub fn sentence(&self) -> Message {
+        Message::in_each_language(|language| format!("{}.", self.line(language).trim_end_matches('.')))
+    }
+
     /// Formats the assumption in all languages, as a TOML value.
     fn text(&self) -> String {
-        in_three_languages(|language| format!("{}.", self.line(language).trim_end_matches('.')))
+        let sentence = self.sentence();
+        in_three_languages(|language| sentence.get(language).to_owned())
     }
 
     /// Formats the assumption as an `[[assumption]]` table.

@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::column::LooseColumn;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Contest;
@@ -116,11 +116,12 @@ impl LooseEnds<'_> {
         let mut without_choice = read.without_choice(column);
         without_choice.retain(|value| values.iter().any(|(other, _)| other == value));
         if column.hint.is_none() && !is_export && read.looks_weighted(at, &values) {
-            ledger.warn(say!(
+            let text = say!(
                 "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
                 at + 1,
                 name = column.display_name()
-            ));
+            );
+            ledger.warn(Remark::new(&text, [Argument::column("weight", at + 1)]));
         }
         let loose =
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
@@ -164,7 +165,10 @@ impl LooseEnds<'_> {
                 ],
             );
         } else if rows > 0 {
-            ledger.warn(say!("ballots that “{header}” calls invalid ({rows}) are counted as votes; --column status={at} makes them invalid"));
+            let text = say!(
+                "ballots that “{header}” calls invalid ({rows}) are counted as votes; --column status={at} makes them invalid"
+            );
+            ledger.warn(Remark::new(&text, [Argument::column("status", at)]));
         }
     }
 

@@ -9,12 +9,12 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::table::Column;
 use crate::words::choices::role;
 use crate::words::match_key;
 use crate::words::near::is_sure_spelling;
-use crate::words::wording::{quoted_names, sanitized};
+use crate::words::wording::quoted_names;
 
 impl LooseEnds<'_> {
     /// Asks the user if one name on a ballot paper appears with two values in `codes`, which suggests two candidates.
@@ -50,8 +50,8 @@ impl LooseEnds<'_> {
             let is_guess = role(name).is_none() && !self.request.hints.explains(name);
             if is_guess && match_key(name) == match_key(usual) && !is_sure_spelling(name, usual) {
                 let option = Argument::same(name, name);
-                ledger
-                    .remark(sanitized(&say!("“{name}” counts as “{usual}”; if it is another candidate, add {option}")));
+                let text = say!("“{name}” counts as “{usual}”; if it is another candidate, add {option}");
+                ledger.remark(Remark::new(&text, [option]));
             }
         }
     }

@@ -11,7 +11,7 @@ use saylau_tally::message::{Message, say};
 
 use super::law::{Law, sum};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{AGAINST_ALL, is_account_name, role};
 use crate::words::near::meant_by;
@@ -261,6 +261,7 @@ fn counted_apart(name: &str, why: &Message) -> Message {
 }
 
 /// The warning that the figures of a `name` may be no votes, with the `option` that says so.
-pub(crate) fn may_be_line(name: &str, option: &Argument) -> Message {
-    sanitized(&say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option))
+pub(crate) fn may_be_line(name: &str, option: Argument) -> Remark {
+    let text = say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option);
+    Remark::new(&text, [option])
 }

@@ -129,7 +129,7 @@ impl Names<'_> {
             |name: &&&str| self.is_protocol && self.is_phrase_among_people(name, usual) && !self.is_confirmed(name);
         for name in self.people.iter().filter(is_line).filter(|name| self.total(name) > 0 && !is_account_name(name)) {
             for option in self.rows.leave_out(name).into_iter().flat_map(|answer| answer.arguments) {
-                ledger.remark(may_be_line(name, &option));
+                ledger.remark(may_be_line(name, option));
             }
         }
     }

@@ -12,7 +12,7 @@ use saylau_tally::message::say;
 use super::papers::{Figure, Paper, PlaceResult};
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::column::LooseColumn;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -79,9 +79,8 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     let (name, choices) = (&column.name, &taken.reading.roles.choices);
     if role == Role::Option && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at)) {
         let option = Argument::column("none", column_word(taken.open, column.at));
-        ledger.remark(sanitized(&say!(
-            "“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out"
-        )));
+        let text = say!("“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out");
+        ledger.remark(Remark::new(&text, [option]));
     } else if role.is_place() && taken.is_wide() && column.kind == Kind::Figure && choices[0] < column.at {
         ledger.remark(sanitized(&say!(
             "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
@@ -95,9 +94,8 @@ fn check_titles(taken: &TableReading, titles: &Column, ledger: &mut Ledger) {
     let is_place = Word::Poll.is_in(last) || header_role(last).is_some_and(Role::is_place);
     if !is_place && one.replace(char::is_numeric, "").ends_with(&last.replace(char::is_numeric, "")) {
         let option = Argument::new("only", format_args!("{}={last}", column_word(taken.open, titles.at)));
-        ledger.remark(sanitized(&say!(
-            "the tables are added up as places; if they are repeated votes, {option} counts the last"
-        )));
+        let text = say!("the tables are added up as places; if they are repeated votes, {option} counts the last");
+        ledger.remark(Remark::new(&text, [option]));
     }
 }
 

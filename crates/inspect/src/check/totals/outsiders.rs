@@ -11,6 +11,7 @@ use saylau_tally::message::say;
 use super::names::exclude_option;
 use super::papers::{Paper, PlaceResult};
 use super::places::has_ballots;
+use crate::ask::Remark;
 use crate::ask::ledger::Ledger;
 use crate::check::law::sum;
 use crate::check::names::may_be_line;
@@ -39,19 +40,22 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
     let is_open = request.choices.decides() && request.hints.candidates.is_none() && role(name).is_none();
     // In a single place that is just half of the votes, and a total would stand last.
     if is_stated && is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
-        ledger.remark(sanitized(&say!(
+        let text = say!(
             "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
-        )));
+        );
+        ledger.remark(Remark::new(&text, [option]));
     } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader)
         || (is_open && may_be_voters(paper, at, request))
     {
-        ledger.warn(sanitized(&say!(
+        let text = say!(
             "“{name}” leads by far in every place; if this column counts voters or ballots, {option} leaves it out"
-        )));
+        );
+        ledger.warn(Remark::new(&text, [option]));
     } else if is_open && leads_from_outside(paper, at, request) {
-        ledger.remark(sanitized(&say!(
+        let text = say!(
             "“{name}” leads in every place and is unlike the other candidates; if it counts voters or ballots, {option} leaves it out"
-        )));
+        );
+        ledger.remark(Remark::new(&text, [option]));
     }
 }
 
@@ -69,7 +73,7 @@ pub(super) fn check_ends(paper: &Paper, request: &Request, ledger: &mut Ledger) 
             && paper.depends_on(|_, figure| figure.name == at)
             && let Some(option) = exclude_option(paper, at)
         {
-            ledger.remark(may_be_line(name, &option));
+            ledger.remark(may_be_line(name, option));
         }
     }
 }

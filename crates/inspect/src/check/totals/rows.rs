@@ -17,7 +17,7 @@ use saylau_tally::titles::seats_in;
 
 use crate::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
@@ -208,10 +208,8 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
                 && rows.clone().all(|other| other == row || column.name_code(other) != column.name_code(row))
         };
         if let Some(column) = table.columns.iter().filter(is_own).max_by_key(|column| column.kind == Kind::Text) {
-            ledger.tell(sanitized(&say!(
-                "{} leaves out {place}.",
-                filter_option(&open.headers, column.at, column.text(row), RowFilter::skip)
-            )));
+            let option = filter_option(&open.headers, column.at, column.text(row), RowFilter::skip);
+            ledger.tell(Remark::new(&say!("{} leaves out {place}.", option), [option]));
         }
     }
 }
@@ -272,9 +270,7 @@ pub(super) fn check_text_rows(taken: &TableReading, ledger: &mut Ledger) {
     };
     let options = Vec::from_iter(texts.iter().take(MAX_OFFERED).filter_map(option).collect::<BTreeSet<_>>());
     if !options.is_empty() && !reading.facts.ballots {
-        ledger.tell(sanitized(&say!(
-            "If the rows without whole numbers are only notes, add {}",
-            Argument::typed(&options)
-        )));
+        let text = say!("If the rows without whole numbers are only notes, add {}", Argument::typed(&options));
+        ledger.tell(Remark::new(&text, options));
     }
 }

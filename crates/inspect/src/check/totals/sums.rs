@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::reading::{self, TableReading};
 use crate::request::Request;
@@ -103,9 +103,9 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
     let is_name = |label: &&str| !label.is_empty() && !says_total(label) && is_name(label);
     if let Some(label) = labels.find(is_name).filter(|_| !place.texts.iter().any(|label| has_digit(label))) {
         let option = Argument::same(label, label);
-        ledger.remark(sanitized(&say!(
-            "“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}"
-        )));
+        let text =
+            say!("“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
     }
 }
 

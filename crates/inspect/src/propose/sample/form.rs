@@ -17,7 +17,7 @@ use super::questions::{self, RanksOrScores, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::role;
@@ -30,8 +30,8 @@ const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
 /// With more distinct places per hundred rows than this, each row has a place of its own, as protocols do.
 const OWN_PLACE_PERCENT: usize = 75;
 
-/// Up to this many rows with several marks are too few to be taken for approval ballots unasked.
-const FEW_APPROVAL_ROWS: usize = 9;
+/// Up to this many rows are too few for their marks or their numbering alone to show that they are ballots.
+const FEW_ROWS: usize = 9;
 
 /// Up to this many rows of bare numbers are too few to be taken for ranks or scores unasked.
 const FEW_NUMERIC_ROWS: usize = 7;
@@ -47,7 +47,7 @@ pub(crate) struct FormGuess {
     pub form: Form,
     pub assumed: Vec<Message>,
     /// The warnings about questions that may be no votes.
-    pub doubts: Vec<Message>,
+    pub doubts: Vec<Remark>,
     /// Whether a voter's several rows could together be one ballot.
     pub may_join: bool,
     /// The votes per voter in each question, if its columns reveal that.
@@ -146,7 +146,7 @@ impl FormEvidence {
         };
         // The table reader would take each response number for a station, and publish it.
         let approves = sample.first(Kind::Voter(Voter::Response)).is_some()
-            && sample.rows.len() > FEW_APPROVAL_ROWS
+            && sample.rows.len() > FEW_ROWS
             && matches!(questions, [only] if only.holds == Holds::Marks && has_several(only));
         // The reader of lists would make a contest of each of `Vote 1` and `Vote 2`.
         let may_be_numbered = sample.first(Kind::Is(Role::Ballot)).is_some() || !asked.choices.has_one_vote();
@@ -162,7 +162,7 @@ impl FormEvidence {
         let are_serials = |at: usize| {
             let numbers = &sample.columns[at].values;
             numbers.len() == sample.rows.len()
-                && numbers.len() > FEW_APPROVAL_ROWS
+                && numbers.len() > FEW_ROWS
                 && numbers.keys().map(|number| number.len()).collect::<BTreeSet<_>>().len() == 1
         };
         let are_no_totals = || {
@@ -403,7 +403,8 @@ fn build_form(
         let is_told = sample.columns[question.columns[0].0].is_told;
         let columns = range(&question.positions().collect::<Vec<_>>());
         if has_evident_vote && asked.hints.candidates.is_none() && !is_voted_on(sample, question) {
-            doubts.push(say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}"));
+            let text = say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}");
+            doubts.push(Remark::new(&text, [Argument::column("none", &columns)]));
         }
         if question.from_zero {
             assumed.push(say!("every ballot has one rank 0, which is taken for the first preference; if it means no rank, say --same 0=0"));
