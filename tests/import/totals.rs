@@ -12,6 +12,7 @@ mod protocols;
 mod sheets;
 mod stated;
 mod strict;
+mod surroundings;
 
 use std::collections::BTreeMap;
 use std::fs;

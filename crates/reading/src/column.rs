@@ -260,7 +260,9 @@ impl Column {
         }
         let column = Self::new(self.at, self.name.clone(), self.above.clone(), cells, texts);
         let header = column.header.or(self.header.filter(|_| column.kind == Kind::Text));
-        Self { filled_down: self.filled_down, header, ..column }
+        // The numbers of the rows stay that, whatever gaps the missing rows leave.
+        let numbering = column.numbering || (self.numbering && self.is_serial());
+        Self { filled_down: self.filled_down, header, numbering, ..column }
     }
 
     /// Maps each text to the name that `meant` returns for it, if any. The cells keep their original text.

@@ -28,11 +28,14 @@ pub mod forms;
 pub mod grid;
 pub mod hints;
 pub mod invariants;
+#[doc(hidden)]
+pub mod letterhead;
 mod objections;
 pub mod parties;
 mod proposals;
 mod rivals;
 mod shares;
+mod signatures;
 pub mod sums;
 pub mod table;
 mod texts;

@@ -13,6 +13,7 @@ use saylau_tally::message::Message;
 
 use self::names::{headings, mark_answers, move_merged_headers, reclassify_large_invalid};
 use self::sorting::RowClassifier;
+pub(crate) use self::sorting::looks_like_number;
 use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
 use crate::files::File;
@@ -307,8 +308,9 @@ fn fill_down(columns: &mut [Column]) {
             .map(|text| words::account(text) == Some(Account::Total) || words::begins_total(text))
             .collect::<Vec<bool>>()
     };
+    let margin = columns.iter().take_while(|column| column.kind == Kind::Empty && column.name.is_empty()).count();
     let is_merged = |column: &Column| {
-        let is_label = column.header.map_or(column.at == 0 && column.kind == Kind::Text, |header| {
+        let is_label = column.header.map_or(column.at == margin && column.kind == Kind::Text, |header| {
             matches!(header, Header::Contest | Header::Place)
         });
         if !is_label || column.filled == column.cells.len() || column.cells[0] == 0 {

@@ -25,13 +25,13 @@ pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
     if rows.len() > MOST_LINES || width < 3 {
         return None;
     }
+    let letterhead = grid.letterhead();
+    let of_table = &rows[rows.partition_point(|row| *row < letterhead)..];
     let (names, places) =
-        (0..width.min(LABEL_COLUMNS)).chain([width - 1]).find_map(|at| Some((at, places(grid, &rows, at)?)))?;
+        (0..width.min(LABEL_COLUMNS)).chain([width - 1]).find_map(|at| Some((at, places(grid, of_table, at)?)))?;
     // Whoever signs below a column is no part of that place's name.
-    let has_figures = |row: &usize| places.iter().any(|at| grid.stores[*at].text(*row).starts_with(char::is_numeric));
-    let below = rows.iter().rposition(has_figures).map_or(rows.len(), |last| last + 1);
-    if let Some(signed) = rows[below..].iter().position(|row| words::is_signature(grid.stores[names].text(*row))) {
-        rows.truncate(below + signed);
+    if let Some(first) = grid.signatures(&places) {
+        rows.retain(|row| *row < first);
     }
     // A place's name may be in a cell merged over several columns; carry it over, except into totals.
     let names_places =
@@ -48,6 +48,7 @@ pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
     let mut upright = Grid::default();
     for (at, line) in [(names, places[0].min(names + 1))].into_iter().chain(places.iter().map(|at| (*at, at + 1))) {
         let cell = |row: usize| match heading {
+            _ if row < letterhead && !names_places(&row) => "",
             Some((own, _)) if row == own => "",
             Some((own, text)) if row == own + 1 && at == names => text,
             _ => grid.stores[at].text(row),

@@ -114,3 +114,15 @@ fn the_page_has_a_word_for_every_kind_rule_and_role() {
         assert!(words.contains(&format!(" {name}: ")), "{name}");
     }
 }
+
+#[test]
+fn a_warning_and_a_note_come_with_their_options() {
+    let (shelf, mut ask) = begin();
+    let total = "station,Ann Ash,Bo Elm,It's --all\n1,30,20,50\n2,15,25,40\n";
+    let unused = "ballot,choice,ink\n1,Ash,red\n2,Ash,blue\n3,Ash,red\n4,Elm,blue\n5,Ash,blue\n";
+    for (table, given, option) in [(total, "option=2-4", "none=4"), (unused, "choice=2", "none=3")] {
+        let command = president(&shelf.put("box.csv", table.as_bytes()), ["column", given]);
+        let reply = ask(json!({ "to": "certify", "command": command }));
+        assert_eq!(reply["reading"]["looseEnds"][0]["offered"], json!([["column", option]]), "{reply}");
+    }
+}

@@ -27,7 +27,7 @@ fn layouts(header: &str, lines: &[Line]) -> [String; 3] {
 }
 
 #[track_caller]
-fn shows(kind: &[&str], table: &str, figures: &[&str]) {
+pub(super) fn shows(kind: &[&str], table: &str, figures: &[&str]) {
     let run = Election::of(kind, table).certify(&[]).run;
     let shown = run.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(figures.iter().all(|figure| shown.contains(&format!("{figure} "))), "{table}\n{}", run.said());
@@ -179,4 +179,19 @@ fn a_total_above_the_votes_and_the_invalid_ballots_gets_a_warning() {
     let of = |total| Election::of(&CLUB, &format!("Candidate;Votes\nAsh;30\nElm;20\nOak;9\nSpoilt;2\nTotal;{total}\n"));
     of(81).finds(&[], "total says 81");
     assert_eq!([59, 61].map(|total| of(total).votes(&[])), ["Ash 30, Elm 20, Oak 9"; 2]);
+}
+
+#[test]
+fn the_numbers_of_rows_are_no_votes_once_a_row_is_left_out() {
+    let table = "№;Партия;Участок 21;Участок 22;Участок 23\n1;Ash;105;138;88\n2;Гости;34;42;29\n3;Elm;164;206;150\n4;Oak;58;73;41\n";
+    let votes = Election::of(&LISTS, table).certify(&["--reading=1", "--skip=Партия=Гости"]).votes;
+    assert_eq!(votes, "Ash 331, Elm 520, Oak 172");
+}
+
+#[test]
+fn votes_for_are_an_answer_among_the_lines_of_each_station() {
+    let answers = [("Votes for", [182, 84, 200]), ("Votes against", VOTES[1].1)];
+    let lines = [("Electorate", [548, 292, 450]), ("Ballots cast", BALLOTS), ("Rejected", INVALID)];
+    let [.., long] = layouts("Answer", &[&lines[..], &answers].concat());
+    shows(&REFERENDUM, &long, &["Votes for 466", "Votes against 299", "Ballots 797"]);
 }

@@ -1,6 +1,6 @@
 //! Workbooks with a sheet for each place: no answer loses a sheet.
 
-use super::{CLUB, Election, LISTS};
+use super::{CLUB, Election, LISTS, SENATE};
 
 #[test]
 fn sheets_with_the_same_candidates_are_added_up_or_get_a_warning() {
@@ -51,4 +51,26 @@ fn one_damaged_figure_drops_no_sheet_unasked() {
     let kind = ["--kind=referendum", "--date=2022-06-05", "--amends-constitution=no"];
     let election = Election::of_sheets(&kind, &[("Участок 21", &one), ("Участок 22", &two)]);
     assert!(election.answered("Does it count?", &["--skip", "sheet=Участок 21"]).contains(" 163"));
+}
+
+#[test]
+fn sheets_under_one_title_do_not_each_elect_unasked() {
+    let [one, two] =
+        ["Ash,30\nElm,11", "Ash,12\nElm,20"].map(|rows| format!("Выборы в совет\nCandidate,Votes\n{rows}\n"));
+    let election = Election::of_sheets(&CLUB, &[("Физмат", &one), ("Юрфак", &two)]);
+    assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ash 42, Elm 31");
+    assert_eq!(election.answered("places of one vote?", &["--sheet", "Юрфак"]), "Ash 12, Elm 20");
+}
+
+#[test]
+fn the_lines_of_a_protocol_may_have_a_sheet_of_their_own() {
+    let with = |voted: u64| {
+        let lines = format!(
+            "Общее число выборщиков,120\nПриняли участие в голосовании,{voted}\nНедействительных бюллетеней,6\n"
+        );
+        Election::of_sheets(&SENATE, &[("Сведения", &lines), ("Голоса", "Кандидат,Голосов\nAsh,52\nElm,30\nOak,18\n")])
+    };
+    // 52 of 106 ballots are no majority.
+    with(106).ends_in(&[], "runoff", "Ash 52, Elm 30, Oak 18");
+    with(96).stops(&[], "boxes-not-accounted");
 }

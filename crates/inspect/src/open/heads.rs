@@ -9,7 +9,7 @@ use saylau_columns::headers::counts_votes;
 use saylau_columns::words::Word;
 use saylau_cvr::ExportInput;
 use saylau_cvr::describe::{Described, survey};
-use saylau_reading::grid;
+use saylau_reading::{Grid, grid};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::input::InputPath;
@@ -18,6 +18,7 @@ use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
 use saylau_statement::compile::CsvDialect;
 
+use super::footer;
 use super::is_markup;
 use crate::words::Spoilt;
 use crate::words::suggested_role;
@@ -31,6 +32,9 @@ const SAMPLE_BYTES: usize = 1 << 20;
 
 /// The number of rows searched for the header.
 const HEADER_SEARCH_ROWS: usize = 40;
+
+/// The most rows in the header of a form.
+const MAX_HEADER_ROWS: usize = 3;
 
 /// Sampled cells are cut to this many characters; a longer one is a comment.
 const LONGEST_CELL: usize = 4000;
@@ -47,6 +51,10 @@ pub(crate) struct Head {
     pub headers: Vec<String>,
     /// The first filled cell of each row above the header.
     pub titles: Vec<String>,
+    /// The number of rows up to the last field above the header, such as `Venue,Town hall`.
+    pub letterhead: usize,
+    /// The column and first cell of each remark below the rows. Samples lack these rows.
+    pub footer: Vec<(usize, String)>,
     /// The start of the text, cut at the end of a line.
     pub text: Bytes,
     /// Whether `text` is the whole file.
@@ -72,8 +80,11 @@ impl Head {
         let rows: Vec<(usize, Vec<String>)> = rows(first, delimiter).take(HEADER_SEARCH_ROWS).collect();
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
         let most = rows.iter().map(|(_, row)| filled(row)).max().unwrap_or(0);
-        let Some(at) =
-            rows.iter().position(|(_, row)| 2 * filled(row) > most && !is_date_line(row.iter().map(String::as_str)))
+        let top = rows.last().filter(|_| rows.iter().map(|(_, row)| filled(row)).find(|cells| *cells > 1) == Some(2));
+        let letterhead =
+            top.and_then(|(end, _)| Grid::read(&first[..*end], Some(delimiter)).ok()).map_or(0, |top| top.letterhead());
+        let Some(at) = (letterhead..rows.len())
+            .find(|at| 2 * filled(&rows[*at].1) > most && !is_date_line(rows[*at].1.iter().map(String::as_str)))
         else {
             return Ok(None);
         };
@@ -109,7 +120,10 @@ impl Head {
         headers.resize(if is_short { width } else { headers.len() }, String::new());
         let titles = rows[..at].iter().filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
         let encoding = text.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
+        let is_numbered = rows[at + 1..].iter().take(MAX_HEADER_ROWS).any(|(_, row)| footer::is_numbered(row));
         Ok(Some(Self {
+            letterhead,
+            footer: if whole && is_numbered { footer::remarks(content, delimiter) } else { Vec::new() },
             path: path.to_owned(),
             opening: Wanted { delimiter, ..wanted.clone() },
             dialect: CsvDialect {
@@ -147,7 +161,10 @@ impl Head {
         let above = usize::try_from(self.above()).unwrap_or(usize::MAX);
         let rows = rows(content, self.dialect.delimiter).skip(above).map(|(_, row)| row);
         let is_data = |row: &Vec<String>| {
-            row.len() == self.headers.len() && *row != self.headers && row.iter().any(|cell| !cell.is_empty())
+            row.len() == self.headers.len()
+                && *row != self.headers
+                && !self.is_footer(row)
+                && row.iter().any(|cell| !cell.is_empty())
         };
         Ok((rows.filter(is_data).collect(), whole))
     }
@@ -159,7 +176,11 @@ impl Head {
         let cut =
             |cell: String| cell.char_indices().nth(LONGEST_CELL).map(|(end, _)| cell[..end].to_owned()).unwrap_or(cell);
         let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.dialect.delimiter).take(most);
-        Ok(rows.map(|(_, row)| row.into_iter().map(cut).collect()).collect())
+        Ok(rows.filter(|(_, row)| !self.is_footer(row)).map(|(_, row)| row.into_iter().map(cut).collect()).collect())
+    }
+
+    fn is_footer(&self, row: &[String]) -> bool {
+        self.footer.iter().any(|(at, label)| row.get(*at) == Some(label))
     }
 
     /// Whether the text after the header was dropped, so that sampling has to read the file again.

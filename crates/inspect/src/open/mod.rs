@@ -4,6 +4,7 @@ pub(crate) mod export;
 pub(crate) mod files;
 pub(crate) mod first_rows;
 pub(crate) mod folder;
+mod footer;
 pub(crate) mod heads;
 pub(crate) mod lists;
 pub(crate) mod register;

@@ -175,6 +175,7 @@ fn plan_grouped(
     LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
     ledger.ensure_settled()?;
     assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
+    assumed.extend(all.iter().filter_map(|read| read.files.footer_note()).map(Assumed::from));
     assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
     let mut files: Vec<_> = grouped
         .iter()

@@ -50,8 +50,8 @@ use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
 use crate::state::{self, OpenFiles, OpenTable, open_with_options};
-use crate::words::has;
 use crate::words::wording::sanitized;
+use crate::words::{has, has_digit};
 
 /// The opened tables, classified as results, registers or unreadable.
 #[derive(Default)]
@@ -246,8 +246,9 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
     })
 }
 
-/// The warning that sheets with the same choices each get a result, although their names do not say why.
-fn separate_sheets_warning(results: &[TableReading], choices: &DraftChoices) -> Option<Remark> {
+/// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
+/// all of them have the same title too.
+fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
     let names_contest = |label: String| {
         Word::Office.is_in(&label) || ["constituency", "round", "motion"].iter().any(|what| has(&label, what))
     };
@@ -257,8 +258,27 @@ fn separate_sheets_warning(results: &[TableReading], choices: &DraftChoices) -> 
         && results.iter().all(|taken| taken.contests().count() == 1)
         && !results.iter().map(label).all(names_contest)
         && may_be_parts(results);
-    let text = say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
-    is_doubtful.then(|| Remark::new(&text, [Argument::column("station", "file")]))
+    if !is_doubtful {
+        return;
+    }
+    let option = Argument::column("station", "file");
+    let titles: BTreeSet<_> = results.iter().map(|taken| Remarks::from_table(taken).above).collect();
+    // Numbered sheets may be years or repeated votes, and all questions have the same answers.
+    let may_be_apart =
+        choices.answers() || results.iter().map(label).any(|label| has_digit(&label) || names_contest(label));
+    if titles.len() == 1 && !titles.contains(&Vec::new()) && papers(results).len() == 1 && !may_be_apart {
+        let each =
+            results.iter().map(|taken| Answer::new([Argument::new("sheet", label(taken))], say!("count this one")));
+        ledger.ask(
+            &results[0].open.called(),
+            say!("The sheets have the same title and the same candidates. Are they places of one vote?"),
+            [Answer::new([option], say!("yes, add them up"))].into_iter().chain(each),
+        );
+    } else {
+        let text =
+            say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
+        ledger.remark(Remark::new(&text, [option]));
+    }
 }
 
 pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
@@ -278,7 +298,7 @@ fn classify_sheets<'t>(
     opened: &'t OpenFiles,
     choices: &DraftChoices,
 ) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
-    let (mut sorted, mut asked) = (ClassifiedTables::default(), 0);
+    let (mut sorted, mut unclear, mut asked) = (ClassifiedTables::default(), Vec::new(), 0);
     let all: Vec<_> = opened.tables.iter().map(|open| (open, totals::read(open, choices))).collect();
     let clear = all.iter().filter(|(_, checked)| matches!(checked.verdict, Verdict::Read(_))).map(|(open, _)| *open);
     let mut models: Vec<&OpenTable> = clear.collect();
@@ -286,7 +306,6 @@ fn classify_sheets<'t>(
         models.extend(&opened.tables);
     }
     for (at, (open, checked)) in all.into_iter().enumerate() {
-        let sheet = open.files[0].sheet().unwrap_or_default();
         // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
         let is_like =
             |other: &OpenTable| choices.decides() && !std::ptr::eq(open, other) && sheets::are_alike(open, other);
@@ -314,15 +333,21 @@ fn classify_sheets<'t>(
         }
         match checked.verdict {
             Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false)),
-            Verdict::Ask(question) => {
-                asked += usize::from(!question.readings.is_empty());
-                let why = question.text;
-                sorted.unread.push(open);
-                sorted
-                    .left_out
-                    .push(sanitized(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
-            }
+            Verdict::Ask(question) => unclear.push((open, question)),
         }
+    }
+    for (open, question) in unclear {
+        if let [only] = &mut sorted.results[..]
+            && choices.decides()
+            && let Some(note) = sheets::join_lines(only, open)
+        {
+            sorted.left_out.push(note);
+            continue;
+        }
+        asked += usize::from(!question.readings.is_empty());
+        let (sheet, why) = (open.files[0].sheet().unwrap_or_default(), question.text);
+        sorted.unread.push(open);
+        sorted.left_out.push(sanitized(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
     }
     Ok((sorted.results.len() >= asked.max(1)).then_some(sorted))
 }
@@ -429,9 +454,7 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     check::totals::check(&sorted.results, &papers, together, &sorted.unread, request, &mut ledger);
     // They hold every figure, and the count needs the room.
     drop(papers);
-    if let Some(warning) = separate_sheets_warning(&sorted.results, &request.choices) {
-        ledger.remark(warning);
-    }
+    check_separate_sheets(&sorted.results, &request.choices, &mut ledger);
     if let Some(warning) = other_sheets_warning(first.open, request).filter(|_| sorted.results.len() == 1) {
         ledger.warn(warning);
     }

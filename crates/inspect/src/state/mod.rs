@@ -2,7 +2,7 @@
 
 pub(crate) mod columns;
 pub(crate) mod headers;
-mod protocol;
+pub(crate) mod protocol;
 pub(crate) mod rows;
 pub(crate) mod statement;
 

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::headers::{self, Says};
+
 use crate::column::{Column, Groups, Kind};
 use crate::facts::Name;
 use crate::index;
@@ -16,7 +18,9 @@ const PROTOCOL_LINES_LIMIT: usize = 1000;
 pub(super) fn mark_protocol_lines(choices: &mut [Name]) {
     let line = |name: &Name| {
         let votes = || (words::header(&name.text) == Some(Header::Votes)).then_some(Account::Ballots);
-        name.account.or_else(|| words::header_account(&name.text)).or_else(votes)
+        // `Votes for` is an answer.
+        let is_answer = || matches!(headers::read(&name.text), Some(Says::Yes | Says::No));
+        name.account.or_else(|| words::header_account(&name.text).or_else(votes).filter(|_| !is_answer()))
     };
     let lines: Vec<Option<Account>> =
         if choices.len() < PROTOCOL_LINES_LIMIT { choices.iter().map(line).collect() } else { return };

@@ -11,6 +11,7 @@ use saylau_tally::titles::titled;
 use super::uneven::stepped_widths;
 use crate::ROWS;
 use crate::grid::{Aside, Class, Grid};
+use crate::letterhead::heads_figures;
 use crate::tolerance::{ALL_BUT_NEGLIGIBLE, FEW, FIFTH, HALF, Ratio, percent, ratio};
 use crate::words::{self, Word};
 
@@ -71,8 +72,9 @@ impl<'g> RowClassifier<'g> {
                     .for_each(|(filled, cell)| *filled = filled.saturating_add(u16::from(*cell > 0)));
             }
         });
+        let letterhead = grid.letterhead();
         let mut widths = vec![0_usize; grid.stores.len() + 1];
-        for (width, _) in grid.widths.iter().zip(&filled).filter(|(_, filled)| **filled > 0) {
+        for (width, _) in grid.widths.iter().zip(&filled).skip(letterhead).filter(|(_, filled)| **filled > 0) {
             widths[*width as usize] += 1;
         }
         let width = (1..widths.len())
@@ -97,7 +99,7 @@ impl<'g> RowClassifier<'g> {
         let fits = |row: &usize| {
             let cells = usize::from(grid.widths[*row]);
             let beyond = || grid.stores[width..].iter().any(|store| store.code(*row) > 0);
-            sorting.filled[*row] > 0 && !(cells > width && beyond()) && cells >= fewest
+            *row >= letterhead && sorting.filled[*row] > 0 && !(cells > width && beyond()) && cells >= fewest
         };
         let mut body: Vec<usize> = (0..grid.rows()).into_par_iter().with_min_len(ROWS).collect();
         let odd = extract_rows(&mut body, |row| !fits(row));
@@ -297,11 +299,7 @@ impl<'g> RowClassifier<'g> {
             // A protocol may have its voters and ballots first, and a header only above the candidates.
             let heads_votes = || {
                 numeric.iter().all(|at| !looks_like_number(grid.stores[*at].text(row)))
-                    && numeric.iter().any(|at| {
-                        (words::speaks_of_votes(grid.stores[*at].text(row))
-                            && Word::Number.is_in(grid.stores[*at].text(row)))
-                            || words::header(grid.stores[*at].text(row)) == Some(words::Header::Votes)
-                    })
+                    && numeric.iter().any(|at| heads_figures(grid.stores[*at].text(row)))
                     && !grid.row(row, self.width).concat().contains(char::is_numeric)
             };
             self.width > 0
@@ -394,7 +392,7 @@ fn first_cell(grid: &Grid, row: usize, width: usize) -> String {
 }
 
 /// Whether a cell starts with a digit and has only digits and their separators, and so is unlikely to be a header.
-pub(super) fn looks_like_number(cell: &str) -> bool {
+pub(crate) fn looks_like_number(cell: &str) -> bool {
     cell.starts_with(|letter: char| letter.is_ascii_digit())
         && cell.chars().all(|sign| sign.is_ascii_digit() || sign.is_whitespace() || matches!(sign, '.' | ','))
 }
@@ -421,12 +419,8 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
     let sample = full.iter().take(LEADING_ROWS).chain(full.iter().skip(LEADING_ROWS).step_by(step));
     let mut sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
     // The signatures below a short table may outnumber its figures.
-    let end = sample
-        .iter()
-        .rposition(|row| grid.row(*row, width).into_iter().any(looks_like_number))
-        .map_or(sample.len(), |last| last + 1);
-    if sample[end..].iter().any(|row| words::is_signature(&first_cell(grid, *row, width))) {
-        sample.truncate(end);
+    if let Some(first) = grid.signatures(&Vec::from_iter(0..width)) {
+        sample.retain(|row| *row < first);
     }
     // In a short table, skip the upper half, which may be headers.
     let sample = &sample[if sample.len() < SHORT_TABLE { sample.len() / 2 } else { 0 }..];

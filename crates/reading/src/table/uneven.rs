@@ -4,14 +4,12 @@ use std::collections::BTreeMap;
 
 use super::sorting::{RowClassifier, looks_like_number};
 use crate::grid::{Aside, Class};
+use crate::letterhead::SEARCHED_ROWS;
 use crate::tolerance::{HALF, ratio};
 use crate::words::{self, Word};
 
 /// A name format is usual if more than one data row in this many has it.
 const ROWS_PER_LOOKALIKE: usize = 4;
-
-/// The number of leading rows searched for a header after a preamble.
-const PREAMBLE_ROWS: usize = 30;
 
 /// The most filled cells in a row of the preamble.
 const MAX_PREAMBLE_CELLS: u16 = 3;
@@ -46,36 +44,10 @@ impl RowClassifier<'_> {
         }
     }
 
-    /// Removes the signature block from `body`: everything from the first signature below the last figures.
+    /// Removes the signature block from `body`.
     pub(super) fn without_signatures(&mut self, body: &mut Vec<usize>, numeric: &[usize]) {
         let grid = self.grid;
-        // The day may stand alone below the signatures.
-        let has_figures = |row: &usize| {
-            let is_figure = |cell: &str| {
-                cell.starts_with(|first: char| first.is_ascii_digit())
-                    && (self.filled[*row] > 1
-                        || cell.matches(['.', ' ']).count() < 2
-                        || cell.replace(' ', "").parse::<u64>().is_ok())
-            };
-            numeric.iter().any(|&at| is_figure(grid.stores[at].text(*row)))
-        };
-        let Some(last) = (0..grid.rows()).rfind(has_figures) else { return };
-        // A secretary may also be an elected office; then the word occurs in the data above too.
-        let signs = |row: &usize| {
-            grid.stores.iter().find(|store| store.code(*row) > 0).is_some_and(|store| {
-                words::is_signature(store.text(*row)) && (0..=last).all(|above| store.code(above) != store.code(*row))
-            })
-        };
-        let Some(first) = (last + 1..grid.rows()).find(signs) else { return };
-        // Below an empty row, the block may begin with an office that is not known.
-        let is_apart = |row: &usize| self.filled[row - 1] == 0 || grid.line(row - 1) + 1 < grid.line(*row);
-        let first = (last + 1..=first)
-            .rfind(is_apart)
-            .filter(|top| {
-                (*top..first)
-                    .all(|row| self.filled[row] > 1 && !grid.row(row, self.width).concat().contains(char::is_numeric))
-            })
-            .unwrap_or(first);
+        let Some(first) = grid.signatures(numeric) else { return };
         body.retain(|row| *row < first);
         self.others.retain(|(line, _)| *line < grid.line(first));
         self.others.extend(
@@ -145,7 +117,7 @@ impl RowClassifier<'_> {
                 && body[..*at].iter().all(|row| self.grid.stores[0].code(*row) > 0)
         };
         body.iter()
-            .take(PREAMBLE_ROWS)
+            .take(SEARCHED_ROWS)
             .position(|row| self.filled[*row] > MAX_PREAMBLE_CELLS)
             .filter(is_header)
             .unwrap_or(0)
@@ -154,7 +126,7 @@ impl RowClassifier<'_> {
     /// Takes the note just above the data row `first` as the header, if it has known header words. Its width may
     /// differ: it may name an extra column or leave the last ones unnamed.
     pub(super) fn uneven_head(&mut self, first: usize, numeric: &[usize]) -> Option<usize> {
-        let row = (0..first).rev().find(|&row| self.filled[row] > 0)?;
+        let row = (self.grid.letterhead()..first).rev().find(|&row| self.filled[row] > 0)?;
         let cells = self.grid.row(row, self.width);
         let known = cells.iter().filter(|cell| words::header(cell).is_some() || words::header_account(cell).is_some());
         let names = known.count() > 1 && !numeric.iter().any(|&at| looks_like_number(cells[at]));

@@ -97,7 +97,9 @@ impl Names<'_> {
             }
             None if in_totals && is_account_name(name) => {
                 // Beside a second capital, an abbreviation may be a party's.
-                let is_spoilt = abbreviates(name, "spoilt") && name.matches(char::is_uppercase).count() < 2;
+                let is_spoilt = abbreviates(name, "spoilt")
+                    && (name.matches(char::is_uppercase).count() < 2
+                        || !name.contains(char::is_lowercase) && name.ends_with('.'));
                 (
                     say!("it sounds like a line of the protocol"),
                     !choices.decides() || !(is_spoilt || self.depends_on_figures_of(name)),

@@ -16,6 +16,7 @@ use crate::open::folder::name_ballot_files;
 use crate::open::heads::Head;
 use crate::propose::sample::FileSet;
 use crate::request::Request;
+use crate::words::has_digit;
 
 /// Identical files with more bytes than this below the header are duplicates; those of two tiny stations may match by
 /// chance.
@@ -41,7 +42,12 @@ pub(crate) fn scan(
     let (mut sets, mut inputs) = (Vec::new(), Vec::new());
     for (mut files, heads) in all {
         // A column used by `--only` or `--skip` must be part of the group key.
-        for (at, _) in files.filters(request.filters) {
+        // So must one that tells remarks from ballots; the scanner keeps mere words among the numbers anyway.
+        let is_lost = |(at, label): &&(usize, String)| {
+            !(files.serial.keeps_words && files.serial.number == Some(*at)) || has_digit(label)
+        };
+        let of_footer: Vec<usize> = files.footer.iter().filter(is_lost).map(|(at, _)| *at).collect();
+        for at in files.filters(request.filters).into_keys().chain(of_footer) {
             if files.serial.left_out.contains(&at) {
                 files.serial.left_out.retain(|other| *other != at);
                 files.hints[at] = files.hints[at].filter(|role| *role == Role::Voter).or(Some(Role::Beside));

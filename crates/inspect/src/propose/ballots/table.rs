@@ -367,6 +367,7 @@ impl FileSet {
                     && words::is_all(first, "seal"))
         };
         is_header
+            || self.footer.iter().any(|(at, label)| cells.get(*at).is_some_and(|cell| one_line(cell) == *label))
             || (!is_numbered
                 && ((rest.is_empty() && self.titles.contains(first))
                     || (rows <= self.inputs.len() as u64 && words::is_marked(first).is_none() && is_note())))

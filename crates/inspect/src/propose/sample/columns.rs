@@ -263,6 +263,8 @@ impl Column<'_> {
             Kind::Is(Role::Weight)
         } else if says("beside")
             || self.says_which_rows_count()
+            // An anonymous form says so where it would name its voters.
+            || (is_short && self.values.len() == 1 && self.mostly(|cell| form::voter([cell].into_iter()).is_empty()))
             || has(text, "shown-order")
             || has(text, "free-text")
             || (has(text, "part-beside") && (is_short || !has(text, "elects")))

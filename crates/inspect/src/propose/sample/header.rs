@@ -40,11 +40,11 @@ pub(super) struct Numbered {
 
 impl Header {
     /// Finds the header among a table's first rows. A survey export's header is recognised even if `headed` is false.
-    pub(super) fn find(all: &[Vec<String>], headed: bool) -> Option<Self> {
+    pub(super) fn find(all: &[Vec<String>], letterhead: usize, headed: bool) -> Option<Self> {
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
         let most = all.iter().take(HEADER_SEARCH_ROWS).map(|row| filled(row)).max()?;
         let is_first = |row: &Vec<String>| 2 * filled(row) > most || (filled(row) > 2 && is_survey_metadata(&row[0]));
-        let skip = all.iter().take(HEADER_SEARCH_ROWS).position(is_first)?;
+        let skip = letterhead + all.iter().take(HEADER_SEARCH_ROWS).skip(letterhead).position(is_first)?;
         let (first, below) = all[skip..].split_first()?;
         let second = below.first().map(Vec::as_slice).unwrap_or_default();
         let cell = |row: &[String], at: usize| row.get(at).cloned().unwrap_or_default();

@@ -14,7 +14,7 @@ pub(crate) mod serial;
 mod statement;
 mod voters;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use saylau_columns::words::is_signature;
@@ -25,8 +25,9 @@ use saylau_sheets::error::Error;
 use saylau_sheets::form::{Keep, Marker, Position};
 use saylau_sheets::input::InputPath;
 use saylau_statement::compile::CsvDialect;
+use saylau_statement::compile::visible;
 use saylau_statement::documented;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use self::columns::{Column, ColumnOption, Kind, Sample, Voter};
 use self::form::{FormContext, FormGuess};
@@ -41,7 +42,7 @@ use crate::ask::{Answer, Argument};
 use crate::open::heads::Head;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
-use crate::words::{is_address, is_marked, suggested_role};
+use crate::words::{is_address, is_all, is_marked, suggested_role};
 
 /// For plain ballots, further files are sampled until there are this many rows.
 const PLAIN_SAMPLE_ROWS: usize = 2000;
@@ -76,6 +77,8 @@ pub(crate) struct FileSet {
     pub is_second: bool,
     pub headers: Vec<String>,
     pub titles: Vec<String>,
+    /// The column and first cell of each remark below the ballots.
+    pub footer: BTreeSet<(usize, String)>,
     /// The role that its header or cells suggest for each column, then for the file name and the folder name. `told`
     /// has the roles given by the user, in the same order.
     pub hints: Vec<Option<Role>>,
@@ -107,7 +110,7 @@ impl FileSet {
         let records = first.as_records();
         let system = records.as_ref().ok().and_then(|records| Some(records.as_ref()?.system));
         let glance = first.first_rows(SMALL_SAMPLE_ROWS)?;
-        let header = Header::find(&glance, first.headers.iter().any(|cell| !cell.is_empty()));
+        let header = Header::find(&glance, first.letterhead, first.headers.iter().any(|cell| !cell.is_empty()));
         let Some(header) =
             header.filter(|_| matches!(system, None | Some(System::List | System::Qualtrics | System::Ess)))
         else {
@@ -169,11 +172,12 @@ impl FileSet {
                 .describe(asking, &asked)?,
             (_, Err(_)) => None,
         };
+        let footer = heads.iter().flat_map(|head| head.footer.clone()).collect();
         let files = match (grouped, guess) {
             (Some(grouped), _) => grouped,
             (None, Some(guess)) => Self {
                 is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < LARGE_SAMPLE_ROWS,
-                ..Self::from_form(&answers, with_signatures(guess, heads)?)
+                ..Self::from_form(&answers, without_footer(guess, &footer))
             },
             (None, None) => return Ok(None),
         };
@@ -185,6 +189,7 @@ impl FileSet {
             dialects: heads.iter().map(|head| head.dialect.clone()).collect(),
             orders: heads.iter().map(|head| head.order).collect(),
             titles: first.titles.clone(),
+            footer,
             display_name,
             ..files
         }))
@@ -233,6 +238,13 @@ impl FileSet {
             form: Some(guess),
             ..Self::default()
         }
+    }
+
+    /// The note on the remarks below the ballots. Signatures need none.
+    pub(crate) fn footer_note(&self) -> Option<Message> {
+        let labels = self.footer.iter().map(|(_, label)| visible(label));
+        let remarks: Vec<_> = labels.filter(|label| !is_signature(label) && !is_all(label, "seal")).collect();
+        (!remarks.is_empty()).then(|| say!("rows with “{}” are no ballots, and are not counted", remarks.join("”, “")))
     }
 
     /// The `--only` and `--skip` filters that apply to these files, by column index.
@@ -321,25 +333,13 @@ fn signatures(rows: &[Vec<String>]) -> &[Vec<String>] {
     &below[below.iter().position(signs).unwrap_or(below.len())..]
 }
 
-/// Tells the reader of a form that the signatures below it are no ballots.
-fn with_signatures(mut guess: FormGuess, heads: &[Head]) -> Result<FormGuess, Error> {
-    for head in heads.iter().filter(|head| head.whole || heads.len() > 1) {
-        let rows = head.first_rows(LARGE_SAMPLE_ROWS)?;
-        let (above, below) = rows.split_at(rows.len() - signatures(&rows).len());
-        for (at, cell) in below.iter().filter_map(|row| row.iter().enumerate().find(|(_, cell)| !cell.is_empty())) {
-            let marker = Marker { column: Position(at), equals: cell.clone() };
-            let is_in_numbers = above
-                .iter()
-                .rev()
-                .filter_map(|row| row.get(at))
-                .find(|cell| !cell.is_empty())
-                .is_some_and(|last| last.parse::<u64>().is_ok());
-            if is_in_numbers && !guess.form.not_ballots.contains(&marker) {
-                guess.form.not_ballots.push(marker);
-            }
-        }
-    }
-    Ok(guess)
+/// Tells the reader of a form that the remarks and signatures below it are no ballots.
+fn without_footer(mut guess: FormGuess, footer: &BTreeSet<(usize, String)>) -> FormGuess {
+    guess
+        .form
+        .not_ballots
+        .extend(footer.iter().map(|(at, label)| Marker { column: Position(*at), equals: label.clone() }));
+    guess
 }
 
 /// Whether a small sample shows voters, weights or form questions, and so justifies a larger one. This spares plain

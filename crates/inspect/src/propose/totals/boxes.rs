@@ -14,8 +14,11 @@ impl TableReading<'_> {
     /// and "Voted" beside "Ballots in the box" is the same number once more.
     pub(super) fn pick_ballots(&mut self) {
         self.add_mobile_boxes();
+        if self.is_stated(Account::InBoxes) {
+            return;
+        }
         let labels = self.figures_of(Account::InBoxes);
-        if labels.is_empty() || self.is_stated(Account::InBoxes) {
+        if labels.is_empty() {
             return;
         }
         let options = self.reading.contests.iter().flat_map(|contest| &contest.options);

@@ -41,6 +41,8 @@ pub(crate) struct TableReading<'t> {
     pub accounts: Accounts,
     /// The names in the column of choices that are accounts.
     pub account_rows: BTreeMap<String, Account>,
+    /// The accounts of its only place that stand on another sheet.
+    pub accounts_elsewhere: BTreeMap<Account, u64>,
     /// The guessed accounts that are not used, because they contradict the votes nearly everywhere.
     pub mistaken: Vec<Account>,
     /// The indices of the columns that together identify a station.
@@ -79,6 +81,7 @@ impl<'t> TableReading<'t> {
             reading,
             accounts,
             account_rows,
+            accounts_elsewhere: BTreeMap::new(),
             mistaken: Vec::new(),
             station,
             is_chosen,

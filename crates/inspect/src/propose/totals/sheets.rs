@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::{Account, Word, begins_total, ends_in_total, key};
 use saylau_reading::column::{Column, Kind};
+use saylau_tally::count;
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
@@ -13,6 +14,7 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::stations::station_in_title;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
+use crate::state::protocol::lines_alone;
 use crate::words::figures::first_number;
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
@@ -117,6 +119,19 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
                 && results.iter().all(is_place)
                 && papers.iter().all(is_alike)
         }
+}
+
+/// Completes a sheet that has only the votes of one place with an `other` that has only the lines of its protocol.
+/// Returns the note about it. Without invalid ballots the votes are whole, and are counted where they are.
+pub(crate) fn join_lines(taken: &mut TableReading, other: &OpenTable) -> Option<Message> {
+    let (sheet, facts) = (other.files[0].sheet()?, &taken.reading.facts);
+    let is_bare = taken.accounts.is_empty() && taken.account_rows.is_empty() && taken.accounts_elsewhere.is_empty();
+    if !is_bare || facts.ballots || facts.places.count() > 1 || facts.contests.len() > 1 {
+        return None;
+    }
+    let lines = lines_alone(&other.table)?;
+    taken.accounts_elsewhere = (lines.get(&count::Account::Invalid) > Some(&0)).then_some(lines)?;
+    Some(sanitized(&say!("the numbers of voters and ballots are taken from the sheet “{sheet}”")))
 }
 
 /// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet

@@ -91,6 +91,9 @@ fn station_counts(
                 firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
             accounts[*account as usize] = figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?)));
         }
+        for (account, figure) in &taken.accounts_elsewhere {
+            accounts[*account as usize] = Some(*figure);
+        }
         for fact in facts {
             let sum = match (at.get(&fact.choice), lines[fact.choice as usize]) {
                 (Some(at), _) => &mut votes[*at],

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use saylau_reading::Grid;
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::table::Table;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::Vote;
@@ -128,7 +128,8 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
             words::speaks_of_votes(label)
                 || (is_sentence && (0..row).all(|above| lines.contains(&labels.name_of(above))))
         } else {
-            is_sentence && row > 0 && row + 1 == labels.distinct && table.lines[row] > table.lines[row - 1] + 1
+            let end = (0..labels.distinct).rfind(|row| !figures.text(*row).is_empty());
+            is_sentence && end.is_some_and(|end| row > end && table.lines[end + 1] > table.lines[end] + 1)
         }
     };
     // Where the lines come first, no candidate stands above them: a label with a text there is an address or the like.
@@ -155,6 +156,26 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
         statement.propose(column.at, Role::Beside);
     }
     Some(())
+}
+
+/// The accounts of a table that has lines of a protocol, each with one figure, and no other figures.
+pub(crate) fn lines_alone(table: &Table) -> Option<BTreeMap<Account, u64>> {
+    let is_used = |column: &&Column| column.kind != Kind::Empty && !numbers_lines(table, column);
+    let [labels, figures] = table.columns.iter().filter(is_used).collect::<Vec<_>>()[..] else { return None };
+    let lines: Vec<&str> = names(labels).collect();
+    if lines.len() < table.rows() || !lines.iter().all(|line| is_protocol_line(line) || sounds_like_line(line)) {
+        return None;
+    }
+    let (known, mut all) = (accounts(&lines)?, BTreeMap::<Account, u64>::new());
+    for (row, line) in lines.iter().enumerate() {
+        let Figure::Whole(figure) = figures.figure(row) else { return None };
+        // Only the votes would show whether `Total votes` counts them or their ballots.
+        if let Some(account) = known[*line].filter(|account| *account == Account::Invalid || !may_count_votes(line)) {
+            let sum = all.entry(account).or_default();
+            *sum = sum.checked_add(figure)?;
+        }
+    }
+    Some(all)
 }
 
 /// Whether a first column numbers the lines, or the candidates among them.

@@ -8,6 +8,7 @@ use saylau_columns::headers::labels_shares;
 use saylau_columns::words::{self, Account, Header, Word};
 use saylau_reading::column::Column;
 use saylau_reading::grid::Class;
+use saylau_reading::letterhead::heads_figures;
 use saylau_reading::{Grid, Table};
 use saylau_statement::{DraftRule, says_total};
 
@@ -74,8 +75,12 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
     if lines.len() > MAX_ROWS {
         return None;
     }
-    for (line, cells) in lines {
-        sheet.add(line, cells)?;
+    let letterhead = grid.letterhead();
+    for (row, (line, cells)) in lines.enumerate() {
+        match cells.iter().filter(|cell| row < letterhead && !cell.is_empty()).collect::<Vec<_>>()[..] {
+            [label, value] => sheet.add_text(line, label, value)?,
+            _ => sheet.add(line, cells)?,
+        }
     }
     let at = sheet.columns()?;
     (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against(choices))
@@ -101,10 +106,7 @@ impl<'g> Head<'g> {
         };
         let label = cells.iter().position(names).filter(|_| !cells.iter().any(|cell| is_figure(cell)))?;
         let are_votes = |cell: &str| {
-            role(cell).map_or_else(
-                || words::speaks_of_votes(cell) || words::header(cell) == Some(Header::Votes),
-                |role| role == "yes",
-            )
+            role(cell).map_or_else(|| words::speaks_of_votes(cell) || heads_figures(cell), |role| role == "yes")
         };
         let votes = (label + 1..cells.len()).find(|at| are_votes(cells[*at]) && !cells[*at].contains('%'))?;
         Some(Self { line, cells: cells.to_vec(), at: [label, votes] })
@@ -173,10 +175,7 @@ impl<'g> Sheet<'g> {
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
             (Some(head), [], None) if at == head.at[0] && head.may_lack_figure(&cells) => return None,
-            (None, [], None)
-                if !has(label, "station")
-                    && cells[at + 1..].iter().any(|cell| words::header(cell) == Some(Header::Votes)) =>
-            {
+            (None, [], None) if !has(label, "station") && cells[at + 1..].iter().any(|cell| heads_figures(cell)) => {
                 self.notes.push((line, Class::Header));
                 return Some(());
             }

@@ -1,0 +1,128 @@
+//! Finds the titles and fields above a table: `Date,1999-01-10`, `Venue,Town hall`, `Station no.,21`. They count
+//! nothing, and none of them is the header.
+
+use saylau_columns::headers::{self, Says};
+
+use crate::grid::Grid;
+use crate::table::looks_like_number;
+use crate::words::{self, Header, Word};
+
+/// The number of leading rows that are searched for the beginning of the table.
+pub(crate) const SEARCHED_ROWS: usize = 30;
+
+/// A row with its filled cells, and the column of each.
+struct Row<'g> {
+    at: usize,
+    line: u64,
+    columns: Vec<usize>,
+    cells: Vec<&'g str>,
+}
+
+impl Grid {
+    /// The number of rows up to the last field above the table; 0 if there is none. A damaged row looks like a field, so
+    /// only a header or a line of a protocol shows that the table has not begun.
+    #[doc(hidden)]
+    pub fn letterhead(&self) -> usize {
+        let rows = (0..self.rows().min(SEARCHED_ROWS)).map(|at| Row::of(self, at));
+        let rows: Vec<Row> = rows.filter(|row| row.cells.len() > 1).collect();
+        let (fields, table) = rows.split_at(rows.iter().take_while(|row| row.may_be_field()).count());
+        let ([above @ .., last], [first, below @ ..]) = (fields, table) else { return 0 };
+        let touches = last.line + 1 == first.line;
+        let is_header = if first.is_line() {
+            touches && last.columns == first.columns && !last.has_digit() && !below.iter().any(Row::heads_figures)
+        } else if first.is_header(below.first()) && below.iter().any(|row| row.cells.len() >= first.cells.len().min(3))
+        {
+            // The upper row of a header has cells that span several columns.
+            touches && !first.columns.starts_with(&last.columns)
+        } else if touches
+            && first.is_numbered()
+            && (last.known_words() > 0 || above.last().is_some_and(|field| field.line + 1 < last.line))
+        {
+            true
+        } else {
+            return 0;
+        };
+        let fields = if is_header { above } else { fields };
+        // A label that stands again tells several tables apart, and a value that keeps doing so is voted for.
+        let recurs = |field: &Row| {
+            let again = |cell: usize| {
+                let column = &self.stores[field.columns[cell]];
+                let rows = (0..self.rows()).filter(|row| ![field.at, first.at].contains(row));
+                rows.filter(|row| column.code(*row) == column.code(field.at)).count()
+            };
+            again(0) > usize::from(words::is_signature(field.cells[0])) || (!field.has_digit() && again(1) > 1)
+        };
+        fields.iter().take_while(|field| !recurs(field)).last().map_or(0, |field| field.at + 1)
+    }
+}
+
+/// Whether a cell heads the figures beside names.
+pub fn heads_figures(cell: &str) -> bool {
+    words::header(cell) == Some(Header::Votes)
+        || (words::speaks_of_votes(cell) && Word::Number.is_in(cell))
+        || Word::Number.is(cell)
+}
+
+fn is_account(label: &str) -> bool {
+    words::header_account(label).is_some_and(|account| account < words::Account::Part)
+        || matches!(headers::read(label), Some(Says::Account(_) | Says::Part(_)))
+}
+
+impl<'g> Row<'g> {
+    fn of(grid: &'g Grid, at: usize) -> Self {
+        let filled = grid.stores.iter().map(|store| store.text(at)).enumerate().filter(|(_, cell)| !cell.is_empty());
+        let (columns, cells) = filled.unzip();
+        Self { at, line: grid.line(at), columns, cells }
+    }
+
+    fn may_be_field(&self) -> bool {
+        let [label, value] = self.cells[..] else { return false };
+        let says = headers::read(label);
+        if label.contains(char::is_numeric) || is_account(label) {
+            false
+        } else if looks_like_number(value) && value.matches('.').count() < 2 {
+            // In English a single word may be a surname, such as Ward.
+            matches!(says, Some(Says::Station | Says::Constituency | Says::Day))
+                && !label.chars().all(|letter| letter.is_ascii_alphabetic())
+        } else {
+            !(self.heads_figures()
+                || words::is_header(value)
+                || matches!(says, Some(Says::Yes | Says::No | Says::AgainstAll)))
+        }
+    }
+
+    fn is_numbered(&self) -> bool {
+        self.cells[0].starts_with(char::is_numeric)
+    }
+
+    fn has_digit(&self) -> bool {
+        self.cells.iter().any(|cell| cell.contains(char::is_numeric))
+    }
+
+    fn heads_figures(&self) -> bool {
+        !self.has_digit() && self.cells[1..].iter().any(|cell| heads_figures(cell) || words::speaks_of_votes(cell))
+    }
+
+    /// Whether it is a header by its words, or by standing above the `next` row's number.
+    fn is_header(&self, next: Option<&Self>) -> bool {
+        let tops_numbers = !self.is_numbered() && next.is_some_and(Self::is_numbered);
+        let is_worded = self.known_words() > usize::from(self.cells.len() == 2);
+        self.heads_figures() || ((is_worded || tops_numbers) && !self.cells.iter().any(|cell| looks_like_number(cell)))
+    }
+
+    /// How many of its cells are known headers, or questions.
+    fn known_words(&self) -> usize {
+        let is_known = |cell: &str| {
+            words::header(cell).is_some()
+                || cell.ends_with('?')
+                || (headers::read(cell).is_some() && !words::is_answer(cell))
+        };
+        self.cells.iter().filter(|cell| is_known(cell)).count()
+    }
+
+    /// Whether it has one figure of voters or ballots, perhaps after its own number.
+    fn is_line(&self) -> bool {
+        let own = &self.cells[usize::from(self.is_numbered() && self.cells.len() > 2)..];
+        matches!(own, [label, figure] if is_account(label) && looks_like_number(figure))
+    }
+}

@@ -1,0 +1,99 @@
+//! What stands above, below or beside a table changes none of its figures.
+
+use super::layouts::shows;
+use super::{CLUB, Election, PRESIDENT};
+
+const LETTERHEADS: [&str; 3] = [
+    "Протокол\nМесто проведения;актовый зал\nНачало;10:00\n\n",
+    "Дата голосования;10.01.1999\nОкруг №;7\n\n",
+    "Venue;Town hall\nReturning officer;P. Moss\n",
+];
+
+const SIGNED: &str = "\nСоставил;Иванова А.П.\nПредседатель;Исаев Т.К.\nДата подписания;11.01.1999\nВремя;21:30\n";
+const REMARKS: &str = "\nЖалоб и заявлений не поступало\nПротокол составлен в 2 экземплярах\n";
+
+/// The same election in each layout.
+const TOTALS: [&str; 5] = [
+    "Участок;Ann Ash;Bo Elm;Недействительных\n21;40;12;2\n22;30;31;3\n",
+    "Показатель;Участок 21;Участок 22\nИзбирателей;90;80\nAnn Ash;40;30\nBo Elm;12;31\nНедействительных;2;3\n",
+    "Кандидат;Голосов\nAnn Ash;70\nBo Elm;43\nНедействительных;5\n",
+    "№;Показатель;Количество\n1;Число избирателей;170\n2;Недействительных;5\n3;Ann Ash;70\n4;Bo Elm;43\n",
+    "Число избирателей;170\nНедействительных;5\nФИО;Количество\nAnn Ash;70\nBo Elm;43\n",
+];
+const FIGURES: [&str; 4] = ["Ann Ash 70", "Bo Elm 43", "Spoilt 5", "Ballots 118"];
+
+/// A text as a spreadsheet saves it, with rows of one width.
+fn padded(text: &str) -> String {
+    let most = text.lines().map(|line| line.matches(';').count()).max().unwrap();
+    text.lines().map(|line| [line, &";".repeat(most - line.matches(';').count()), "\n"].concat()).collect()
+}
+
+/// Twelve ballots, with the `#` of their first cell numbered, and the `votes` in turn.
+fn ballots(header: &str, first: &str, votes: &[&str]) -> String {
+    let rows =
+        (10..22).zip(votes.iter().cycle()).map(|(at, vote)| first.replace('#', &at.to_string()) + ";" + vote + "\n");
+    format!("{header}\n{}", rows.collect::<String>())
+}
+
+const VOTES: [&str; 3] = ["Ann Ash", "Bo Elm", "Ann Ash"];
+
+#[test]
+fn fields_above_and_below_totals_count_nothing() {
+    for table in TOTALS {
+        for above in LETTERHEADS {
+            shows(&CLUB, &padded(&format!("{above}{table}")), &FIGURES);
+        }
+        shows(&CLUB, &padded(&format!("{table}{SIGNED}")), &FIGURES);
+    }
+}
+
+#[test]
+fn a_candidate_without_a_figure_is_no_field() {
+    for first in ["Cy Oak;4O", "Cy Oak;see note"] {
+        let table = format!("Candidate;Votes\n{first}\nSpoilt;5\nAnn Ash;70\nBo Elm;43\n");
+        Election::of(&PRESIDENT, &table).stops(&[], "a.csv");
+    }
+}
+
+#[test]
+fn fields_and_remarks_around_ballots_are_no_ballots() {
+    for (header, first) in [("Ballot no;Choice", "#"), ("Timestamp;Whom do you choose?", "1999-01-10 09:#:00")] {
+        let table = ballots(header, first, &VOTES);
+        for text in LETTERHEADS
+            .map(|above| format!("{above}{table}"))
+            .into_iter()
+            .chain([SIGNED, REMARKS].map(|below| format!("{table}{below}")))
+        {
+            shows(&CLUB, &padded(&text), &["Ann Ash 8", "Bo Elm 4", "Spoilt 0 Ballots 12"]);
+        }
+        Election::of(&CLUB, &padded(&format!("{table}{REMARKS}"))).finds(&[], "экземплярах” are no ballots");
+    }
+}
+
+#[test]
+fn a_ballot_without_a_number_is_no_remark() {
+    let table = ballots("Ballot no;Choice", "#", &VOTES) + ";\nlate;Bo Elm\ntorn;spoilt\n";
+    shows(&CLUB, &table, &["Bo Elm 5", "Spoilt 1 Ballots 14"]);
+}
+
+#[test]
+fn commas_between_names_do_not_divide_the_columns() {
+    let votes =
+        ["Ann Ash, Bo Elm, Cy Oak", "Ann Ash, Bo Elm, Di Yew", "Ann Ash, Cy Oak, Di Yew", "Ann Ash, Bo Elm, Cy Oak"];
+    let table = ballots("Отметка времени;Выберите троих", "01.05.2025 09:#:00", &votes);
+    let three = ["--rule=plurality", "--seats=3", "--votes-each=3", "--date=2025-05-01"];
+    shows(&three, &table, &["Ann Ash 12", "Bo Elm 9", "Cy Oak 9", "Di Yew 6"]);
+}
+
+#[test]
+fn what_a_form_says_of_its_voters_is_no_vote() {
+    let header = "Время начала;Электронная почта;Класс;Кого вы выбираете?";
+    let table = ballots(header, "1999-01-10 09:#:00;anonymous", &["5А;Ann Ash", "5А;Bo Elm", "6Б;Ann Ash"]);
+    assert_eq!(Election::of(&CLUB, &table).certify(&[]).votes, "Ann Ash 8, Bo Elm 4");
+}
+
+#[test]
+fn merged_cells_are_filled_down_beside_a_margin() {
+    let table = ";Филиал;Кандидат;Голосов\n;Город;Ann Ash;40\n;;Bo Elm;12\n;Заречье;Ann Ash;30\n;;Bo Elm;31\n";
+    shows(&CLUB, table, &FIGURES[..2]);
+}
