@@ -1,22 +1,21 @@
 //! Parses delimited text into dictionary-encoded columns, before any row is classified as header or data.
 
+mod delimiters;
+
 use std::borrow::Cow;
 use std::io::{self, Read};
 
 use rayon::prelude::*;
-use rustc_hash::FxHashMap;
 use saylau_sheets::coded::{BLOCK_BYTES, CodedRows, Dictionary};
-use saylau_sheets::records::{Record, Records, mend_line_ends};
+use saylau_sheets::records::{Record, mend_line_ends};
 use saylau_sheets::sheet::one_line;
 use unicode_normalization::UnicodeNormalization;
 
+pub use self::delimiters::delimiter;
 use crate::index;
 
 /// The delimiters that are detected, in order of preference.
 const DELIMITERS: [u8; 4] = *b",;\t|";
-
-/// The number of rows sampled to detect the delimiter.
-const ROWS_TRIED: usize = 1000;
 
 /// The classification of a line of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -337,65 +336,6 @@ fn is_quoted(text: &[u8]) -> bool {
 fn without_quotes(text: &[u8]) -> Vec<u8> {
     let rows = text.split(|byte| *byte == b'\n').map(|line| within_quotes(line).unwrap_or_else(|| line.to_vec()));
     rows.collect::<Vec<_>>().join(&b'\n')
-}
-
-/// Detects the delimiter of a text: comma, semicolon, tab or `|`, preferred in that order on a tie.
-pub fn delimiter(text: &[u8]) -> u8 {
-    let best = DELIMITERS.into_iter().rev().max_by_key(|&delimiter| regularity(text, delimiter)).unwrap_or(b',');
-    DELIMITERS.into_iter().find(|&outer| outer != best && holds_lists(text, outer, best)).unwrap_or(best)
-}
-
-/// Whether `outer` divides the columns, and `inner` only the names within a cell, as in `9:00;Ash, Elm, Oak`: from the
-/// header on, only the first gives all rows the same width.
-fn holds_lists(text: &[u8], outer: u8, inner: u8) -> bool {
-    let lines =
-        || text.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii).filter(|line| !line.is_empty()).take(ROWS_TRIED);
-    let times = |line: &[u8], delimiter: u8| {
-        line.split(|byte| *byte == b'"').step_by(2).flatten().filter(|byte| **byte == delimiter).count()
-    };
-    let Some(top) = text.contains(&outer).then(|| lines().position(|line| times(line, outer) > 0)).flatten() else {
-        return false;
-    };
-    let lines: Vec<&[u8]> = lines().collect();
-    let (titles, rows) = lines.split_at(top);
-    let is_even = |delimiter| rows.iter().all(|row| times(row, delimiter) == times(rows[0], delimiter));
-    let is_usual =
-        |title: &&[u8]| 2 * rows.iter().filter(|row| times(row, inner) == times(title, inner)).count() > rows.len();
-    let lists_names = |row: &&[u8]| {
-        let mut cells = row.split(|byte| *byte == outer).filter(|cell| !cell.is_empty());
-        let has_figure = row
-            .split(|byte| *byte == inner)
-            .skip(1)
-            .any(|part| part.trim_ascii().first().is_some_and(u8::is_ascii_digit));
-        !has_figure && (!row.contains(&inner) || cells.nth(1).is_some())
-    };
-    rows.len() > titles.len().max(2)
-        && is_even(outer)
-        && !is_even(inner)
-        && !titles.iter().any(is_usual)
-        && rows[1..].iter().all(lists_names)
-}
-
-/// Scores a delimiter by how many sampled rows it splits into the same number of cells, and how large that number is.
-fn regularity(text: &[u8], delimiter: u8) -> u128 {
-    if !text.contains(&delimiter) {
-        return 0;
-    }
-    let mut widths: FxHashMap<usize, u128> = FxHashMap::default();
-    let mut rows = 0;
-    let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
-    while rows < ROWS_TRIED && records.next(&mut record).is_some() {
-        if record.iter().any(|cell| !cell.trim_ascii().is_empty()) {
-            *widths.entry(record.len()).or_default() += 1;
-            rows += 1;
-        }
-    }
-
-    let Some((width, count)) = widths.iter().max_by_key(|(width, count)| (*count * (**width as u128 - 1), **width))
-    else {
-        return 0;
-    };
-    count * count * u128::from(crate::sums::bits(*width as u64 - 1)) / rows.max(1) as u128
 }
 
 #[cfg(test)]

@@ -113,7 +113,8 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let is_place = |other: &usize| {
         let cells = || named.iter().map(|(_, row)| text(*row, *other));
         cells().any(is_number)
-            || rows.iter().filter(|row| text(**row, *other).contains(char::is_alphabetic)).count() < MIN_REMARKS
+            || (rows.iter().filter(|row| text(**row, *other).contains(char::is_alphabetic)).count() < MIN_REMARKS
+                && !rows.iter().any(|row| Word::Notes.is(text(*row, *other))))
     };
     let mut places: Vec<usize> =
         if at + 1 == grid.stores.len() { 0..at } else { at + 1..grid.stores.len() }.filter(is_place).collect();

@@ -97,3 +97,39 @@ fn merged_cells_are_filled_down_beside_a_margin() {
     let table = ";Филиал;Кандидат;Голосов\n;Город;Ann Ash;40\n;;Bo Elm;12\n;Заречье;Ann Ash;30\n;;Bo Elm;31\n";
     shows(&CLUB, table, &FIGURES[..2]);
 }
+
+#[test]
+fn the_header_of_each_page_is_no_ballot() {
+    let pages = ["1#", "2#"].map(|first| ballots("Paper;Vote 1;Vote 2", first, &["Ash;Elm", "Ash;Oak", "Elm;Ash"]));
+    let two = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
+    assert_eq!(Election::of(&two, &pages.concat()).votes(&[]), "Ash 24, Elm 16, Oak 8");
+}
+
+#[test]
+fn the_numbers_of_two_columns_are_no_candidate() {
+    shows(&CLUB, &TOTALS[2].replacen('\n', "\n1;2\n", 1), &FIGURES);
+}
+
+#[test]
+fn a_column_of_remarks_is_no_station() {
+    shows(&CLUB, &padded(&TOTALS[1].replace("22\n", "22;Примечание\n").replace("30\n", "30;проверено\n")), &FIGURES);
+}
+
+#[test]
+fn a_figure_above_the_table_may_have_decimals_that_are_zero() {
+    let table =
+        "Число избирателей;170\nНедействительных;5,00\n\n№;Кандидат;Голосов;%\n1;Ann Ash;70;59,32\n2;Bo Elm;43;36,44\n";
+    shows(&CLUB, &padded(table), &FIGURES);
+}
+
+#[test]
+fn votes_with_decimals_that_are_zero_are_no_fields() {
+    shows(&CLUB, "Ann Ash;70,00\nBo Elm;43,00\nИзвлечено бюллетеней;118,00\nнедействительных;5\n", &FIGURES);
+    shows(&CLUB, &format!("Время окончания;20.00\n{}", TOTALS[4]), &FIGURES);
+}
+
+#[test]
+fn the_header_of_a_page_does_not_end_a_merged_cell() {
+    let pages = ["Leeds;Ann Ash;40\n", ";Bo Elm;12\n;Spoilt;2\nYork;Ann Ash;30\n;Bo Elm;31\n;Spoilt;3\n"];
+    shows(&CLUB, &pages.map(|page| format!("Branch;Nominee;Votes\n{page}")).concat(), &FIGURES);
+}

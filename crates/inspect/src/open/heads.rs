@@ -89,9 +89,12 @@ impl Head {
             return Ok(None);
         };
         let (end, first) = &rows[at];
+        let is_numbered = rows[at + 1..].iter().take(MAX_HEADER_ROWS).any(|(_, row)| footer::is_numbered(row));
+        let heads_page =
+            |row: &Vec<String>| is_numbered && row == first && filled(row) > 1 && !footer::is_numbered(row);
         // The first row is a header if the rows below do not repeat its cells.
         let comes_again = |(column, cell): (usize, &String)| {
-            !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell))
+            !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell) && !heads_page(row))
         };
         let is_known = |cell: &String| {
             (suggested_role(cell).is_some() || counts_votes(cell) || Word::Person.heads(cell))
@@ -120,7 +123,6 @@ impl Head {
         headers.resize(if is_short { width } else { headers.len() }, String::new());
         let titles = rows[..at].iter().filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
         let encoding = text.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
-        let is_numbered = rows[at + 1..].iter().take(MAX_HEADER_ROWS).any(|(_, row)| footer::is_numbered(row));
         Ok(Some(Self {
             letterhead,
             footer: if whole && is_numbered { footer::remarks(content, delimiter) } else { Vec::new() },

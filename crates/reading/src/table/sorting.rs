@@ -10,7 +10,7 @@ use saylau_tally::titles::titled;
 
 use super::uneven::stepped_widths;
 use crate::ROWS;
-use crate::grid::{Aside, Class, Grid};
+use crate::grid::{Aside, Class, ColumnBuilder, Grid};
 use crate::letterhead::heads_figures;
 use crate::tolerance::{ALL_BUT_NEGLIGIBLE, FEW, FIFTH, HALF, Ratio, percent, ratio};
 use crate::words::{self, Word};
@@ -184,9 +184,16 @@ impl<'g> RowClassifier<'g> {
         let lowest = || below.iter().filter_map(|row| self.grid.stores[0].text(*row).parse::<u8>().ok()).min();
         let cells = self.grid.row(row, self.width).into_iter().filter(|cell| !cell.is_empty());
         let cells: Vec<&str> = cells.collect();
-        cells.len() >= MIN_NUMBERED_COLUMNS
+        // No row of data has a number where the others have names.
+        let is_above_names = |store: &ColumnBuilder| {
+            store.code(row) > 0
+                && below.iter().all(|row| !store.text(*row).contains(char::is_numeric))
+                && below.iter().any(|row| store.code(*row) > 0)
+        };
+        cells.len() > 1
             && ratio(cells.len(), self.width) > HALF
             && cells.iter().zip(1_usize..).all(|(cell, number)| *cell == number.to_string())
+            && (cells.len() >= MIN_NUMBERED_COLUMNS || self.grid.stores.iter().any(is_above_names))
             && !matches!(lowest(), Some(2..=9))
     }
 
@@ -419,7 +426,7 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
     let sample = full.iter().take(LEADING_ROWS).chain(full.iter().skip(LEADING_ROWS).step_by(step));
     let mut sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
     // The signatures below a short table may outnumber its figures.
-    if let Some(first) = grid.signatures(&Vec::from_iter(0..width)) {
+    if let Some(first) = grid.signatures(&(0..width).collect::<Vec<_>>()) {
         sample.retain(|row| *row < first);
     }
     // In a short table, skip the upper half, which may be headers.

@@ -79,7 +79,7 @@ impl TotalsLayout {
         });
         // Stacked tables are found by their header.
         let lacks_header = table.head.is_empty() && table.title_column().is_some();
-        if !taken.accounts_elsewhere.is_empty() {
+        if !taken.accounts_elsewhere.is_empty() || has_header_in_merged_cell(table) {
             return None;
         }
         if reading.facts.ballots || lacks_header || several_counts || side_by_side || skips_files || is_split {
@@ -312,6 +312,15 @@ impl TotalsLayout {
     pub(crate) fn listed(self) -> Self {
         Self { listed: true, says: Vec::new(), ..self }
     }
+}
+
+/// Whether the header of a page interrupts a merged cell. The engine would fill the rows below with that header.
+fn has_header_in_merged_cell(table: &Table) -> bool {
+    let headers = table.others.iter().filter(|(_, class)| *class == Class::Header);
+    let below = headers.map(|(line, _)| table.lines.partition_point(|other| other < line));
+    below.filter(|row| (1..table.rows()).contains(row)).any(|row| {
+        table.columns.iter().any(|column| column.is_filled_down() && column.name_code(row) == column.name_code(row - 1))
+    })
 }
 
 /// The positions of the rows that have a filled cell; `None` if the files differ in them.

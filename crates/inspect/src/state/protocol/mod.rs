@@ -18,7 +18,7 @@ use crate::request::choices::DraftChoices;
 use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
-use crate::words::choices::{account_named_by, is_no_vote, is_protocol_line, may_count_votes, role};
+use crate::words::choices::{account_named_by, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role};
 use crate::words::figures::is_figure;
 use crate::words::header_role;
 use crate::words::{answer, has};
@@ -133,8 +133,12 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
         }
     };
     // Where the lines come first, no candidate stands above them: a label with a text there is an address or the like.
-    let first_line =
-        (0..labels.distinct).find(|row| is_figure(figures.text(*row)) && !heads_station(labels.name_of(*row)));
+    let has_figure = |row: usize| match figures.figure(row) {
+        // `20.00` may be the hour at which the station closed.
+        Figure::Whole(..=24) if figures.text(row).ends_with(".00") => is_full_name(labels.name_of(row)),
+        figure => matches!(figure, Figure::Whole(_)) || is_figure(figures.text(row)),
+    };
+    let first_line = (0..labels.distinct).find(|row| has_figure(*row) && !heads_station(labels.name_of(*row)));
     let head = first_line.filter(|row| lines.contains(&labels.name_of(*row))).unwrap_or(0);
     // The head of a protocol may have the station and the day as such lines too.
     let is_heading = |row: &usize| {
@@ -143,7 +147,7 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
             && (documented(label).is_some_and(|role| role.is_place() || role == Role::Time)
                 || heads_station(label)
                 || (*row < head && !lines.contains(&label) && figures.text(*row).contains(char::is_alphanumeric))
-                || (Word::Constituency.heads(label) && !(lines.contains(&label) && is_figure(figures.text(*row))))
+                || (Word::Constituency.heads(label) && !(lines.contains(&label) && has_figure(*row)))
                 || (figures.text(*row).is_empty() && is_remark(*row)))
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));

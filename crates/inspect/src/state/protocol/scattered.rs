@@ -169,8 +169,15 @@ impl<'g> Sheet<'g> {
             self.notes.push((line, Class::Shares));
             return Some(());
         }
-        let (label, figures) =
+        let (label, mut figures) =
             (cells[at], (at + 1..cells.len()).filter(|at| is_figure(cells[*at])).collect::<Vec<_>>());
+        // A number format may give a count decimals. Beside another figure, it is a share.
+        let is_whole = |at: &usize| cells[*at].trim_end_matches('0').strip_suffix(['.', ',']).is_some_and(is_figure);
+        figures.extend(
+            (at + 1..cells.len())
+                .find(is_whole)
+                .filter(|_| figures.is_empty() && is_protocol_line(label) && !has(label, "turnout")),
+        );
         let in_text = labelled_figure(label).filter(|(label, _)| !is_name(label));
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
