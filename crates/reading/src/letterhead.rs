@@ -87,6 +87,7 @@ impl<'g> Row<'g> {
         } else {
             !(self.heads_figures()
                 || words::is_header(value)
+                || words::is_answer(value)
                 || matches!(says, Some(Says::Yes | Says::No | Says::AgainstAll)))
         }
     }

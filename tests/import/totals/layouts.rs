@@ -195,3 +195,21 @@ fn votes_for_are_an_answer_among_the_lines_of_each_station() {
     let [.., long] = layouts("Answer", &[&lines[..], &answers].concat());
     shows(&REFERENDUM, &long, &["Votes for 466", "Votes against 299", "Ballots 797"]);
 }
+
+#[test]
+fn what_candidates_do_for_a_living_does_not_divide_them_in_silence() {
+    let table = "Кандидат;Должность;Голоса\nAsh;агроном;18\nElm;агроном;20\nOak;агроном;12\nYew;пенсионер;49\n";
+    let election = Election::of(&TWO_VOTES, table);
+    election.asks(&[], "--column none=Должность");
+    election.ends_in(&["--column=none=Должность"], "Yew and Elm are elected", "Ash 18, Elm 20, Oak 12, Yew 49");
+    election.finds(&["--column=contest=Должность"], "Each vote fills 2 seats");
+    Election::of(&CLUB, table).finds(&[], "only describes the candidates");
+}
+
+#[test]
+fn crosses_beside_the_numbers_of_flats_are_offered_as_ballots() {
+    let rows = (1..30).map(|at| format!("{};{};есть\n", at * 5 / 2, ["+;;", ";+;", "+;;", ";;+"][at % 4]));
+    let election = Election::of(&CLUB, &format!("Кв.;Ash;Elm;Oak;Подпись\n{}", rows.collect::<Vec<_>>().concat()));
+    let answer = ["--column", "option=2-4", "--column", "none=1"];
+    assert_eq!(election.answered("each row is read as a ballot", &answer), "Ash 14, Elm 8, Oak 7");
+}

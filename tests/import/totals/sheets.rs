@@ -74,3 +74,11 @@ fn the_lines_of_a_protocol_may_have_a_sheet_of_their_own() {
     with(106).ends_in(&[], "runoff", "Ash 52, Elm 30, Oak 18");
     with(96).stops(&[], "boxes-not-accounted");
 }
+
+#[test]
+fn votes_against_all_belong_beside_the_candidates() {
+    let (lines, votes) = ("Число избирателей,120\nНедействительных,3\n", "Кандидат,Голосов\nAsh,52\nElm,30\nOak,18\n");
+    let of = |lines: &str, votes: &str| Election::of_sheets(&SENATE, &[("Сведения", lines), ("Голоса", votes)]);
+    of(&format!("{lines}Против всех,3\n"), votes).asks(&[], "move this line below the candidates");
+    of(lines, &format!("{votes}Против всех,3\n")).ends_in(&[], "runoff", "Ash 52, Elm 30, Oak 18, Против всех 3");
+}

@@ -1,5 +1,6 @@
 //! The plain readings that a question offers beside those of the guesser, so that no doubtful one stands alone.
 
+use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Account, Header};
@@ -22,6 +23,7 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     let mut answers = each_column_alone(open, offered);
     if choices.decides() && open.given.is_empty() && !open.is_rearranged && !open.table.turned {
         answers.extend(candidates_in_rows(open, offered).unwrap_or_default());
+        answers.extend(marks_in_columns(open));
         answers.extend(ballots_in_rows(open).filter(|_| choices.votes_each > Some(1)));
     }
     answers
@@ -72,19 +74,31 @@ fn candidates_in_rows(open: &OpenTable, offered: &[(usize, Reading)]) -> Option<
 /// Where the same few texts recur beside figures that nothing calls votes, the answer that each row is a ballot.
 fn ballots_in_rows(open: &OpenTable) -> Option<Answer> {
     let columns = &open.table.columns;
-    let those =
-        |fits: &dyn Fn(&&Column) -> bool| columns.iter().filter(fits).map(|column| column.at).collect::<Vec<_>>();
-    let names = those(&|column| {
+    let names = those(open, |column| {
         column.kind == Kind::Text
             && column.distinct < column.filled
             && suggested_role(&column.name) == Some(Role::Choice)
     });
-    let figures = those(&|column| column.kind == Kind::Figure && column.header.is_none());
+    let figures = those(open, |column| column.kind == Kind::Figure && column.header.is_none());
     let has_votes = columns.iter().any(|column| column.kind == Kind::Figure && column.header == Some(Header::Votes));
-    (!has_votes && !names.is_empty() && !figures.is_empty()).then(|| {
-        let options = [Argument::column("choice", range(&names)), Argument::column("none", range(&figures))];
-        Answer::new(options, say!("each row is read as a ballot"))
-    })
+    (!has_votes && !names.is_empty() && !figures.is_empty()).then(|| as_ballots("choice", &names, &figures))
+}
+
+/// Where crosses stand under several names, beside numbers such as those of flats, the answer that each row is a ballot.
+fn marks_in_columns(open: &OpenTable) -> Option<Answer> {
+    let marks = those(open, |column| column.kind == Kind::Text && column.texts[1..].iter().all(|text| is_mark(text)));
+    let figures = those(open, |column| column.kind == Kind::Figure);
+    (marks.len() > 1 && !figures.is_empty()).then(|| as_ballots("option", &marks, &figures))
+}
+
+fn as_ballots(role: &str, votes: &[usize], unused: &[usize]) -> Answer {
+    let options = [Argument::column(role, range(votes)), Argument::column("none", range(unused))];
+    Answer::new(options, say!("each row is read as a ballot"))
+}
+
+/// The indices of the columns that fit.
+fn those(open: &OpenTable, fits: impl Fn(&&Column) -> bool) -> Vec<usize> {
+    open.table.columns.iter().filter(fits).map(|column| column.at).collect()
 }
 
 fn votes_in(open: &OpenTable, choice: usize, votes: usize) -> Answer {

@@ -116,12 +116,7 @@ impl LooseEnds<'_> {
         let mut without_choice = read.without_choice(column);
         without_choice.retain(|value| values.iter().any(|(other, _)| other == value));
         if column.hint.is_none() && !is_export && read.looks_weighted(at, &values) {
-            let text = say!(
-                "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
-                at + 1,
-                name = column.display_name()
-            );
-            ledger.warn(Remark::new(&text, [Argument::column("weight", at + 1)]));
+            ledger.warn(may_be_weights(&column.display_name(), at + 1));
         }
         let loose =
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
@@ -291,4 +286,11 @@ impl BallotSet {
             ledger.guess(Answer::advice(say!("Write the weight {cell} as {plain}, unless it is a decimal number.")));
         }
     }
+}
+
+/// The warning about the unused numbers in the column at this 1-based `position`.
+fn may_be_weights(name: &str, position: usize) -> Remark {
+    let text =
+        say!("the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}", position);
+    Remark::new(&text, [Argument::column("weight", position)])
 }

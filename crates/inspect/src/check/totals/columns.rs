@@ -22,7 +22,7 @@ use crate::state::headers::is_flag;
 use crate::state::rows::values;
 use crate::words::header_role;
 use crate::words::wording::sanitized;
-use crate::words::{has, is_address, is_all};
+use crate::words::{has, has_digit, is_address, is_all};
 
 /// The most distinct values that a column may have to count as a category of rows. With more, the reading names the
 /// column without its values.
@@ -65,6 +65,9 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         {
             check_titles(taken, column, ledger);
         }
+        if request.choices.rule.is_some() && role == Role::Contest && stated.is_none() {
+            check_occupations(taken, column, request, ledger);
+        }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
         if !namesakes.is_empty() {
             ask_about_namesakes(taken, column, &namesakes, papers, ledger);
@@ -85,6 +88,35 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
         ledger.remark(sanitized(&say!(
             "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
         )));
+    }
+}
+
+/// Doubts a column of contests that follows the names and has no known office: it may say what each candidate does for
+/// a living. It is a question if none is written as a title, and some would have fewer candidates than seats.
+fn check_occupations(taken: &TableReading, column: &Column, request: &Request, ledger: &mut Ledger) {
+    let is_office = |text: &str| Word::Office.is_in(text) || has(text, "constituency") || has_digit(text);
+    if taken.is_wide()
+        || request.choices.answers()
+        || taken.reading.roles.choices.iter().any(|names| *names > column.at)
+        || column.distinct < 2
+        || column.header == Some(Header::Place)
+        || column.texts.iter().any(|text| is_office(text))
+    {
+        return;
+    }
+    let [unused, used] = ["none", "contest"].map(|role| Argument::column(role, column_word(taken.open, column.at)));
+    let name = &column.name;
+    let are_titles = column.texts.iter().any(|text| text.starts_with(char::is_uppercase));
+    if !are_titles && taken.contests().any(|contest| Some(contest.options.len() as u64) < request.choices.seats) {
+        ledger.ask(
+            &taken.open.called(),
+            sanitized(&say!("Does “{name}” say what each candidate stands for?")),
+            [Answer::new([unused], say!("no, all of them stand in one vote")), Answer::new([used], say!("yes"))],
+        );
+    } else {
+        let text =
+            say!("each “{name}” has a result of its own; if this column only describes the candidates, add {unused}");
+        ledger.remark(Remark::new(&text, [unused]));
     }
 }
 

@@ -28,7 +28,7 @@ const TRUNCATION_FACTOR: u64 = 5;
 const MAX_OFFERED: usize = 8;
 
 /// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
-pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mut Ledger) {
+pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], decides: bool, ledger: &mut Ledger) {
     for open in unread {
         let table = &open.table;
         let cells: Vec<&str> = match table.rows() {
@@ -54,6 +54,9 @@ pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mu
     }
     for taken in results {
         let table = taken.table;
+        if results.len() > 1 && decides {
+            ask_about_lines(taken, ledger);
+        }
         for (at, file) in taken.open.files.iter().enumerate() {
             let end = table.lines.partition_point(|line| table.place(*line).0 <= at);
             match end.checked_sub(1).filter(|row| table.place(table.lines[*row]).0 == at) {
@@ -65,6 +68,19 @@ pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mu
             }
             check_zero_formulas(taken, at, ledger);
         }
+    }
+}
+
+/// Asks about a sheet whose only choice is "against all". Its candidates are on another one.
+fn ask_about_lines(taken: &TableReading, ledger: &mut Ledger) {
+    let mut options = taken.contests().flat_map(|contest| &contest.options);
+    if let (Some(sheet), Some((_, only, _)), None) = (taken.open.files[0].sheet(), options.next(), options.next())
+        && role(only) == Some("against-all")
+    {
+        let question = say!("The sheet “{sheet}” has “{only}” and no candidates. Do its figures count?");
+        let advice =
+            Answer::advice(say!("If so, move this line below the candidates, with its figure under their votes."));
+        ledger.ask(&taken.open.called(), sanitized(&question), [advice, leave_out("sheet", sheet)]);
     }
 }
 

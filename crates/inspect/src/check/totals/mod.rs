@@ -47,7 +47,7 @@ pub(crate) fn check(
     request: &Request,
     ledger: &mut Ledger,
 ) {
-    files::check(results, unread, ledger);
+    files::check(results, unread, request.choices.decides(), ledger);
     for taken in results {
         if request.is_strict {
             rows::record_guesses(taken, ledger);
