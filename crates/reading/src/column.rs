@@ -483,6 +483,7 @@ impl Column {
         let said = words::norm(&self.name);
         let said: Vec<&str> = said.split(' ').collect();
         match said[..] {
+            _ if self.name.starts_with('№') && !self.name.contains(char::is_numeric) => true,
             [] | [""] => false,
             [one] => words::is_code(one) || matches!(one, "nr" | "number" | "nummer" | "numero"),
             [first, .., last] => {

@@ -29,7 +29,11 @@ impl Grid {
         let ([above @ .., last], [first, below @ ..]) = (fields, table) else { return 0 };
         let touches = last.line + 1 == first.line;
         let is_header = if first.is_line() {
-            touches && last.columns == first.columns && !last.has_digit() && !below.iter().any(Row::heads_figures)
+            let has_header = below.iter().any(Row::heads_figures);
+            if !has_header && fields.iter().any(Row::may_be_damaged) {
+                return 0;
+            }
+            touches && last.columns == first.columns && !last.has_digit() && !has_header
         } else if first.is_header(below.first()) && below.iter().any(|row| row.cells.len() >= first.cells.len().min(3))
         {
             // The upper row of a header has cells that span several columns.
@@ -90,6 +94,14 @@ impl<'g> Row<'g> {
                 || words::is_answer(value)
                 || matches!(says, Some(Says::Yes | Says::No | Says::AgainstAll)))
         }
+    }
+
+    /// Whether a field may be a candidate whose figure is mistyped or missing.
+    fn may_be_damaged(&self) -> bool {
+        let (label, value) = (self.cells[0], self.cells[1]);
+        let is_mistyped =
+            value.contains(char::is_numeric) && !looks_like_number(value) && !value.contains([':', ' ', '-', '/']);
+        is_mistyped || words::is_nothing(value) || label.matches(char::is_uppercase).count() > 1
     }
 
     fn is_numbered(&self) -> bool {

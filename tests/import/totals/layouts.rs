@@ -213,3 +213,35 @@ fn crosses_beside_the_numbers_of_flats_are_offered_as_ballots() {
     let answer = ["--column", "option=2-4", "--column", "none=1"];
     assert_eq!(election.answered("each row is read as a ballot", &answer), "Ash 14, Elm 8, Oak 7");
 }
+
+#[test]
+fn a_list_that_is_named_after_voters_is_asked_about_among_the_others() {
+    for table in [
+        "Партия;Голосов\nЧисло избирателей;900\nAsh;220\nГолос избирателей;131\nElm;83\nНедействительных;7\n",
+        "Участок;Ash;Голос избирателей;Elm;Недействительных\n1;100;60;50;3\n2;120;71;33;4\n",
+        "Участок;Ash;Elm;Голос избирателей;Недействительных\n1;100;50;60;3\n2;120;33;71;4\n",
+    ] {
+        let election = Election::of(&LISTS, table);
+        election.asks(&[], "--candidates FILE");
+        let votes = election.votes(&["--candidates=Ash,Elm,Голос избирателей"]);
+        assert_eq!(votes, "Ash 220, Elm 83, Голос избирателей 131");
+    }
+}
+
+#[test]
+fn a_slip_in_one_of_two_stations_does_not_make_a_place_of_a_candidate() {
+    let table = "Показатель;Участок 21;Участок 22\nКим О.Б.;17O;229\nЛи А.Т.;229;316\nПак Г.С.;112;164\nЦой А.Л.;88;104\nПо списку;376;577\nИспорчено;10;1\n";
+    Election::of(&TWO_VOTES, table).stops(&[], "17O");
+}
+
+#[test]
+fn numbers_on_the_ballot_paper_are_no_votes_in_any_order() {
+    let table = "№;Кандидат;Участок 21;Участок 22\n3;Ash;105;138\n1;Elm;64;106\n4;Oak;58;73\n2;Yew;5;7\n";
+    assert_eq!(Election::of(&CLUB, table).certify(&[]).votes, "Ash 243, Elm 170, Oak 131, Yew 12");
+}
+
+#[test]
+fn a_total_that_fits_all_stations_but_one_gets_a_warning() {
+    let lines = [("Total", [296, 205, 294]), ("Registered voters", [748, 492, 850]), ("Rejected", INVALID)];
+    Election::of(&PRESIDENT, &layouts("Name", &[VOTES, lines].concat())[1]).finds(&[], "total says 205");
+}

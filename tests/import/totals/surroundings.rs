@@ -49,8 +49,8 @@ fn fields_above_and_below_totals_count_nothing() {
 
 #[test]
 fn a_candidate_without_a_figure_is_no_field() {
-    for first in ["Cy Oak;4O", "Cy Oak;see note"] {
-        let table = format!("Candidate;Votes\n{first}\nSpoilt;5\nAnn Ash;70\nBo Elm;43\n");
+    for first in ["Candidate;Votes\nCy Oak;see note", "Item;Figure\nCy Oak;4O", "Oak;4O"] {
+        let table = format!("{first}\nRegistered voters;200\nSpoilt;5\nAnn Ash;70\nBo Elm;43\n");
         Election::of(&PRESIDENT, &table).stops(&[], "a.csv");
     }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use saylau_columns::words::account;
 use saylau_ingest::Loaded;
 use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, Count};
@@ -12,6 +13,7 @@ use saylau_tally::message::{Message, say};
 
 use super::Election;
 use crate::Role;
+use crate::ask::common::is_on_the_paper;
 use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
@@ -86,13 +88,17 @@ fn check_stations_against_voters(
         let column = of_votes
             .filter_map(|mapping| mapping.accounts.get(&Account::OnList)?.first())
             .find_map(|column| column.header.clone().or(column.position.map(|at| at.to_string())));
+        // A list may be named after its voters.
+        let is_name =
+            |header: &&String| header.contains(' ') && account(header).is_none() && above.len() == count.stations.len();
+        let listed = column.as_ref().filter(is_name).map(|_| is_on_the_paper());
         let unused = column.map(|column| {
             Answer::new([Argument::column("none", column)], say!("the column does not count those who may vote"))
         });
         ledger.ask(
             file,
             excess_ballots_question(&above),
-            [Answer::advice(say!("Correct the file.")), accepted].into_iter().chain(unused),
+            [Answer::advice(say!("Correct the file.")), accepted].into_iter().chain(listed).chain(unused),
         );
     } else if is_unreported() {
         ledger.warn(say!("there are more ballots than voters on the list: {places}", places = excesses(&above)));

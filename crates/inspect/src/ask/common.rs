@@ -35,3 +35,11 @@ pub(crate) fn how_many_votes(several: u64, all: u64, likely: u64) -> (Message, [
 pub(crate) fn leave_out(what: &str, name: &str) -> Answer {
     Answer::new([Argument::new("skip", format_args!("{what}={name}"))], say!("leave it out"))
 }
+
+/// The answer that a label which speaks of voters is on the ballot paper.
+pub(crate) fn is_on_the_paper() -> Answer {
+    Answer::new(
+        [Argument::new("candidates", "FILE").with_placeholder()],
+        say!("it is a candidate or a list; give the ballot paper"),
+    )
+}

@@ -10,6 +10,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
+use super::slips;
 use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -64,6 +65,12 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
             && table.title_column().is_some_and(|titles| titles.at == column.at)
         {
             check_titles(taken, column, ledger);
+        }
+        if request.choices.decides() && stated.is_none() && (role.is_place() || role == Role::Beside) {
+            slips::check_column(taken, column, ledger);
+        }
+        if request.choices.decides() && role == Role::Votes {
+            slips::check_header(taken, column, ledger);
         }
         if request.choices.rule.is_some() && role == Role::Contest && stated.is_none() {
             check_occupations(taken, column, request, ledger);

@@ -39,11 +39,14 @@ pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], decides: bo
             taken.table.head.last().is_some_and(|head| head.iter().all(|name| cells.contains(&name.as_str())))
         };
         let name = open.files[0].sheet().unwrap_or(&open.files[0].name);
+        let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
+        let has_slip = |column| decides && (0..table.rows()).any(|row| reading::is_damaged(column, row));
+        let is_twin = || results.iter().any(|taken| is_damaged_twin(open, taken));
         if table.rows() <= open.files.len() && results.iter().any(is_header) {
             report_no_rows(&open.files[0], ledger);
-        } else if table.columns.iter().any(|column| column.kind == Kind::Figure && !column.coded()) {
+        } else if figures().next().is_some() && !(figures().any(has_slip) && is_twin()) {
             ledger.warn(sanitized(&say!("“{name}” has figures, and is not counted")));
-        } else if results.iter().any(|taken| is_damaged_twin(open, taken)) {
+        } else if is_twin() {
             let question = say!(
                 "“{name}” has the choices of the other tables, but not all its figures are numbers. Does it count?"
             );

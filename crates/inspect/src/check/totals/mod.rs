@@ -11,6 +11,7 @@ pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
 pub(crate) mod rows;
+mod slips;
 mod sums;
 
 use saylau_tally::message::say;

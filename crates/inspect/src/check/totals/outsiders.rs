@@ -1,7 +1,7 @@
 //! Checks whether a candidate may be a total, or a number of voters or ballots in words that nobody listed, and
 //! whether what is taken for the voters may be a list.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::words;
 use saylau_statement::{Role, documented};
@@ -11,13 +11,15 @@ use saylau_tally::message::say;
 use super::names::exclude_option;
 use super::papers::{Paper, PlaceResult};
 use super::places::has_ballots;
-use crate::ask::Remark;
+use crate::ask::common::is_on_the_paper;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::names::may_be_line;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::state::columns::role_of;
+use crate::request::filters::RowFilter;
+use crate::state::columns::{column_word, role_of};
 use crate::words::choices::{has_capitals, is_full_name, names_station, role};
 use crate::words::wording::sanitized;
 use crate::words::{has, header_role};
@@ -90,7 +92,7 @@ pub(super) fn check_stations(paper: &Paper, request: &Request, ledger: &mut Ledg
     }
 }
 
-/// Warns of a label that is left out because it speaks of voters, although they are fewer than the votes. A list may be
+/// Doubts a label that is left out because it speaks of voters, although they are fewer than the votes. A list may be
 /// named after its voters.
 pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.hints.candidates.is_some() || !(paper.law.are_lists || request.choices.rule.is_some()) {
@@ -98,28 +100,47 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
     }
     let taken = paper.places[0].taken;
     let (table, roles) = (taken.table, &taken.reading.roles);
+    let names: BTreeSet<&str> = paper.names.iter().copied().collect();
     let may_be_name = |label: &str| {
-        !paper.names.contains(&label)
+        !names.contains(&label)
             && header_role(label) == Some(Role::Account(Account::OnList))
             && words::account(label).is_none()
             && !["how-many", "of-which", "way", "summary"].iter().any(|meaning| has(label, meaning))
     };
-    let mut figures = BTreeMap::<&str, u64>::new();
+    // Each label with its figure, and if candidates stand on both sides of it, the option that leaves it out.
+    let mut figures = BTreeMap::<&str, (u64, Option<Argument>)>::new();
     let place = &paper.places[0];
+    let is_between = |at: usize, all: &[usize]| all.iter().any(|one| one + 1 == at) && all.contains(&(at + 1));
     if taken.is_wide() {
-        let free = table.columns.iter().filter(|column| role_of(&taken.open.given, column.at).is_none());
-        figures.extend(free.map(|column| (column.name.as_str(), column.number(place.row))));
-    } else if let (&[labels], &[votes, ..]) = (&roles.choices[..], &roles.votes[..]) {
-        let rows = place.figures.iter().flat_map(|one| [one.row.saturating_sub(1), one.row + 1]);
-        let rows = rows.filter(|row| *row < table.rows());
-        figures.extend(rows.map(|row| (table.columns[labels].name_of(row), table.columns[votes].number(row))));
+        for column in table
+            .columns
+            .iter()
+            .filter(|column| role_of(&taken.open.given, column.at).is_none() && may_be_name(&column.name))
+        {
+            let option = is_between(column.at, &roles.choices)
+                .then(|| Argument::column("none", column_word(taken.open, column.at)));
+            figures.insert(&column.name, (column.number(place.row), option));
+        }
+    } else if let (&[labels], &[votes, ..]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) {
+        let all: Vec<usize> = place.figures.iter().map(|one| one.row).collect();
+        let beside = all.iter().flat_map(|row| [row.saturating_sub(1), row + 1]);
+        for row in beside.filter(|row| *row < table.rows() && may_be_name(labels.name_of(*row))) {
+            let skip = || RowFilter::skip(&column_word(taken.open, labels.at), labels.text(row)).option();
+            figures.insert(labels.name_of(row), (votes.number(row), is_between(row, &all).then(skip)));
+        }
     }
     let fewest_voters = place.votes() / request.choices.votes_each.unwrap_or(1).max(1);
-    for (label, _) in figures.iter().filter(|(label, figure)| (1..fewest_voters).contains(figure) && may_be_name(label))
-    {
-        ledger.remark(sanitized(&say!(
-            "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
-        )));
+    for (label, (_, unused)) in figures.into_iter().filter(|(_, (figure, _))| (1..fewest_voters).contains(figure)) {
+        match unused {
+            Some(unused) => ledger.ask(
+                &paper.file(),
+                sanitized(&say!("“{label}” stands among the candidates, and speaks of voters. What is it?")),
+                [is_on_the_paper(), Answer::new([unused], say!("no votes of its own"))],
+            ),
+            None => ledger.remark(sanitized(&say!(
+                "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
+            ))),
+        }
     }
 }
 

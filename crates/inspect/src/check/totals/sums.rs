@@ -20,7 +20,8 @@ use crate::state::columns::column_word;
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
 
-/// Asks about a total that is below the votes of its place: it may stand where a candidate's name should.
+/// Asks about a total that is below the votes of its place: it may stand where a candidate's name should. One
+/// above them may include other ballots, and gets a warning.
 pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
     let (table, facts) = (taken.table, &taken.reading.facts);
     let Some(statement) = &taken.open.statement else { return };
@@ -46,8 +47,19 @@ pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
         };
         *all = all.saturating_add(fact.figure);
     }
-    let short = totals.into_iter().filter_map(|(place, (row, total))| Some((row, total, *votes.get(&place)?)));
-    let Some((row, total, votes)) = short.filter(|(_, total, votes)| total < votes).min() else { return };
+    let all = totals.iter().filter_map(|(place, &(row, total))| Some((row, total, *votes.get(place)?)));
+    let agree = all.clone().filter(|(_, total, votes)| total == votes).count();
+    let is_used = taken.accounts.values().flatten().any(|at| column.is_some_and(|column| column.at == *at));
+    let invalid = taken.accounts.get(&Account::Invalid).map(|columns| table.at(columns)).unwrap_or_default();
+    let exceeds = |&(row, total, votes): &(usize, u64, u64)| total > votes && total - votes != invalid.sum_in(row);
+    if let Some((_, total, votes)) =
+        all.clone().filter(exceeds).min().filter(|_| column.is_some() && !is_used && 2 * agree > totals.len())
+    {
+        ledger.remark(say!(
+            "a total says {total}, but the votes of its place make {votes}; in most places the two agree"
+        ));
+    }
+    let Some((row, total, votes)) = all.filter(|(_, total, votes)| total < votes).min() else { return };
     let names = &table.columns[taken.reading.roles.choices[0]];
     let unused = match column {
         Some(column) => Argument::column("none", column_word(taken.open, column.at)),

@@ -146,7 +146,10 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
         statement.meaning(label) != Some(Meaning::Listed)
             && (documented(label).is_some_and(|role| role.is_place() || role == Role::Time)
                 || heads_station(label)
-                || (*row < head && !lines.contains(&label) && figures.text(*row).contains(char::is_alphanumeric))
+                || (*row < head
+                    && !lines.contains(&label)
+                    && figures.text(*row).contains(char::is_alphanumeric)
+                    && !(is_full_name(label) && words::is_nothing(figures.text(*row))))
                 || (Word::Constituency.heads(label) && !(lines.contains(&label) && has_figure(*row)))
                 || (figures.text(*row).is_empty() && is_remark(*row)))
     };
