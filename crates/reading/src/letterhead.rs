@@ -34,7 +34,8 @@ impl Grid {
                 return 0;
             }
             touches && last.columns == first.columns && !last.has_digit() && !has_header
-        } else if first.is_header(below.first()) && below.iter().any(|row| row.cells.len() >= first.cells.len().min(3))
+        } else if first.is_header(below.first())
+            && below.iter().any(|row| row.cells.len() > 2 || (first.cells.len() == 2 && row.has_digit()))
         {
             // The upper row of a header has cells that span several columns.
             touches && !first.columns.starts_with(&last.columns)
@@ -47,15 +48,17 @@ impl Grid {
             return 0;
         };
         let fields = if is_header { above } else { fields };
-        // A label that stands again tells several tables apart, and a value that keeps doing so is voted for.
-        let recurs = |field: &Row| {
-            let again = |cell: usize| {
-                let column = &self.stores[field.columns[cell]];
-                let rows = (0..self.rows()).filter(|row| ![field.at, first.at].contains(row));
-                rows.filter(|row| column.code(*row) == column.code(field.at)).count()
-            };
-            again(0) > usize::from(words::is_signature(field.cells[0])) || (!field.has_digit() && again(1) > 1)
+        let again = |field: &Row, cell: usize| {
+            let column = &self.stores[field.columns[cell]];
+            let rows = (0..self.rows()).filter(|row| ![field.at, first.at].contains(row));
+            rows.filter(|row| column.code(*row) == column.code(field.at)).count()
         };
+        // A value that keeps recurring is voted for, and these rows are ballots.
+        if fields.iter().any(|field| !field.has_digit() && again(field, 1) > 1) {
+            return 0;
+        }
+        // A label that stands again tells several tables apart.
+        let recurs = |field: &Row| again(field, 0) > usize::from(words::is_signature(field.cells[0]));
         fields.iter().take_while(|field| !recurs(field)).last().map_or(0, |field| field.at + 1)
     }
 }

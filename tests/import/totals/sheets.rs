@@ -82,3 +82,20 @@ fn votes_against_all_belong_beside_the_candidates() {
     of(&format!("{lines}Против всех,3\n"), votes).asks(&[], "move this line below the candidates");
     of(lines, &format!("{votes}Против всех,3\n")).ends_in(&[], "runoff", "Ash 52, Elm 30, Oak 18, Против всех 3");
 }
+
+#[test]
+fn one_text_among_many_figures_drops_no_sheet() {
+    let [one, two] = ["205", "см. акт"].map(|cell| {
+        format!("Испорчено,1\nПартия,Число голосов\nAsh,107\nElm,{cell}\nOak,58\nYew,34\nПротив всех,25\n")
+    });
+    Election::of_sheets(&LISTS, &[("Участок 21", &one), ("Участок 22", &two)]).stops(&[], "Участок 22");
+}
+
+#[test]
+fn a_name_without_its_figure_drops_no_sheet() {
+    let [one, two] = ["31", ""].map(|cell| {
+        let lines = "Протокол,,\nИзбирателей в списке,463,\nНедействительных,7,\nПоказатель,Количество,\n";
+        format!("{lines}Ash,92,\nElm,131,\nOak,53,\nYew,{cell},\nFir,20,\n,,\nПредседатель,____,Исаев Т.К.\n")
+    });
+    Election::of_sheets(&LISTS, &[("Участок 21", &one), ("Участок 22", &two)]).stops(&[], "Yew");
+}

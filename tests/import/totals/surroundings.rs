@@ -133,3 +133,9 @@ fn the_header_of_a_page_does_not_end_a_merged_cell() {
     let pages = ["Leeds;Ann Ash;40\n", ";Bo Elm;12\n;Spoilt;2\nYork;Ann Ash;30\n;Bo Elm;31\n;Spoilt;3\n"];
     shows(&CLUB, &pages.map(|page| format!("Branch;Nominee;Votes\n{page}")).concat(), &FIGURES);
 }
+
+#[test]
+fn the_first_ballots_are_no_fields() {
+    let table = "Member;Chair\nAnn;Oak\nBob;Ash\nCy;no vote\nDi;Ash\nEd;Elm\nFay;Ash\nGus;Elm\nHal;Ash\n";
+    shows(&CLUB, table, &["Ash 4", "Elm 2", "Oak 1", "Ballots 8"]);
+}

@@ -36,12 +36,14 @@ pub(super) fn remarks(text: &[u8], delimiter: u8) -> Vec<(usize, String)> {
         .iter()
         .filter(|row| signs(row) || !filled(row).any(is_vote))
         .filter_map(|row| filled(row).next());
-    // Several rows under one word are the ballots of a place that has no number.
-    let is_single = |label: &String| is_signature(label) || below.iter().filter(|row| row.contains(label)).count() == 1;
-    labels
-        .filter(|(at, label)| Some(*at) == numbers && is_single(label))
-        .map(|(at, label)| (at, label.clone()))
-        .collect()
+    let labels: Vec<_> = labels.filter(|(at, _)| Some(*at) == numbers).collect();
+    // A label that stands twice is a header, or that of ballots without numbers. Several members may sign, though.
+    let all: Vec<_> = super::heads::rows(text, delimiter).take_while(|_| !labels.is_empty()).collect();
+    let is_single = |at: usize, label| all.iter().filter(|(_, row)| row.get(at) == Some(label)).count() == 1;
+    let own = labels
+        .into_iter()
+        .filter(|(at, label)| is_single(*at, *label) || (is_signature(label) && all[0].1.get(*at) != Some(label)));
+    own.map(|(at, label)| (at, label.clone())).collect()
 }
 
 fn filled(row: &[String]) -> impl Iterator<Item = (usize, &String)> {

@@ -90,8 +90,9 @@ impl Head {
         };
         let (end, first) = &rows[at];
         let is_numbered = rows[at + 1..].iter().take(MAX_HEADER_ROWS).any(|(_, row)| footer::is_numbered(row));
-        let heads_page =
-            |row: &Vec<String>| is_numbered && row == first && filled(row) > 1 && !footer::is_numbered(row);
+        let heads_page = |row: &Vec<String>| {
+            row == first && footer::is_numbered(&rows[at + 1].1) && filled(row) > 1 && !footer::is_numbered(row)
+        };
         // The first row is a header if the rows below do not repeat its cells.
         let comes_again = |(column, cell): (usize, &String)| {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell) && !heads_page(row))

@@ -95,7 +95,7 @@ fn is_damaged_twin(open: &OpenTable, taken: &TableReading) -> bool {
     let has_label = |name: &str| labels.name == name || labels.texts.iter().any(|text| **text == *name);
     taken.contests().flat_map(|contest| &contest.options).filter(|(_, name, _)| has_label(name)).count() > 1
         && (open.headers == taken.open.headers || taken.table.head.is_empty() || taken.open.is_rearranged)
-        && votes.kind != Kind::Figure
+        && (votes.kind != Kind::Figure || (0..open.table.rows()).any(|row| reading::is_damaged(votes, row)))
         && votes.texts.iter().any(|text| whole_number(text).is_some())
 }
 

@@ -54,7 +54,10 @@ pub(crate) fn are_alike(one: &OpenTable, other: &OpenTable) -> bool {
         own.kind == Kind::Text && 2 * theirs.texts.iter().filter(|text| labels.contains(text)).count() > labels.len()
     };
     let columns = &one.table.columns;
-    one.headers == other.headers
+    // A name that has lost its figure looks like a title, and gives its sheet a column for those.
+    let [own, theirs] = [one, other]
+        .map(|open| open.headers.iter().take(open.table.title_column().map_or(usize::MAX, |titles| titles.at)));
+    own.eq(theirs)
         && (columns.iter().filter(is_name).count() > 1 || columns.iter().zip(&other.table.columns).any(share_labels))
 }
 
