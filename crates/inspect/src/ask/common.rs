@@ -5,10 +5,10 @@ use saylau_tally::message::{Message, say};
 use super::{Answer, Argument};
 
 /// The answer that a file is the runoff of the others.
-pub(crate) fn is_the_runoff(file: Option<&str>) -> Answer {
+pub(crate) fn is_the_runoff(file: &str) -> Answer {
     Answer::new(
         [
-            Argument { likely: file.map(str::to_owned), ..Argument::new("second-round", "FILE").with_placeholder() },
+            Argument { likely: Some(file.to_owned()), ..Argument::new("second-round", "FILE").with_placeholder() },
             Argument::new("second-date", "DAY").with_placeholder(),
         ],
         say!("yes: name it here, and not among the other files"),

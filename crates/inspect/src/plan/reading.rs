@@ -221,7 +221,7 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
     answers.extend(alternatives::beside(open, &offered, choices));
     answers.extend(skip_duplicates_advice(open));
     if check == "places-in-several-files" && open.files.len() == 2 && choices.may_have_runoff() {
-        answers.push(is_the_runoff(None));
+        answers.push(is_the_runoff(&open.files[1].name));
     }
     // List the columns only if a single reading is to be confirmed, or none is offered.
     let is_choice = offered.len() > 1;

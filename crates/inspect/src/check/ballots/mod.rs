@@ -141,7 +141,7 @@ impl LooseEnds<'_> {
             |at: &usize| names.values.len() == 2 && roles.is_runoff(table, table.file(), &[*at == 0, *at == 1]);
         let is_one = self.election.contests.len() == 1 && self.election.contests[0].papers.len() == 1;
         if let Some(name) = names.values.iter().find(|name| has_first && is_second(name)) {
-            let ways = [is_the_runoff(Some(name)), Answer::advice(say!("If not, rename it."))];
+            let ways = [is_the_runoff(name), Answer::advice(say!("If not, rename it."))];
             ledger.ask(&files.display_name, say!("Is “{}” the second round?", visible(name)), ways);
         } else if let Some(at) = (0..2).filter(|_| is_one).find(has_two) {
             ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));

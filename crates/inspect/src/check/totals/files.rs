@@ -224,7 +224,7 @@ pub(super) fn ask_about_runoff(paper: &Paper, choices: &DraftChoices, ledger: &m
             &path.display().to_string(),
             say!("It has only two of the candidates of the other file. Is it the second round?"),
             [
-                is_the_runoff(Some(&path.display().to_string())),
+                is_the_runoff(&path.display().to_string()),
                 Answer::advice(say!("If not, give it a row for each candidate, with 0 for those without votes.")),
             ],
         );

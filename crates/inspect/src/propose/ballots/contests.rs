@@ -466,7 +466,7 @@ fn check_votes_and_rounds(
     match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
         Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(
             say!("“{}” has the same stations again, with two names in each. Is it the second round?", visible(&file)),
-            [is_the_runoff(Some(&file)), Answer::advice(say!("Otherwise put the ballots of both files into one."))],
+            [is_the_runoff(&file), Answer::advice(say!("Otherwise put the ballots of both files into one."))],
         )),
         _ => Ok(()),
     }
