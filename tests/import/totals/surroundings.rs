@@ -139,3 +139,8 @@ fn the_first_ballots_are_no_fields() {
     let table = "Member;Chair\nAnn;Oak\nBob;Ash\nCy;no vote\nDi;Ash\nEd;Elm\nFay;Ash\nGus;Elm\nHal;Ash\n";
     shows(&CLUB, table, &["Ash 4", "Elm 2", "Oak 1", "Ballots 8"]);
 }
+
+#[test]
+fn the_ballot_of_the_chair_is_no_signature() {
+    shows(&PRESIDENT, &(ballots("Voter;Choice", "#", &VOTES) + "Chair;Bo Elm\n"), &["Bo Elm 5", "Ballots 13"]);
+}

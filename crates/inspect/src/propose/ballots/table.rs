@@ -366,8 +366,12 @@ impl FileSet {
                     && (is_for_number || cells[0] == *first)
                     && words::is_all(first, "seal"))
         };
+        // Where rows name their voters, the chair may be one of them.
+        let may_vote = !self.voters.columns.is_empty() && is_signature(first);
+        let is_footer =
+            self.footer.iter().any(|(at, label)| cells.get(*at).is_some_and(|cell| one_line(cell) == *label));
         is_header
-            || self.footer.iter().any(|(at, label)| cells.get(*at).is_some_and(|cell| one_line(cell) == *label))
+            || (is_footer && !may_vote)
             || (!is_numbered
                 && ((rest.is_empty() && self.titles.contains(first))
                     || (rows <= self.inputs.len() as u64 && words::is_marked(first).is_none() && is_note())))
