@@ -13,6 +13,7 @@ mod sheets;
 mod stated;
 mod strict;
 mod surroundings;
+mod tellers;
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -155,6 +155,22 @@ pub fn is_date_line<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
         && !day.starts_with(char::is_alphabetic)
         && label.split(' ').any(is_day)
 }
+
+/// Whether a row has nothing but a day or an hour, with or without a label.
+#[doc(hidden)]
+pub fn says_when<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
+    match cells.filter(|cell| !cell.is_empty()).take(3).collect::<Vec<_>>()[..] {
+        [day] => day.matches(['.', ' ']).count() > 1 && day.replace(' ', "").parse::<u64>().is_err(),
+        [label, value] => is_hour(value) || is_date_line([label, value].into_iter()),
+        _ => false,
+    }
+}
+
+fn is_hour(cell: &str) -> bool {
+    cell.split_once(':')
+        .is_some_and(|(hour, minute)| minute.len() == 2 && [hour, minute].iter().all(|part| part.parse::<u8>().is_ok()))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

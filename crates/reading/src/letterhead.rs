@@ -41,7 +41,9 @@ impl Grid {
             touches && !first.columns.starts_with(&last.columns)
         } else if touches
             && first.is_numbered()
-            && (last.known_words() > 0 || above.last().is_some_and(|field| field.line + 1 < last.line))
+            && (last.known_words() > 0
+                || (first.cells[0].contains(':') && !last.has_digit())
+                || above.last().is_some_and(|field| field.line + 1 < last.line))
         {
             true
         } else {
@@ -70,7 +72,7 @@ pub fn heads_figures(cell: &str) -> bool {
         || Word::Number.is(cell)
 }
 
-fn is_account(label: &str) -> bool {
+pub(crate) fn is_account(label: &str) -> bool {
     words::header_account(label).is_some_and(|account| account < words::Account::Part)
         || matches!(headers::read(label), Some(Says::Account(_) | Says::Part(_)))
 }

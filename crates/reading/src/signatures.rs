@@ -1,6 +1,6 @@
 //! Finds the block below a table that says who signed it, and when.
 
-use saylau_columns::cell::is_date_line;
+use saylau_columns::cell::{is_date_line, says_when};
 
 use crate::grid::Grid;
 use crate::words;
@@ -9,14 +9,9 @@ impl Grid {
     /// The first row of that block: a signature or a date below the last figure in these `columns`.
     pub(crate) fn signatures(&self, columns: &[usize]) -> Option<usize> {
         let cells = |row: usize| self.stores.iter().map(move |store| store.text(row)).filter(|cell| !cell.is_empty());
-        let says_when = |row: usize| match cells(row).take(3).collect::<Vec<_>>()[..] {
-            [day] => day.matches(['.', ' ']).count() > 1 && day.replace(' ', "").parse::<u64>().is_err(),
-            [_, value] => is_hour(value) || is_date_line(cells(row)),
-            _ => false,
-        };
         let has_figures = |row: &usize| {
             columns.iter().any(|at| self.stores[*at].text(*row).starts_with(|first: char| first.is_ascii_digit()))
-                && !says_when(*row)
+                && !says_when(cells(*row))
         };
         let last = (0..self.rows()).rfind(has_figures)?;
         // A secretary may also be an elected office; then the word occurs in the data above too.
@@ -32,9 +27,4 @@ impl Grid {
             |row: usize| cells(row).count() > 1 && !cells(row).any(|cell| cell.contains(char::is_numeric));
         Some((last + 1..=first).rfind(is_apart).filter(|top| (*top..first).all(names_somebody)).unwrap_or(first))
     }
-}
-
-fn is_hour(cell: &str) -> bool {
-    cell.split_once(':')
-        .is_some_and(|(hour, minute)| minute.len() == 2 && [hour, minute].iter().all(|part| part.parse::<u8>().is_ok()))
 }

@@ -23,7 +23,7 @@ const TOTALS: [&str; 5] = [
 const FIGURES: [&str; 4] = ["Ann Ash 70", "Bo Elm 43", "Spoilt 5", "Ballots 118"];
 
 /// A text as a spreadsheet saves it, with rows of one width.
-fn padded(text: &str) -> String {
+pub(super) fn padded(text: &str) -> String {
     let most = text.lines().map(|line| line.matches(';').count()).max().unwrap();
     text.lines().map(|line| [line, &";".repeat(most - line.matches(';').count()), "\n"].concat()).collect()
 }
@@ -66,7 +66,7 @@ fn fields_and_remarks_around_ballots_are_no_ballots() {
         {
             shows(&CLUB, &padded(&text), &["Ann Ash 8", "Bo Elm 4", "Spoilt 0 Ballots 12"]);
         }
-        Election::of(&CLUB, &padded(&format!("{table}{REMARKS}"))).finds(&[], "экземплярах” are no ballots");
+        Election::of(&CLUB, &padded(&format!("{table}{REMARKS}"))).finds(&[], "экземплярах");
     }
 }
 
@@ -141,6 +141,26 @@ fn the_first_ballots_are_no_fields() {
 }
 
 #[test]
-fn the_ballot_of_the_chair_is_no_signature() {
-    shows(&PRESIDENT, &(ballots("Voter;Choice", "#", &VOTES) + "Chair;Bo Elm\n"), &["Bo Elm 5", "Ballots 13"]);
+fn a_line_may_end_at_its_figure() {
+    shows(
+        &CLUB,
+        "Nominee;Votes received;Share;Result\nAnn Ash;70;61.9%;Elected\nBo Elm;43;38.1%;\nSpoilt papers;5\n",
+        &FIGURES,
+    );
+}
+
+#[test]
+fn a_protocol_may_be_set_in_capitals() {
+    let table = "Число избирателей, включенных в списки;170\nБюллетеней в урне;118\nНедействительных;5\nAnn Ash;70\nBo Elm;43\n";
+    shows(&PRESIDENT, &table.to_uppercase(), &["ANN ASH 70", "Spoilt 5", "Ballots 118", "Voters 170"]);
+}
+
+#[test]
+fn names_written_in_that_would_deny_a_majority_are_a_question() {
+    let election = Election::of(&PRESIDENT, "station;Ann Ash;Bo Elm;Write in\n1;20;13;4\n2;10;15;3\n");
+    election.stops(&[], "--invalid 'Write in'");
+    for answer in ["--invalid=Write in", "--same=Write in=Write in"] {
+        let run = election.certify(&[answer]).run;
+        assert!(run.stdout.contains("33 votes needed"), "{}", run.said());
+    }
 }

@@ -13,8 +13,8 @@ use saylau_tally::message::{Message, say};
 
 use crate::Role;
 use crate::ask::Argument;
-use crate::check::totals::gaps::excessive_total;
 use crate::check::totals::percentages::missing_votes;
+use crate::check::totals::sums::excessive_total;
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::columns::{column_word, role_of};

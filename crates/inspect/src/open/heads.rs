@@ -17,24 +17,21 @@ use saylau_sheets::opening::{self, Wanted, explain, is_workbook};
 use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
 use saylau_statement::compile::CsvDialect;
+use saylau_statement::{Role, documented};
 
-use super::footer;
 use super::is_markup;
-use crate::words::Spoilt;
-use crate::words::suggested_role;
-use crate::words::whole_number;
+use super::strays::looks::is_numbered;
+use super::strays::{self, Row, Stray};
+use crate::words::{Spoilt, is_all, suggested_role, whole_number};
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
-const SNIFF_BYTES: usize = 64 << 10;
+pub(super) const SNIFF_BYTES: usize = 64 << 10;
 
 /// The number of bytes sampled: enough to find the columns that are unique per row, even in an unsorted national file.
 const SAMPLE_BYTES: usize = 1 << 20;
 
 /// The number of rows searched for the header.
 const HEADER_SEARCH_ROWS: usize = 40;
-
-/// The most rows in the header of a form.
-const MAX_HEADER_ROWS: usize = 3;
 
 /// Sampled cells are cut to this many characters; a longer one is a comment.
 const LONGEST_CELL: usize = 4000;
@@ -53,8 +50,8 @@ pub(crate) struct Head {
     pub titles: Vec<String>,
     /// The number of rows up to the last field above the header, such as `Venue,Town hall`.
     pub letterhead: usize,
-    /// The column and first cell of each remark below the rows. Samples lack these rows.
-    pub footer: Vec<(usize, String)>,
+    /// The rows that are no ballots, or may be none. Samples lack those that are left out.
+    pub strays: Vec<Stray>,
     /// The start of the text, cut at the end of a line.
     pub text: Bytes,
     /// Whether `text` is the whole file.
@@ -83,16 +80,16 @@ impl Head {
         let top = rows.last().filter(|_| rows.iter().map(|(_, row)| filled(row)).find(|cells| *cells > 1) == Some(2));
         let letterhead =
             top.and_then(|(end, _)| Grid::read(&first[..*end], Some(delimiter)).ok()).map_or(0, |top| top.letterhead());
+        let letterhead =
+            strays::above::header(&rows.iter().map(|(_, row)| row).collect::<Vec<_>>()).unwrap_or(letterhead);
         let Some(at) = (letterhead..rows.len())
-            .find(|at| 2 * filled(&rows[*at].1) > most && !is_date_line(rows[*at].1.iter().map(String::as_str)))
+            .find(|at| is_in_table(&rows[*at].1, most) && !is_date_line(rows[*at].1.iter().map(String::as_str)))
         else {
             return Ok(None);
         };
         let (end, first) = &rows[at];
-        let is_numbered = rows[at + 1..].iter().take(MAX_HEADER_ROWS).any(|(_, row)| footer::is_numbered(row));
-        let heads_page = |row: &Vec<String>| {
-            row == first && footer::is_numbered(&rows[at + 1].1) && filled(row) > 1 && !footer::is_numbered(row)
-        };
+        let heads_page =
+            |row: &Vec<String>| row == first && is_numbered(&rows[at + 1].1) && filled(row) > 1 && !is_numbered(row);
         // The first row is a header if the rows below do not repeat its cells.
         let comes_again = |(column, cell): (usize, &String)| {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell) && !heads_page(row))
@@ -126,7 +123,7 @@ impl Head {
         let encoding = text.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
         Ok(Some(Self {
             letterhead,
-            footer: if whole && is_numbered { footer::remarks(content, delimiter) } else { Vec::new() },
+            strays: Vec::new(),
             path: path.to_owned(),
             opening: Wanted { delimiter, ..wanted.clone() },
             dialect: CsvDialect {
@@ -166,7 +163,7 @@ impl Head {
         let is_data = |row: &Vec<String>| {
             row.len() == self.headers.len()
                 && *row != self.headers
-                && !self.is_footer(row)
+                && !self.is_stray(row)
                 && row.iter().any(|cell| !cell.is_empty())
         };
         Ok((rows.filter(is_data).collect(), whole))
@@ -179,11 +176,12 @@ impl Head {
         let cut =
             |cell: String| cell.char_indices().nth(LONGEST_CELL).map(|(end, _)| cell[..end].to_owned()).unwrap_or(cell);
         let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.dialect.delimiter).take(most);
-        Ok(rows.filter(|(_, row)| !self.is_footer(row)).map(|(_, row)| row.into_iter().map(cut).collect()).collect())
+        let is_kept = |((_, row), at): &((usize, Row), u64)| *at < self.above() || !self.is_stray(row);
+        Ok(rows.zip(0..).filter(is_kept).map(|((_, row), _)| row.into_iter().map(cut).collect()).collect())
     }
 
-    fn is_footer(&self, row: &[String]) -> bool {
-        self.footer.iter().any(|(at, label)| row.get(*at) == Some(label))
+    fn is_stray(&self, row: &[String]) -> bool {
+        self.strays.iter().any(|stray| stray.is_left_out() && row.get(stray.column) == Some(&stray.label))
     }
 
     /// Whether the text after the header was dropped, so that sampling has to read the file again.
@@ -204,6 +202,16 @@ impl Head {
         let opened = opening::of_stream(&self.text.path, Box::new(Cursor::new(text)), &Wanted::default())?;
         let file = ExportInput { name: self.text.path.clone(), path: self.path.clone(), opened: Some(opened) };
         Ok(survey(None, vec![file], &Wanted::default(), 0, &|_, _| Vec::new())?.map(|survey| survey.described))
+    }
+}
+
+/// Whether a row fills most of a table of this `width`, or heads numbered ballots, beside which anything may stand.
+pub(crate) fn is_in_table(row: &[String], width: usize) -> bool {
+    let numbers = |cell: &str| cell == "№" || matches!(suggested_role(cell), Some(Role::Ballot | Role::RowNumber));
+    match &row.iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>()[..] {
+        cells if 2 * cells.len() > width => true,
+        [number, choice] => numbers(number) && (documented(choice) == Some(Role::Choice) || is_all(choice, "chosen")),
+        _ => false,
     }
 }
 

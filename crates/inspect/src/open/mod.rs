@@ -4,7 +4,6 @@ pub(crate) mod export;
 pub(crate) mod files;
 pub(crate) mod first_rows;
 pub(crate) mod folder;
-mod footer;
 pub(crate) mod heads;
 pub(crate) mod lists;
 pub(crate) mod register;
@@ -12,6 +11,7 @@ pub(crate) mod results;
 pub(crate) mod roles;
 pub(crate) mod roll;
 pub(crate) mod stations;
+pub(crate) mod strays;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};

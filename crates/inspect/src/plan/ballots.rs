@@ -1,5 +1,6 @@
 //! Takes ballots through the stages.
 
+use saylau_cvr::System;
 use saylau_ingest::grouped::{DraftHints, Grouped};
 use saylau_statement::Assumed;
 use saylau_statement::compile::{BallotSource, Caveats};
@@ -14,6 +15,7 @@ use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::names::ContestBallots;
 use crate::check::ballots::{self, LooseEnds, constituencies, counted, roll};
+use crate::check::strays;
 use crate::check::totals::refuse_unusable;
 use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
 use crate::compile::ballots::{Ballots, from_ballots};
@@ -124,7 +126,11 @@ fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) 
         let roles = if ballots == 0 {
             Roles::default()
         } else {
-            Roles::infer(&mut table, &BallotContext { file: files.display_name.clone(), insists, ..asking.clone() })?
+            Roles::infer(
+                &mut table,
+                files.serial.number,
+                &BallotContext { file: files.display_name.clone(), insists, ..asking.clone() },
+            )?
         };
         all.push(BallotSet { files, table, roles, survey: None });
     }
@@ -175,7 +181,7 @@ fn plan_grouped(
     LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
     ledger.ensure_settled()?;
     assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
-    assumed.extend(all.iter().filter_map(|read| read.files.footer_note()).map(Assumed::from));
+    assumed.extend(all.iter().filter_map(|read| read.files.remarks_note()).map(Assumed::from));
     assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
     let mut files: Vec<_> = grouped
         .iter()
@@ -261,6 +267,12 @@ fn checked_contests(
     constituencies::check(&election, all, asking)?;
     for read in all.iter().filter(|read| !read.is_export()) {
         read.check_rows(grouped.filter(|_| read.survey.is_none()), request, ledger)?;
+    }
+    let is_list = |read: &&BallotSet| {
+        read.is_export() && read.survey.as_ref().is_some_and(|survey| survey.export.system == System::List)
+    };
+    for read in all.iter().filter(|_| request.choices.decides()).filter(is_list) {
+        strays::check_list(&read.files, request, ledger);
     }
     Ok(election)
 }

@@ -121,7 +121,8 @@ fn group_by_header(
     others: &mut Vec<InputPath>,
 ) -> Result<Vec<Vec<Head>>, Error> {
     let (wanted, mut alike) = (open::wanted("", &request.look)?, Vec::<Vec<Head>>::new());
-    let heads: Vec<_> = paths.par_iter().enumerate().map(|(at, path)| heads_of(path, &wanted, at == 0)).collect();
+    let heads: Vec<_> =
+        paths.par_iter().enumerate().map(|(at, path)| heads_of(path, &wanted, at == 0, paths.len())).collect();
     for (path, heads) in paths.iter().zip(heads) {
         let heads = if must_open { heads? } else { heads.unwrap_or_default() };
         others.extend(heads.is_empty().then(|| path.clone()));
@@ -135,8 +136,8 @@ fn group_by_header(
     Ok(alike)
 }
 
-/// Reads the start of a file, or of every sheet of a workbook if no sheet is named.
-fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool) -> Result<Vec<Head>, Error> {
+/// Reads the start of one of so many `files`, or of every sheet of a workbook if no sheet is named.
+fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool, files: usize) -> Result<Vec<Head>, Error> {
     let head = Head::open(path, wanted);
     let is_book = match &head {
         Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
@@ -146,6 +147,9 @@ fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool) -> Result<Vec<H
     let of_sheet = |sheet: String| Head::open(path, &Wanted { sheet: Some(sheet), ..wanted.clone() }).ok().flatten();
     let mut heads =
         if sheets.is_empty() { Vec::from_iter(head?) } else { sheets.into_iter().filter_map(of_sheet).collect() };
+    for head in &mut heads {
+        head.find_strays(files);
+    }
     heads.iter_mut().skip(usize::from(is_sampled)).for_each(Head::shorten);
     Ok(heads)
 }

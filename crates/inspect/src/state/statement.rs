@@ -15,11 +15,10 @@ use crate::words::choices;
 /// of ballots with `no_votes`.
 pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<String>) -> Vec<(usize, Is)> {
     let of = |column: &Column| {
-        // With a capital, such a word may be a surname.
         let is_spoilt = column.account.map_or(no_votes.contains(&column.name), |account| {
             account == words::Account::Invalid
                 && statement.vote() != Vote::Open
-                && !column.name.contains(char::is_uppercase)
+                && !choices::may_be_surname(&column.name)
         });
         if is_spoilt
             && column.kind == Kind::Figure

@@ -153,6 +153,16 @@ pub(crate) fn account_named_by(text: &str, known: Option<words::Account>) -> Opt
     }
 }
 
+/// Whether a label is written as a phrase, without the further capitals or quotation marks of a name. One that is all in
+/// capitals shows nothing so, and has to have the words of a protocol.
+fn is_phrase(label: &str) -> bool {
+    let is_worded = || is_mostly_known(label) || ["how-many", "turnout"].iter().any(|meaning| has(label, meaning));
+    label.split_once(' ').is_some_and(|(_, rest)| {
+        !rest.contains(['»', '"', '”'])
+            && (!rest.contains(char::is_uppercase) || (!label.contains(char::is_lowercase) && is_worded()))
+    })
+}
+
 /// Whether a label counts voters or ballots: it is a known word for them, or a sentence about them. A name has capitals
 /// after its first word, or calls itself a party.
 pub(crate) fn is_protocol_line(label: &str) -> bool {
@@ -167,14 +177,13 @@ pub(crate) fn is_protocol_line(label: &str) -> bool {
     let is_account = |text: &str| matches!(headers::read(text), Some(Says::Account(_) | Says::Part(_)));
     let label = label.trim_start_matches(|sign: char| !sign.is_alphabetic());
     let is_sentence = || {
-        label.split_once(' ').is_some_and(|(first, rest)| {
+        label.split_once(' ').is_some_and(|(first, _)| {
             let begins_so = counts(words::account(first))
                 || is_mostly_known(label)
                 || words::hints_at_account(label)
                 || has(label, "how-many")
                 || Word::Remark.begins(label);
-            !rest.contains(char::is_uppercase)
-                && !rest.contains(['»', '"', '”'])
+            is_phrase(label)
                 && (counts(words::header_account(label))
                     || (begins_so && is_account(label) && !words::names_choice(label) && !is_all(first, "association")))
         })
@@ -200,9 +209,7 @@ pub(crate) fn bare_name(header: &str) -> &str {
 /// Whether a label only sounds like a line of a protocol. In a poll, `Postal voting` may be what is voted for.
 pub(crate) fn sounds_like_line(label: &str) -> bool {
     label.len() <= LONGEST_LINE
-        && label
-            .split_once(' ')
-            .is_some_and(|(_, rest)| !rest.contains(char::is_uppercase) && !rest.contains(['»', '"', '”']))
+        && is_phrase(label)
         && role(label).is_none()
         && words::account(label).is_none()
         && ((is_account_name(label) && !abbreviates(label, "spoilt")) || has(label, "turnout"))
@@ -222,4 +229,9 @@ pub(crate) fn may_count_votes(label: &str) -> bool {
 /// Whether a name is that of a numbered polling station.
 pub(crate) fn names_station(name: &str) -> bool {
     has_digit(name) && has(name, "station")
+}
+
+/// Whether a word for spoilt ballots may be a candidate's name, as `Blank` and `Over` may.
+pub(crate) fn may_be_surname(header: &str) -> bool {
+    header.contains(char::is_uppercase) && has_capitals(header) && !has(header, "of-ballots") && !has(header, "spoilt")
 }

@@ -14,6 +14,7 @@ use rustc_hash::FxHashMap;
 use saylau_columns::cell::{self, Written};
 use saylau_columns::headers::{self, Says};
 use saylau_columns::words::{self, Word, norm};
+use saylau_cvr::ballot::is_write_in;
 use saylau_sheets::alike::fold;
 use saylau_tally::count::Account;
 
@@ -245,6 +246,10 @@ impl Spoilt {
             (Some(Account::Blank), _) => Some(Self::Blank),
             // A number or a symbol may stand for a candidate.
             (_, Some(_)) if cell.contains(char::is_alphabetic) => Some(Self::Blank),
+            // The grounds for rejecting a ballot, which totals list too. A single such word may be a name.
+            (None, None) if cell.contains(' ') && capitals() < 2 && !is_write_in(cell) => {
+                (words::account(cell) == Some(words::Account::Invalid)).then_some(Self::Invalid)
+            }
             _ => None,
         }
     }

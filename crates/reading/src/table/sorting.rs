@@ -11,7 +11,7 @@ use saylau_tally::titles::titled;
 use super::uneven::stepped_widths;
 use crate::ROWS;
 use crate::grid::{Aside, Class, ColumnBuilder, Grid};
-use crate::letterhead::heads_figures;
+use crate::letterhead::{heads_figures, is_account};
 use crate::tolerance::{ALL_BUT_NEGLIGIBLE, FEW, FIFTH, HALF, Ratio, percent, ratio};
 use crate::words::{self, Word};
 
@@ -96,10 +96,21 @@ impl<'g> RowClassifier<'g> {
             .unwrap_or(width);
         let (fewest, width) = stepped_widths(&widths).unwrap_or(((MIN_WIDTH_PERCENT * width).div_ceil(100), width));
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
+        // A line such as `Spoilt,2` has no share or result, and a row that is typed by hand ends at its votes.
+        let head = (letterhead..grid.rows()).find(|row| usize::from(grid.widths[*row]) == width);
+        let is_line = |row: usize, cells: usize| {
+            cells > 1
+                && head.is_some_and(|head| head < row && heads_figures(grid.stores[cells - 1].text(head)))
+                && looks_like_number(grid.stores[cells - 1].text(row))
+                && [is_account, words::begins_total].iter().any(|fits| fits(grid.stores[cells - 2].text(row)))
+        };
         let fits = |row: &usize| {
             let cells = usize::from(grid.widths[*row]);
             let beyond = || grid.stores[width..].iter().any(|store| store.code(*row) > 0);
-            *row >= letterhead && sorting.filled[*row] > 0 && !(cells > width && beyond()) && cells >= fewest
+            *row >= letterhead
+                && sorting.filled[*row] > 0
+                && !(cells > width && beyond())
+                && (cells >= fewest || is_line(*row, cells))
         };
         let mut body: Vec<usize> = (0..grid.rows()).into_par_iter().with_min_len(ROWS).collect();
         let odd = extract_rows(&mut body, |row| !fits(row));

@@ -11,7 +11,7 @@ use saylau_tally::message::{Message, say};
 
 use super::law::{Law, sum};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{AGAINST_ALL, is_account_name, role};
 use crate::words::near::meant_by;
@@ -131,7 +131,6 @@ impl<'n> Names<'n> {
         if grave.is_empty() {
             self.check_spellings_of_places(&near, ledger);
             self.check_slips(&near, ledger);
-            self.warn_of_lines(&usual, ledger);
         }
     }
 
@@ -258,10 +257,4 @@ fn list_pairs(pairs: &[(&str, &str)]) -> Message {
 /// The warning that a doubtful `name` is counted as it stands, and `why` it is doubtful.
 fn counted_apart(name: &str, why: &Message) -> Message {
     say!("“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is")
-}
-
-/// The warning that the figures of a `name` may be no votes, with the `option` that says so.
-pub(crate) fn may_be_line(name: &str, option: Argument) -> Remark {
-    let text = say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option);
-    Remark::new(&text, [option])
 }

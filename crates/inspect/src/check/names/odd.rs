@@ -4,8 +4,7 @@ use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::{Word, account, has_total, hints_at_account};
 use saylau_tally::message::{Message, say};
 
-use super::{Doubt, Names, Origin, may_be_line};
-use crate::ask::ledger::Ledger;
+use super::{Doubt, Names, Origin};
 use crate::check::law::sum;
 use crate::request::choices::DraftKind;
 use crate::words::choices::{has_capitals, is_account_name, is_full_name, is_mostly_known, role};
@@ -76,7 +75,9 @@ impl Names<'_> {
         let is_ranked = is_lenient && self.firsts.is_some();
         let (why, is_slight) = match role(name) {
             _ if in_totals && self.total(name) == 0 => return None,
-            Some("write-in") if is_barred => (say!("the law has no names written in"), false),
+            Some("write-in") if is_barred || (is_by_law && self.depends_on_figures_of(name)) => {
+                (say!("the law has no names written in"), false)
+            }
             Some("yes" | "no") if is_barred || (elects() && wins()) => {
                 (say!("it is an answer, and no name"), is_lenient)
             }
@@ -85,7 +86,9 @@ impl Names<'_> {
             }
             Some(_) => return None,
             None if is_spreadsheet_error(name) => (say!("it is a spreadsheet's error"), is_ranked),
-            None if is_asked && words::is(name, "doubtful") => (say!("it sounds like a spoilt ballot"), is_ranked),
+            None if is_asked && (words::is(name, "doubtful") || (!in_totals && Word::Pending.is(name))) => {
+                (say!("it sounds like a spoilt ballot"), is_ranked)
+            }
             None if !in_totals && (abbreviates(name, "spoilt") || (is_by_law && words::has(name, "doubtful"))) => {
                 (say!("it sounds like a spoilt ballot"), is_lenient)
             }
@@ -125,15 +128,11 @@ impl Names<'_> {
             || (!self.law.are_lists && !has_capitals(label) && self.people.iter().copied().any(has_capitals))
     }
 
-    /// Warns of phrases among the people of a protocol, also where the outcome does not depend on them.
-    pub(super) fn warn_of_lines(&self, usual: &Usual, ledger: &mut Ledger) {
-        let is_line =
-            |name: &&&str| self.is_protocol && self.is_phrase_among_people(name, usual) && !self.is_confirmed(name);
-        for name in self.people.iter().filter(is_line).filter(|name| self.total(name) > 0 && !is_account_name(name)) {
-            for option in self.rows.leave_out(name).into_iter().flat_map(|answer| answer.arguments) {
-                ledger.remark(may_be_line(name, option));
-            }
-        }
+    /// The phrases among the people of a protocol, which may be its lines.
+    pub(crate) fn phrases(&self) -> Vec<&str> {
+        let usual = self.usual();
+        let is_phrase = |name: &&str| self.is_phrase_among_people(name, &usual) && !is_account_name(name);
+        self.people.iter().copied().filter(is_phrase).filter(|name| self.total(name) > 0).collect()
     }
 
     /// Whether a label is a phrase, where most of its rivals have the full names of people.

@@ -4,11 +4,10 @@ use std::collections::BTreeSet;
 
 use saylau_reading::column::Figure;
 use saylau_reading::grid::Class;
-use saylau_reading::words::{self, Account};
-use saylau_tally::message::{Message, say};
+use saylau_reading::words;
+use saylau_tally::message::say;
 
 use crate::ask::ledger::Ledger;
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::has_digit;
@@ -64,15 +63,4 @@ pub(super) fn check_empty(taken: &TableReading, ledger: &mut Ledger) {
             "“{name}” has no figure in {place}, which counts as no votes; if that is right, write 0"
         )));
     }
-}
-
-/// The warning about a total that neither the votes nor the ballots reach. Beside invalid ballots it may be either, so
-/// the engine is not given it.
-pub(crate) fn excessive_total(taken: &TableReading) -> Option<Message> {
-    taken.contests().find_map(|contest| {
-        let of = |wanted| contest.accounts.iter().filter(move |(line, _)| *line == wanted).map(|(_, figure)| *figure);
-        let (votes, invalid) = (sum(contest.options.iter().map(|(.., votes)| *votes)), sum(of(Account::Invalid)));
-        let total = of(Account::Total).min().filter(|total| invalid > 0 && *total > sum([votes, invalid]))?;
-        Some(say!("a total says {total}, but the votes make {votes} and the invalid ballots {invalid}"))
-    })
 }

@@ -2,7 +2,7 @@
 
 mod columns;
 mod files;
-pub(crate) mod gaps;
+mod gaps;
 pub(crate) mod joined;
 pub(crate) mod long;
 mod names;
@@ -12,7 +12,7 @@ pub(crate) mod percentages;
 pub(crate) mod places;
 pub(crate) mod rows;
 mod slips;
-mod sums;
+pub(crate) mod sums;
 
 use saylau_tally::message::say;
 
@@ -65,9 +65,10 @@ pub(crate) fn check(
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, ledger);
+            super::strays::check_table(taken, ledger);
             rows::check_text_rows(taken, ledger);
             gaps::check_empty(taken, ledger);
-            if let Some(warning) = gaps::excessive_total(taken) {
+            if let Some(warning) = sums::excessive_total(taken) {
                 ledger.remark(warning);
             }
             sums::check_places(taken, ledger);
@@ -83,7 +84,7 @@ pub(crate) fn check(
     for paper in papers {
         places::check(paper, request, ledger);
         outsiders::check_leader(paper, request, ledger);
-        outsiders::check_ends(paper, request, ledger);
+        outsiders::check_lines(paper, request, ledger);
         outsiders::check_left_out(paper, request, ledger);
         outsiders::check_stations(paper, request, ledger);
         sums::check_column_numbers(paper, ledger);

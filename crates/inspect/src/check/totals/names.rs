@@ -55,9 +55,13 @@ impl Paper<'_> {
         let (mut names, first) =
             (Names::new(self.file(), vec![figures], Origin::Totals, self, self.law), self.places[0].taken);
         names.is_about_one = first.is_wide() && sole_candidate(first.table).is_some();
-        names.is_protocol = first.open.statement.as_ref().is_some_and(Statement::is_protocol);
+        names.is_protocol = self.is_protocol();
         names.are_cells = self.has_plain_names();
         names
+    }
+
+    pub(super) fn is_protocol(&self) -> bool {
+        self.places[0].taken.open.statement.as_ref().is_some_and(Statement::is_protocol)
     }
 
     /// Whether every name comes from a single cell or header, so that `--same` can refer to it.

@@ -15,7 +15,7 @@ use crate::ask::common::is_on_the_paper;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
-use crate::check::names::may_be_line;
+use crate::check::names::Names;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
@@ -61,21 +61,31 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
     }
 }
 
-/// Warns of a first or last name that is unlike the others and, without leading, takes a seat or denies a majority.
-pub(super) fn check_ends(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    if request.hints.candidates.is_some() || (request.choices.has_one_vote() && has_ballots(&paper.places[0])) {
+/// Warns of names that may be lines of the protocol: a phrase among people, and a first or last name that is unlike the
+/// others and, without leading, takes a seat or denies a majority.
+pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    if request.hints.candidates.is_some() {
         return;
     }
-    for at in [0, paper.names.len() - 1] {
-        let name = paper.names[at];
-        if paper.votes.iter().any(|votes| *votes > paper.votes[at])
+    let names = paper.is_protocol().then(|| paper.to_names());
+    let phrases = names.as_ref().map(Names::phrases).unwrap_or_default();
+    let is_reconciled = request.choices.has_one_vote() && has_ballots(&paper.places[0]);
+    let is_odd_end = |at: usize| {
+        [0, paper.names.len() - 1].contains(&at)
+            && !is_reconciled
+            && paper.votes.iter().any(|votes| *votes > paper.votes[at])
             && (is_outside(paper, at, is_full_name) || stands_apart(paper, at))
-            && role(name).is_none()
-            && !request.hints.explains(name)
+            && role(paper.names[at]).is_none()
             && paper.depends_on(|_, figure| figure.name == at)
+    };
+    for (at, name) in paper.names.iter().enumerate() {
+        if (phrases.contains(name) || is_odd_end(at))
+            && !request.hints.explains(name)
             && let Some(option) = exclude_option(paper, at)
         {
-            ledger.remark(may_be_line(name, option));
+            let text =
+                say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option);
+            ledger.remark(Remark::new(&text, [option]));
         }
     }
 }

@@ -3,10 +3,10 @@
 use rustc_hash::FxHashMap;
 use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::words::{is_name, is_way, norm};
+use saylau_reading::words::{self, is_name, is_way, norm};
 use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
@@ -71,6 +71,18 @@ pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
         say!("The total is {total}, and the votes add up to {votes}. Which is right?"),
         [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
     );
+}
+
+/// The warning about a total that neither the votes nor the ballots reach. Beside invalid ballots it may be either, so
+/// the engine is not given it.
+pub(crate) fn excessive_total(taken: &TableReading) -> Option<Message> {
+    taken.contests().find_map(|contest| {
+        let of = |wanted| contest.accounts.iter().filter(move |(line, _)| *line == wanted).map(|(_, figure)| *figure);
+        let (votes, invalid) =
+            (sum(contest.options.iter().map(|(.., votes)| *votes)), sum(of(words::Account::Invalid)));
+        let total = of(words::Account::Total).min().filter(|total| invalid > 0 && *total > sum([votes, invalid]))?;
+        Some(say!("a total says {total}, but the votes make {votes} and the invalid ballots {invalid}"))
+    })
 }
 
 /// Asks before a quorum rests on a column `voters` that equals the ballots everywhere: it may count those who came.

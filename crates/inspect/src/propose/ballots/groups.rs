@@ -14,6 +14,7 @@ use saylau_sheets::form::{Form, Weight};
 use crate::Role;
 use crate::open::folder::name_ballot_files;
 use crate::open::heads::Head;
+use crate::open::strays::Stray;
 use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::words::has_digit;
@@ -43,11 +44,11 @@ pub(crate) fn scan(
     for (mut files, heads) in all {
         // A column used by `--only` or `--skip` must be part of the group key.
         // So must one that tells remarks from ballots; the scanner keeps mere words among the numbers anyway.
-        let is_lost = |(at, label): &&(usize, String)| {
+        let is_lost = |Stray { column: at, label, .. }: &&Stray| {
             !(files.serial.keeps_words && files.serial.number == Some(*at)) || has_digit(label)
         };
-        let of_footer: Vec<usize> = files.footer.iter().filter(is_lost).map(|(at, _)| *at).collect();
-        for at in files.filters(request.filters).into_keys().chain(of_footer) {
+        let of_strays: Vec<usize> = files.strays.iter().filter(is_lost).map(|stray| stray.column).collect();
+        for at in files.filters(request.filters).into_keys().chain(of_strays) {
             if files.serial.left_out.contains(&at) {
                 files.serial.left_out.retain(|other| *other != at);
                 files.hints[at] = files.hints[at].filter(|role| *role == Role::Voter).or(Some(Role::Beside));

@@ -23,10 +23,14 @@ pub(crate) fn restart_columns(all: &[BallotSet], election: &Election, grouped: O
         let is_told =
             |column: &usize| files.told[*column] == Some(Role::Ballot) && Some(*column) != files.serial.number;
         let told: Vec<usize> = (0..files.told.len()).filter(is_told).collect();
-        if !told.is_empty()
-            || files.serial.scanned().is_none()
-            || !grouped.is_some_and(|grouped| grouped.groups.has_repeats())
-        {
+        let has_repeats = |at: usize| {
+            if files.serial.keeps_numbers {
+                table.columns[at].ballots.iter().any(|ballots| *ballots > 1)
+            } else {
+                grouped.is_some_and(|grouped| grouped.groups.has_repeats())
+            }
+        };
+        if !told.is_empty() || !files.serial.number.is_some_and(has_repeats) {
             return told;
         }
         // Two files with the same stations may be copies, and without stations two files are too few to rule that out.

@@ -56,6 +56,7 @@ pub(crate) fn unify_spellings(
             read.table.columns.truncate(read.files.headers.len() + 2);
             read.roles = Roles::infer(
                 &mut read.table,
+                read.files.serial.number,
                 &BallotContext { file: read.files.display_name.clone(), ..asking.clone() },
             )?;
         }

@@ -57,8 +57,8 @@ pub(crate) struct Roles {
 }
 
 impl Roles {
-    /// Infers the role of each column. May add derived columns to `table`, such as the choice made by marks.
-    pub(crate) fn infer(table: &mut Table, asking: &BallotContext) -> Result<Self, Stop> {
+    /// Infers the role of each column but the ballots' `number`. May add derived columns, such as the choice made by marks.
+    pub(crate) fn infer(table: &mut Table, number: Option<usize>, asking: &BallotContext) -> Result<Self, Stop> {
         let mut roles =
             Self { choices: marks::add_choice_columns(table, asking.has_two_votes(), asking)?, ..Self::default() };
         let is_marks = |at: &usize| {
@@ -68,7 +68,7 @@ impl Roles {
             |at: &usize| table.columns[*at].values.iter().any(|value| !value.is_empty()) || table.columns[*at].is_told;
         let mut free: Vec<usize> = (0..table.file())
             .filter(|at| !matches!(table.columns[*at].hint, Some(Role::Voter | Role::Weight | Role::Time)))
-            .filter(|at| !is_marks(at) && is_filled(at) && !table.columns[*at].values.is_empty())
+            .filter(|at| Some(*at) != number && !is_marks(at) && is_filled(at) && !table.columns[*at].values.is_empty())
             .collect();
         for column in
             table.columns.iter_mut().filter(|column| !column.is_told && matches!(column.at, ColumnSource::Cell(_)))
@@ -128,6 +128,7 @@ impl Roles {
             is_open
                 && !column.is_told
                 && !is_last
+                && column.is_mostly_filled()
                 && column.varies()
                 && !column.mostly(|_, value| value.starts_with("0.") || value.starts_with("0,"))
                 && column.is_coded()

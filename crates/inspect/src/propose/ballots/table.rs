@@ -19,6 +19,7 @@ use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::request::filters::leaves_out;
 use crate::words::choices::role;
+use crate::words::figures::first_number;
 use crate::words::{self, Spoilt, has_digit, whole_number};
 
 /// Under an unknown header, more distinct values than this are no choices, and are not looked up as words.
@@ -109,6 +110,11 @@ impl Column {
         all > 0 && fitting >= all - all / MISFITS_ONE_IN
     }
 
+    pub(super) fn is_mostly_filled(&self) -> bool {
+        let empty = self.values.iter().position(String::is_empty).map_or(0, |code| self.ballots[code]);
+        empty <= self.ballots.iter().sum::<u64>() / 2
+    }
+
     /// Whether the column mostly holds numbers or codes such as `S1`, rather than names.
     pub(crate) fn is_coded(&self) -> bool {
         self.mostly(|_, value| has_digit(value))
@@ -165,6 +171,8 @@ pub(crate) struct Table {
     pub unnumbered: u64,
     /// The cell values, by column, that identify rows to skip: totals, repeated headers and empty rows.
     pub skip: BTreeMap<usize, BTreeSet<String>>,
+    /// The cells of those rows.
+    pub stray_rows: BTreeSet<Vec<String>>,
 }
 
 impl Table {
@@ -213,7 +221,10 @@ impl Table {
                         && files.is_stray(&cells, &kept, 1, is_sum);
                     if files.is_stray(&cells, &kept, group.rows, is_sum) {
                         table.totals.entry(input).or_default().extend(
-                            stated_total(&cells).into_iter().flat_map(|total| (0..group.rows).map(move |_| total)),
+                            stated_total(&cells)
+                                .filter(|_| !files.numbers_columns(&cells))
+                                .into_iter()
+                                .flat_map(|total| (0..group.rows).map(move |_| total)),
                         );
                         strays.insert(cells);
                         continue;
@@ -245,14 +256,16 @@ impl Table {
                 let weight = files.voters.weight.and_then(|weight| weight.of(text(row.cell(weight.column.0))));
                 table.votes.push(group.rows.saturating_mul(weight.unwrap_or(1)).saturating_add(group.weight));
                 table.ballots.push(group.rows);
-                table.lowest.push(group.lowest);
+                let own = files.serial.number.filter(|_| number.is_none()).map(|at| first_number(text(row.cell(at))));
+                table.lowest.push(own.map_or(group.lowest, |own| own.unwrap_or(u64::MAX)));
                 table.indexes.push(group.index as u32);
                 table.inputs.push(input as u32);
             }
         }
-        for cells in strays {
-            table.add_skip_rule(&cells, &kept, number);
+        for cells in &strays {
+            table.add_skip_rule(cells, &kept, number);
         }
+        table.stray_rows = strays;
         table.rows.clone_from(&table.ballots);
         table.columns.iter_mut().for_each(|column| column.flag_spoilt(&request.hints.invalid));
         Ok(table)
@@ -340,6 +353,14 @@ pub(crate) const NEARLY_ALL: u64 = 900;
 pub(crate) const ALL: u64 = 1000;
 
 impl FileSet {
+    fn numbers_columns(&self, cells: &[String]) -> bool {
+        self.is_known_stray(cells) && !cells.concat().contains(char::is_alphabetic)
+    }
+
+    fn is_known_stray(&self, cells: &[String]) -> bool {
+        self.strays.iter().any(|stray| cells.get(stray.column).is_some_and(|cell| one_line(cell) == stray.label))
+    }
+
     /// Whether a group of rows is not ballots: empty rows, a repeated header or title, a total or a signature.
     fn is_stray(&self, cells: &[String], kept: &[usize], rows: u64, is_sum: bool) -> bool {
         let is_numbered = self.serial.scanned().is_some_and(|at| cells[at] == "0");
@@ -348,7 +369,7 @@ impl FileSet {
             .enumerate()
             .filter(|(at, cell)| !(cell.is_empty() || (is_numbered && Some(*at) == self.serial.scanned())));
         let Some((_, first)) = filled.next() else {
-            return !is_numbered && cells.len() > 1 + self.serial.left_out.len();
+            return !is_numbered && (cells.len() > 1 + self.serial.left_out.len() || self.is_known_stray(cells));
         };
         let rest: Vec<&String> = filled.map(|(_, cell)| cell).collect();
         let is_header =
@@ -357,21 +378,24 @@ impl FileSet {
             rest.iter().all(|cell| cell.chars().all(|letter| letter.is_ascii_digit() || letter.is_whitespace()));
         let is_for_number =
             self.voters.columns.is_empty() && self.serial.scanned().is_some_and(|at| cells[at] == *first);
+        // The chair may be one of the voters.
+        let may_vote = || {
+            let is_chosen = |cell: &String| self.rows.iter().any(|row| row.contains(cell) && !row.contains(first));
+            (!self.voters.columns.is_empty() && (self.is_whole || !rest.is_empty()))
+                || rest.iter().any(|cell| words::is_marked(cell) == Some(true) || is_chosen(cell))
+        };
         let is_note = || {
             ((is_sum || begins_total(first) || says_total(first)) && are_figures)
                 || (is_signature(first)
-                    && (is_for_number || cells.iter().any(|cell| cell.is_empty() || cell.contains("__"))))
+                    && (is_for_number
+                        || cells.iter().any(|cell| (cell.is_empty() && !may_vote()) || cell.contains("__"))))
                 || (cells.len() > 1
                     && rest.is_empty()
                     && (is_for_number || cells[0] == *first)
                     && words::is_all(first, "seal"))
         };
-        // Where rows name their voters, the chair may be one of them.
-        let may_vote = !self.voters.columns.is_empty() && is_signature(first);
-        let is_footer =
-            self.footer.iter().any(|(at, label)| cells.get(*at).is_some_and(|cell| one_line(cell) == *label));
         is_header
-            || (is_footer && !may_vote)
+            || self.is_known_stray(cells)
             || (!is_numbered
                 && ((rest.is_empty() && self.titles.contains(first))
                     || (rows <= self.inputs.len() as u64 && words::is_marked(first).is_none() && is_note())))

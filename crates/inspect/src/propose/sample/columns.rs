@@ -8,13 +8,14 @@ use std::collections::BTreeMap;
 use saylau_columns::words::{Word, norm};
 use saylau_cvr::words::is_beside;
 use saylau_sheets::form::{self, Position};
+use saylau_statement::documented;
 
 use super::cells::is_answer;
 use super::header::{Header, Heading};
 use crate::Role;
-use crate::words::choices::is_head_count;
+use crate::words::choices::{is_full_name, is_head_count};
 use crate::words::heads_weight;
-use crate::words::{counts, has, is_address, is_all, is_flag, is_unanswered, suggested_role};
+use crate::words::{counts, has, has_digit, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
 /// The most distinct values that a status column may have.
 const MOST_STATUSES: usize = 6;
@@ -111,6 +112,9 @@ impl<'s> Sample<'s> {
         };
         let columns = header.headings.iter().enumerate().map(column).collect();
         let mut sample = Self { header, rows, columns, told: Vec::new(), together: Vec::new(), counts_marks: false };
+        for at in sample.side_table() {
+            sample.columns[at].kind = Kind::Is(Role::Beside);
+        }
         sample.doubt_voters();
         for ColumnOption { role, columns } in told {
             let kind = match role {
@@ -212,6 +216,15 @@ impl Column<'_> {
         figures > 0 && (2 * figures > self.filled || 2 * figures > self.filled - self.count_cells(is_unanswered))
     }
 
+    /// Above marks, the same header is a surname.
+    pub(super) fn names_tellers(&self) -> bool {
+        is_all(&self.heading.text, "teller") && !self.may_be_candidate_column()
+    }
+
+    pub(super) fn has_recurring_names(&self) -> bool {
+        self.kind == Kind::Open && 2 * self.count_cells(|cell| is_full_name(cell) && !has_digit(cell)) > self.filled
+    }
+
     /// Whether the column flags which rows count, by its header (`is_test`) or its cells (`LIVE`, `TEST`).
     pub(super) fn says_which_rows_count(&self) -> bool {
         let is_void = |cell: &&str| is_all(cell, "void");
@@ -261,7 +274,7 @@ impl Column<'_> {
             Kind::Voter(Voter::Response)
         } else if is_short && (heads_weight(text) || has(text, "portion")) && self.has_figures() {
             Kind::Is(Role::Weight)
-        } else if says("beside")
+        } else if says("beside") || self.names_tellers()
             || self.says_which_rows_count()
             // An anonymous form says so where it would name its voters.
             || (is_short && self.values.len() == 1 && self.mostly(|cell| form::voter([cell].into_iter()).is_empty()))
@@ -290,8 +303,16 @@ impl Column<'_> {
             Kind::Is(Role::Contest)
         } else {
             match hint {
+                // An office with a single ballot is that of the voter.
+                Some(Role::Contest) if rows > FEW_ROWS && self.values.len() == rows && is_all(text, "role") => {
+                    Kind::Voter(Voter::Member)
+                }
                 Some(Role::Ballot) if is_all(text, "alike") => Kind::Open,
-                Some(Role::Ballot) if differs || self.has_figures() => Kind::Is(Role::Ballot),
+                Some(Role::Ballot)
+                    if differs || self.has_figures() || (documented(text) == hint && self.mostly(has_digit)) =>
+                {
+                    Kind::Is(Role::Ballot)
+                }
                 Some(Role::RowNumber) if differs => Kind::Voter(Voter::Response),
                 Some(Role::Station) => Kind::Is(Role::Station),
                 Some(Role::Region) => Kind::Is(Role::Region),

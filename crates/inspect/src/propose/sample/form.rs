@@ -125,6 +125,7 @@ impl FormEvidence {
         let (is_voted, is_ranked) =
             (questions.iter().any(|question| is_voted_on(sample, question)), questions.iter().any(Question::is_ranked));
         if asked.insists
+            || (figures == 0 && ballots_of_marks(sample, questions, asked).is_some())
             || sample.header.is_survey
             || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))
         {
@@ -376,6 +377,8 @@ fn build_form(
             .ask(question, [Answer::new([Argument::column("voter", "N").with_placeholder()], say!("this one does"))]));
     } else if voter.is_empty() && is_ranked_by_rows {
         voter.extend(sample.first(Kind::Is(Role::Ballot)).map(Position));
+    } else if voter.is_empty() {
+        voter.extend(ballots_of_marks(sample, &questions, asked));
     }
     let Voters { columns: voter, mut keep, weight, mut assumed } =
         Voters::new(sample, voter, sample.first(Kind::Is(Role::Weight)), asked)?;
@@ -403,6 +406,7 @@ fn build_form(
         let is_told = sample.columns[question.columns[0].0].is_told;
         let columns = range(&question.positions().collect::<Vec<_>>());
         if has_evident_vote && asked.hints.candidates.is_none() && !is_voted_on(sample, question) {
+            ensure_enough_names(sample, question, asked)?;
             let text = say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}");
             doubts.push(Remark::new(&text, [Argument::column("none", &columns)]));
         }
@@ -433,6 +437,34 @@ fn build_form(
     let votes_each = questions.iter().map(|question| votes_each(sample, question)).collect();
     let form = Form { delimiter: asked.delimiter, skip_rows, header_rows, voter, keep, weight, not_ballots, questions };
     Ok(FormGuess { form, assumed, doubts, may_join, votes_each })
+}
+
+/// Asks about a doubtful vote whose rivals would all be elected: the column may say who counted each ballot.
+fn ensure_enough_names(sample: &Sample, question: &Question, asked: &FormContext) -> Result<(), DraftError> {
+    let at = question.columns[0].0;
+    let is_uncontested = (2..asked.choices.seats.unwrap_or(0)).contains(&(sample.columns[at].values.len() as u64));
+    if !is_uncontested || question.separator.is_some() {
+        return Ok(());
+    }
+    Err(asked.ask(
+        say!("“{}” has fewer names than there are seats. Is it a vote?", visible(&question.title)),
+        [
+            Answer::new([Argument::column("none", at + 1)], say!("no, leave it out")),
+            Answer::new([Argument::column("choice", at + 1)], say!("count this one")),
+        ],
+    ))
+}
+
+/// The column of ballot numbers, if a voter has several votes and each has its own row. The rows of a ballot stand
+/// together, unlike those of numbers that begin anew, and too many share a number for a slip.
+fn ballots_of_marks(sample: &Sample, questions: &[Question], asked: &FormContext) -> Option<Position> {
+    let ([question], Some(2..)) = (questions, asked.choices.votes_each) else { return None };
+    let at = sample.first(Kind::Is(Role::Ballot))?;
+    let (numbers, runs) = (&sample.columns[at], sample.rows.chunk_by(|one, next| one[at] == next[at]).count());
+    (runs == numbers.values.len()
+        && 2 * numbers.values.values().filter(|rows| **rows > 1).count() > runs
+        && may_join(sample, question, &[Position(at)]))
+    .then_some(Position(at))
 }
 
 /// Whether a voter's rows could be one ballot: they share a timestamp, and each names a different choice.

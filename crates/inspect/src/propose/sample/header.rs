@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::norm;
 
+use crate::open::heads::is_in_table;
 use crate::words::{has, is_all, phrase_index, repeated};
 
 /// The number of rows searched for the header.
@@ -43,7 +44,7 @@ impl Header {
     pub(super) fn find(all: &[Vec<String>], letterhead: usize, headed: bool) -> Option<Self> {
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
         let most = all.iter().take(HEADER_SEARCH_ROWS).map(|row| filled(row)).max()?;
-        let is_first = |row: &Vec<String>| 2 * filled(row) > most || (filled(row) > 2 && is_survey_metadata(&row[0]));
+        let is_first = |row: &Vec<String>| is_in_table(row, most) || (filled(row) > 2 && is_survey_metadata(&row[0]));
         let skip = letterhead + all.iter().take(HEADER_SEARCH_ROWS).skip(letterhead).position(is_first)?;
         let (first, below) = all[skip..].split_first()?;
         let second = below.first().map(Vec::as_slice).unwrap_or_default();

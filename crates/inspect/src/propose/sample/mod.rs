@@ -8,6 +8,7 @@ mod columns;
 mod form;
 pub(crate) mod grids;
 mod header;
+mod layout;
 pub(crate) mod questions;
 mod ranks;
 pub(crate) mod serial;
@@ -17,7 +18,6 @@ mod voters;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use saylau_columns::words::is_signature;
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 use saylau_cvr::words::list_ballots_alone;
@@ -40,9 +40,10 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::open::heads::Head;
+use crate::open::strays::{self, Stray};
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
-use crate::words::{is_address, is_all, is_marked, suggested_role};
+use crate::words::{is_address, is_marked, suggested_role};
 
 /// For plain ballots, further files are sampled until there are this many rows.
 const PLAIN_SAMPLE_ROWS: usize = 2000;
@@ -77,8 +78,9 @@ pub(crate) struct FileSet {
     pub is_second: bool,
     pub headers: Vec<String>,
     pub titles: Vec<String>,
-    /// The column and first cell of each remark below the ballots.
-    pub footer: BTreeSet<(usize, String)>,
+    /// The rows around the ballots that are left out; `doubtful` has those that count.
+    pub strays: BTreeSet<Stray>,
+    pub doubtful: BTreeSet<Stray>,
     /// The role that its header or cells suggest for each column, then for the file name and the folder name. `told`
     /// has the roles given by the user, in the same order.
     pub hints: Vec<Option<Role>>,
@@ -172,15 +174,16 @@ impl FileSet {
                 .describe(asking, &asked)?,
             (_, Err(_)) => None,
         };
-        let footer = heads.iter().flat_map(|head| head.footer.clone()).collect();
-        let files = match (grouped, guess) {
+        let mut files = match (grouped, guess) {
             (Some(grouped), _) => grouped,
             (None, Some(guess)) => Self {
                 is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < LARGE_SAMPLE_ROWS,
-                ..Self::from_form(&answers, without_footer(guess, &footer))
+                ..Self::from_form(&answers, guess)
             },
             (None, None) => return Ok(None),
         };
+        files.leave_out(strays::search::of_files(heads)?);
+        sample.ensure_ballot_in_each_row(&asked)?;
         for (met, found) in met.iter_mut().zip(found).filter(|(met, _)| !matches!(met, Some(Ok(())))) {
             *met = Some(found.map(drop));
         }
@@ -189,7 +192,6 @@ impl FileSet {
             dialects: heads.iter().map(|head| head.dialect.clone()).collect(),
             orders: heads.iter().map(|head| head.order).collect(),
             titles: first.titles.clone(),
-            footer,
             display_name,
             ..files
         }))
@@ -240,11 +242,20 @@ impl FileSet {
         }
     }
 
-    /// The note on the remarks below the ballots. Signatures need none.
-    pub(crate) fn footer_note(&self) -> Option<Message> {
-        let labels = self.footer.iter().map(|(_, label)| visible(label));
-        let remarks: Vec<_> = labels.filter(|label| !is_signature(label) && !is_all(label, "seal")).collect();
-        (!remarks.is_empty()).then(|| say!("rows with “{}” are no ballots, and are not counted", remarks.join("”, “")))
+    fn leave_out(&mut self, strays: BTreeSet<Stray>) {
+        (self.strays, self.doubtful) = strays.into_iter().partition(Stray::is_left_out);
+        if let Some(guess) = &mut self.form {
+            let marker = |stray: &Stray| Marker { column: Position(stray.column), equals: stray.label.clone() };
+            guess.form.not_ballots.extend(self.strays.iter().map(marker));
+        }
+    }
+
+    /// The note on the remarks in a form. The source of plain ballots names its own, and signatures need none.
+    pub(crate) fn remarks_note(&self) -> Option<Message> {
+        let remarks = self.strays.iter().filter(|stray| stray.kind != strays::Kind::Signature);
+        let remarks: Vec<_> = remarks.map(|stray| visible(&stray.label)).collect();
+        (!remarks.is_empty() && self.form.is_some())
+            .then(|| say!("rows with “{}” are no ballots, and are not counted", remarks.join("”, “")))
     }
 
     /// The `--only` and `--skip` filters that apply to these files, by column index.
@@ -313,33 +324,7 @@ fn data_rows(mut rows: Vec<Vec<String>>, header: &Header) -> Vec<Vec<String>> {
     for row in &mut rows {
         row.resize(header.headings.len(), String::new());
     }
-    without_signatures(rows)
-}
-
-fn without_signatures(mut rows: Vec<Vec<String>>) -> Vec<Vec<String>> {
-    rows.truncate(rows.len() - signatures(&rows).len());
     rows
-}
-
-/// The signatures below sampled `rows`, which have words in a column of numbers.
-fn signatures(rows: &[Vec<String>]) -> &[Vec<String>] {
-    let last = rows.iter().rposition(|row| row.iter().any(|cell| cell.parse::<u64>().is_ok()));
-    let (above, below) = rows.split_at(last.map_or(rows.len(), |last| last + 1));
-    let signs = |row: &Vec<String>| {
-        row.iter()
-            .find(|cell| !cell.is_empty())
-            .is_some_and(|cell| is_signature(cell) && above.iter().all(|row| !row.contains(cell)))
-    };
-    &below[below.iter().position(signs).unwrap_or(below.len())..]
-}
-
-/// Tells the reader of a form that the remarks and signatures below it are no ballots.
-fn without_footer(mut guess: FormGuess, footer: &BTreeSet<(usize, String)>) -> FormGuess {
-    guess
-        .form
-        .not_ballots
-        .extend(footer.iter().map(|(at, label)| Marker { column: Position(*at), equals: label.clone() }));
-    guess
 }
 
 /// Whether a small sample shows voters, weights or form questions, and so justifies a larger one. This spares plain
@@ -398,7 +383,8 @@ impl PlainBallots<'_> {
         let Some(told) = self.told(&rows, asking)? else { return Ok(None) };
         let hints = self.hints();
         let voter = sample.voter_key();
-        let are_ballots = self.guess.is_some() || asked.insists;
+        let are_ballots =
+            self.guess.is_some() || asked.insists || (asked.choices.decides() && self.is_sheet_of_crosses());
         let first = SampledRows {
             headers,
             hints: &hints,
@@ -409,7 +395,10 @@ impl PlainBallots<'_> {
             are_ballots,
         };
         let lacks_votes = !asking.insists && list_ballots_alone(headers.iter().map(String::as_str));
-        let is_export = self.records.is_some_and(|records| first.is_export(&records, asking.insists || are_ballots));
+        // The reader of lists would count the remarks.
+        let has_strays = self.heads.iter().any(|head| !head.strays.is_empty());
+        let is_export =
+            self.records.is_some_and(|records| first.is_export(&records, asking.insists || are_ballots || has_strays));
         if rows.is_empty() || lacks_votes || is_export {
             return Ok(None);
         }
@@ -427,6 +416,15 @@ impl PlainBallots<'_> {
         }))
     }
 
+    /// Whether several columns have crosses, and sums or remarks stand among the rows, which hide that from the reader
+    /// of tables.
+    fn is_sheet_of_crosses(&self) -> bool {
+        let has_crosses =
+            |column: &&Column| !column.has_figures() && column.mostly(|cell| is_marked(cell) == Some(true));
+        self.heads[0].strays.iter().any(Stray::is_left_out)
+            && self.sample.columns.iter().filter(has_crosses).count() > 1
+    }
+
     /// Samples rows from the first files, and says whether those are all the rows.
     fn rows(&self) -> Result<(Vec<Vec<String>>, bool), Error> {
         let (mut rows, mut whole) = (Vec::new(), true);
@@ -434,7 +432,7 @@ impl PlainBallots<'_> {
             whole &= rows.len() < PLAIN_SAMPLE_ROWS;
             if whole {
                 let (more, all) = head.sample()?;
-                rows.extend(without_signatures(more));
+                rows.extend(more);
                 whole = all;
             }
         }
@@ -456,7 +454,14 @@ impl PlainBallots<'_> {
             known @ Some(Role::Status) => known,
             _ if self.sample.columns.get(at).is_some_and(Column::says_which_are_invalid) => Some(Role::Status),
             _ if self.sample.columns.get(at).is_some_and(Column::says_which_rows_count) => Some(Role::Beside),
+            _ if self.sample.columns.get(at).is_some_and(Column::names_tellers) => Some(Role::Beside),
             _ if exported.clone().any(|contest| contest.name == *header) => Some(Role::Choice),
+            // `Mark on the ballot` above a few names numbers nothing.
+            Some(Role::Ballot) if self.sample.columns.get(at).is_some_and(Column::has_recurring_names) => self.heads[0]
+                .headers
+                .iter()
+                .all(|other| suggested_role(other) != Some(Role::Choice))
+                .then_some(Role::Choice),
             None if header.contains(['№', '#']) => Some(Role::RowNumber),
             None if asked == Some(at) => Some(Role::Choice),
             known => known,
@@ -498,6 +503,9 @@ impl PlainBallots<'_> {
             if is_one && all.iter().filter(|other| **other == Some(role)).count() > 1 {
                 return Err(given.refused(say!("ballots have only one column of this role")).into());
             }
+        }
+        for at in self.sample.side_table().filter(|at| *at < width) {
+            all[at].get_or_insert(Role::Beside);
         }
         Ok(Some(all))
     }

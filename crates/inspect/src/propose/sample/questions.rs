@@ -356,7 +356,10 @@ impl QuestionFinder<'_, '_> {
             let is_coded = column.values.len() <= MOST_CODES
                 && column.mostly(|cell| cell.len() < CODE_LENGTH_LIMIT || is_unanswered(cell))
                 && (is_survey || is_headed);
-            if column.is_told || column.filled == 0 || (column.has_figures() && !is_coded) {
+            let is_of_voter = !is_headed
+                && is_all(&column.heading.text, "role")
+                && self.sample.voter().is_some_and(|(voter, _)| voter == Voter::Name);
+            if column.is_told || is_of_voter || column.filled == 0 || (column.has_figures() && !is_coded) {
                 continue;
             }
             let question = self.question_with_names(String::new(), &[at], Holds::Names);

@@ -124,7 +124,10 @@ impl ColumnStats {
             cell.as_bytes().windows(4).any(|w| w[1] == b':' && [w[0], w[2], w[3]].iter().all(u8::is_ascii_digit))
         };
         let last = |cell: &str| {
-            cell.rsplit(|c: char| !c.is_ascii_digit()).next().and_then(|digits| digits.parse::<u64>().ok())
+            cell.trim_end_matches('.')
+                .rsplit(|c: char| !c.is_ascii_digit())
+                .next()
+                .and_then(|digits| digits.parse::<u64>().ok())
         };
         let runs: Vec<Option<u64>> = cells.chunk_by(|one, next| one == next).map(|run| last(run[0])).collect();
         let is_step =
@@ -135,7 +138,8 @@ impl ColumnStats {
             numbers: count(&|cell| made_of(cell, " \u{a0}")),
             times: count(&is_time),
             shares: count(&|cell| {
-                made_of(cell, " .,%") && (cell.ends_with('%') || cell.matches(['.', ',']).count() == 1)
+                made_of(cell, " .,%")
+                    && (cell.ends_with('%') || cell.trim_end_matches('.').matches(['.', ',']).count() == 1)
             }),
             marks: if distinct.len() > FEW {
                 0

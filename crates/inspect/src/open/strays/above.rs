@@ -1,0 +1,42 @@
+//! Finds the header of ballots below rows that are as wide as it is.
+
+use super::looks::{filled, is_key, is_numbered, is_spoilt};
+use super::{MIN_BALLOTS, Row};
+use crate::Role;
+use crate::words::choices::is_full_name;
+use crate::words::{has_digit, suggested_role};
+
+/// The index of such a header among the first `rows` of a file.
+pub(crate) fn header(rows: &[&Row]) -> Option<usize> {
+    below_title(rows).or_else(|| below_summary(rows))
+}
+
+/// In a single column, only its words tell the header from a title.
+fn below_title(rows: &[&Row]) -> Option<usize> {
+    let is_ballot = |row: &&Row| filled(row).next().is_some() && rows.iter().filter(|other| *other == row).count() > 1;
+    let role = |row: &Row| {
+        row.first().filter(|cell| !has_digit(cell) && !is_spoilt(cell)).and_then(|cell| suggested_role(cell))
+    };
+    let is_header = |row: &&Row| matches!(role(row), Some(Role::Choice | Role::Ballot)) && !is_full_name(&row[0]);
+    let first = rows.iter().all(|row| row.len() == 1).then(|| rows.iter().position(is_ballot))??;
+    rows[..first].iter().position(is_header)
+}
+
+/// Numbered ballots may stand below figures or a list of the candidates, in which no name recurs.
+fn below_summary(rows: &[&Row]) -> Option<usize> {
+    let is_wide = |row: &Row| filled(row).count() > 1;
+    let has_figure = |row: &Row| row.iter().any(|cell| is_key(cell));
+    let top = rows.iter().position(|row| is_wide(row)).filter(|top| has_figure(rows[*top]))?;
+    let at = (top..rows.len()).find(|at| is_wide(rows[*at]) && !has_figure(rows[*at]))?;
+    let (above, below) = (&rows[..at], rows[at + 1..].iter().copied().filter(|row| is_wide(row)).collect::<Vec<_>>());
+    let is_ballot = |row: &&Row| is_numbered(row) && filled(row).skip(1).all(|(_, cell)| !is_key(cell));
+    let times = |rows: &[&Row], name: &String| rows.iter().filter(|row| row.contains(name)).count();
+    let names = || above.iter().flat_map(|row| *row).filter(|cell| cell.contains(char::is_alphabetic));
+    let is_headed = rows[at].iter().any(|cell| matches!(suggested_role(cell), Some(Role::Choice | Role::Ballot)));
+    (below.get(..MIN_BALLOTS)?.iter().all(is_ballot)
+        && filled(rows[at]).all(|(_, cell)| times(&below[..MIN_BALLOTS], cell) == 0)
+        && below.iter().filter_map(|row| filled(row).nth(1)).any(|(_, name)| times(&below, name) > 2)
+        && names().all(|name| times(above, name) == 1)
+        && (is_headed || names().filter(|name| times(&below, name) > 1).count() > 1))
+        .then_some(at)
+}

@@ -1,0 +1,79 @@
+//! What a row looks like by itself.
+
+use saylau_columns::cell::says_when;
+use saylau_columns::words::{Word, is_signature};
+
+use crate::words::figures::labelled_figure;
+use crate::words::{Spoilt, has, has_digit, is_address, is_all};
+
+/// A text with so many words is a sentence, and not what a clerk writes for a missing number.
+const SENTENCE_WORDS: usize = 4;
+
+pub(super) fn filled(row: &[String]) -> impl Iterator<Item = (usize, &String)> {
+    row.iter().enumerate().filter(|(_, cell)| !cell.is_empty())
+}
+
+/// Whether a cell is a number, a time, an address or a code such as `B-017`.
+pub(super) fn is_key(cell: &str) -> bool {
+    cell.split(' ').next().is_some_and(|word| word.contains(char::is_numeric)) || is_address(cell)
+}
+
+pub(super) fn is_spoilt(cell: &str) -> bool {
+    Spoilt::from_cell(cell).is_some() || has(cell, "spoilt")
+}
+
+pub(super) fn is_empty(row: &[String]) -> bool {
+    filled(row).next().is_none()
+}
+
+/// The punctuation of a key, by which a date differs from a number.
+pub(super) fn punctuation(cell: &str) -> String {
+    cell.replace(char::is_alphanumeric, "")
+}
+
+/// Whether a row begins with a number, a time, an address or a code.
+pub(crate) fn is_numbered(row: &[String]) -> bool {
+    filled(row).next().is_some_and(|(_, cell)| is_key(cell))
+}
+
+pub(super) fn signs(row: &[String]) -> bool {
+    filled(row).next().is_some_and(|(_, label)| is_signature(label))
+}
+
+/// Whether a label is more than what a clerk writes for a missing number.
+pub(super) fn is_phrase(label: &str) -> bool {
+    label.len() > 2 && label.contains([' ', '-', '_', ':']) && (has_digit(label) || !has(label, "unnumbered"))
+}
+
+pub(super) fn is_alone(row: &[String]) -> bool {
+    filled(row).count() == 1
+}
+
+pub(super) fn is_field(row: &[String]) -> bool {
+    filled(row).next().is_some_and(|(_, label)| label.ends_with(':'))
+}
+
+pub(super) fn names_winner(row: &[String]) -> bool {
+    filled(row).next().is_some_and(|(_, label)| Word::Winner.heads(label) || is_all(label, "elected"))
+}
+
+/// Whether a row is a signature, a date, a sentence, or a label with its figure in one cell.
+pub(super) fn is_formal(row: &[String]) -> bool {
+    let is_sentence = |text: &str| {
+        let words = || text.split(' ');
+        // A long name has more capitals.
+        let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
+        words().count() >= SENTENCE_WORDS && words().filter(|word| !is_name(word)).count() >= SENTENCE_WORDS - 1
+    };
+    let is_dated = || says_when(row.iter().map(String::as_str));
+    match filled(row).take(2).collect::<Vec<_>>()[..] {
+        _ if is_rule(row) || signs(row) || names_winner(row) || is_field(row) => true,
+        [(_, text)] => is_sentence(text) || labelled_figure(text).is_some() || (is_key(text) && is_dated()),
+        _ => is_dated(),
+    }
+}
+
+/// Whether a row is a line that is drawn with dashes.
+pub(super) fn is_rule(row: &[String]) -> bool {
+    filled(row).next().is_some_and(|(_, cell)| cell.starts_with("-----"))
+}

@@ -1,0 +1,257 @@
+//! Finds the headings, sums, remarks and signatures that people put among ballots. Counted as ballots, they would add
+//! votes, or raise the majority that is needed.
+
+pub(super) mod above;
+pub(super) mod looks;
+mod pattern;
+pub(crate) mod search;
+
+use std::collections::BTreeSet;
+
+use saylau_columns::words::Word;
+use saylau_statement::says_total;
+
+use self::looks::{
+    filled, is_alone, is_empty, is_field, is_formal, is_key, is_phrase, is_rule, is_spoilt, names_winner, punctuation,
+    signs,
+};
+use self::pattern::Pattern;
+use crate::words::{has, has_digit, is_all, whole_number};
+
+/// More blank ballots than this seldom come last by chance.
+const MAX_LAST_BLANKS: usize = 3;
+
+/// The fewest rows that show what ballots look like.
+const MIN_BALLOTS: usize = 8;
+
+pub(super) type Row = Vec<String>;
+
+/// A row that is no ballot or may be none.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Stray {
+    /// A column, and the row's cell there. No ballot has that cell, unless the row is doubtful.
+    pub column: usize,
+    pub label: String,
+    pub kind: Kind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    /// It is left out.
+    Signature,
+    /// It is left out, and the result names it.
+    Remark,
+    /// It is left out with a warning, since an odd ballot could look so.
+    Unlikely,
+    /// It counts, with a warning.
+    Doubtful,
+}
+
+impl Stray {
+    pub(crate) fn is_left_out(&self) -> bool {
+        self.kind != Kind::Doubtful
+    }
+}
+
+/// The strays among the `rows` below these `headers`. An empty line is an empty row.
+fn find(headers: &[String], rows: &[Row]) -> Vec<Stray> {
+    let is_data = |row: &&Row| !is_empty(row) && *row != headers;
+    let pattern = Pattern::of(&rows.iter().filter(is_data).collect::<Vec<_>>(), headers.len());
+    let sheet = Sheet::new(headers, rows, pattern);
+    let kinds: Vec<_> = (0..rows.len()).map(|at| is_data(&&rows[at]).then(|| sheet.kind(at)).flatten()).collect();
+    let all = || rows.iter().zip(&kinds);
+    let ballots = all().filter(|(_, kind)| kind.is_none()).count();
+    // The pattern is that of the ballots only if they are most of the rows.
+    if ballots == rows.len() || 2 * ballots < rows.len() {
+        return Vec::new();
+    }
+    let counted = all().filter(|(_, kind)| matches!(kind, None | Some(Kind::Doubtful)));
+    let counted: BTreeSet<_> = counted.flat_map(|(row, _)| filled(row)).chain(filled(headers)).collect();
+    let stray = |(row, kind): (&Row, &Option<Kind>)| {
+        let (kind, cells) = ((*kind)?, || filled(row).filter(|(at, _)| *at < headers.len()));
+        // Among the numbers of ballots, the scanner keeps only labels without digits. A figure outside the
+        // choices may be the station of another file.
+        let is_lost = |(at, cell): &(usize, &String)| sheet.pattern.key == Some(*at) && has_digit(cell);
+        let own = cells()
+            .filter(|cell| !counted.contains(cell))
+            .min_by_key(|cell| (is_lost(cell), is_key(cell.1) && !sheet.pattern.has_choices_in(cell.0)));
+        let (column, label) = own.or_else(|| cells().next())?;
+        Some(Stray { column, label: label.clone(), kind: if own.is_some() { kind } else { Kind::Doubtful } })
+    };
+    all().filter_map(stray).chain(sheet.gap_like_ballot(&kinds)).collect()
+}
+
+struct Sheet<'s> {
+    headers: &'s [String],
+    rows: &'s [Row],
+    pattern: Pattern<'s>,
+    /// The first row below the last evident ballot, and the first empty one from there.
+    end: usize,
+    gap: usize,
+    /// The rows from `end` on that are signatures, dates, sentences or sums.
+    evident: Vec<usize>,
+}
+
+impl<'s> Sheet<'s> {
+    fn new(headers: &'s [String], rows: &'s [Row], pattern: Pattern<'s>) -> Self {
+        let mut sheet = Self { headers, rows, pattern, end: 0, gap: 0, evident: Vec::new() };
+        let is_ballot = |row: &Row| {
+            let may_be = || sheet.pattern.key.is_none() && !signs(row) && !names_winner(row) && !is_field(row);
+            (sheet.pattern.has_key(row) || may_be()) && sheet.pattern.sums(row) == 0 && sheet.pattern.has_vote(row)
+        };
+        let end = rows.iter().rposition(is_ballot).map_or(rows.len(), |last| last + 1);
+        (sheet.end, sheet.gap) = (end, end + rows[end..].iter().take_while(|row| !is_empty(row)).count());
+        sheet.evident = (end..rows.len()).filter(|at| sheet.is_evident(*at)).collect();
+        sheet
+    }
+
+    /// Whether a row below the ballots shows by itself that it is none.
+    fn is_evident(&self, at: usize) -> bool {
+        let (row, pattern) = (&self.rows[at], &self.pattern);
+        (at > self.gap && pattern.sums(row) > 0)
+            || pattern.adds_marks(row)
+            || (is_formal(row) && !pattern.has_vote(row))
+    }
+
+    /// Whether ballots name their voter in this column, who may be the chair.
+    fn names_voters(&self, column: usize) -> bool {
+        let header = self.headers.get(column);
+        header.is_some_and(|header| ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning)))
+    }
+
+    /// What the row at this index is; `None` for a ballot.
+    fn kind(&self, at: usize) -> Option<Kind> {
+        let row = &self.rows[at];
+        if at == 0 && self.numbers_columns() {
+            Some(Kind::Remark)
+        } else if self.pattern.has_key(row) && (at < self.end || !self.is_numbered_remark(at)) {
+            self.may_be_unused(at).then_some(Kind::Doubtful)
+        } else if self.is_sum(at) {
+            // A candidate's sum looks like a ballot from a numbered place.
+            let has_name = self.pattern.has_name(row) && (self.pattern.key.is_none() || at < self.gap);
+            Some(if has_name { Kind::Doubtful } else { self.remark(row) })
+        } else if at < self.end {
+            self.between_ballots(row)
+        } else {
+            self.below_ballots(at)
+        }
+    }
+
+    /// The kind of a row that is left out. No ballot is a total, a result or a sentence, or has a label for its number.
+    fn remark(&self, row: &Row) -> Kind {
+        let may_be_choice = !self.pattern.has_choices() || filled(row).any(|(at, _)| self.pattern.has_choices_in(at));
+        let is_text = is_formal(row) && (self.is_out_of_place(row) || (is_alone(row) && !signs(row) && !may_be_choice));
+        let is_total = self.pattern.adds_marks(row) || filled(row).take(1).any(|(_, label)| says_total(label));
+        let is_heading =
+            self.replaces_key(row) && (self.pattern.sums(row) > 0 || filled(row).all(|(_, cell)| has_digit(cell)));
+        if is_text || is_total || is_heading || names_winner(row) { Kind::Remark } else { Kind::Unlikely }
+    }
+
+    /// Whether a row has words where ballots have their key. Among voters, words with a vote beside them are one more.
+    fn replaces_key(&self, row: &Row) -> bool {
+        let first = filled(row).next().map(|(column, _)| column);
+        self.pattern.key.is_some_and(|key| first == Some(key) && (is_alone(row) || !self.names_voters(key)))
+    }
+
+    /// Whether it has that, or a line to sign on that the ballots lack.
+    fn is_out_of_place(&self, row: &Row) -> bool {
+        let has_line = |row: &Row| row.iter().any(|cell| cell.contains("___")) || is_rule(row);
+        self.replaces_key(row) || (has_line(row) && !has_line(&self.rows[self.end - 1]))
+    }
+
+    /// Whether a row is one of several bare numbers above the remarks: lines may be numbered in advance.
+    fn may_be_unused(&self, at: usize) -> bool {
+        let mut bare = self.rows[self.end..].iter().take_while(|row| is_alone(row) && self.pattern.has_key(row));
+        at >= self.end && !self.evident.is_empty() && is_alone(&self.rows[at]) && bare.nth(MAX_LAST_BLANKS).is_some()
+    }
+
+    /// Whether a row has figures in place of votes, and shows in some other way that no voter wrote them.
+    fn is_sum(&self, at: usize) -> bool {
+        let (row, pattern) = (&self.rows[at], &self.pattern);
+        let (sums, is_last) = (pattern.sums(row), at >= self.end);
+        sums > 0
+            && (self.replaces_key(row)
+                || filled(row).take(1).flat_map(|(_, label)| label.split(' ')).any(says_total)
+                || (is_last && self.evident.first().is_some_and(|first| *first <= at + 1))
+                || (pattern.key.is_some() && (sums > 1 || (is_last && is_alone(row)))))
+    }
+
+    /// What a row is that no evident ballot follows.
+    fn below_ballots(&self, at: usize) -> Option<Kind> {
+        let row = &self.rows[at];
+        let (label, is_apart, is_out_of_place) = (filled(row).next()?.1, at > self.gap, self.is_out_of_place(row));
+        // In a single column an empty row may be a blank ballot.
+        let is_suspect = is_apart && self.headers.len() > 1;
+        if self.pattern.has_vote(row) {
+            // Whoever signs may be a candidate too.
+            let is_remark = (signs(row) && is_out_of_place) || (names_winner(row) && (is_out_of_place || is_apart));
+            let is_doubtful = is_suspect && (is_out_of_place || signs(row) || is_field(row));
+            return is_remark.then_some(Kind::Remark).or(is_doubtful.then_some(Kind::Doubtful));
+        }
+        let (evident, above) = (self.evident.len(), self.evident.partition_point(|other| *other < at));
+        // The officers of a small board may each have a candidate of their own, or none.
+        let may_vote = signs(row) && (self.end < MIN_BALLOTS || !label.contains(' ') && is_alone(row));
+        let is_in_block = (evident > 1 && is_formal(row) && !may_vote)
+            || above > 1
+            || self.evident[..above].iter().any(|other| self.pattern.adds_marks(&self.rows[*other]));
+        let is_beside_evident = above > 0
+            || self.evident.first().is_some_and(|first| !self.rows[at..*first].iter().any(|row| is_empty(row)));
+        match () {
+            () if is_out_of_place && (signs(row) || is_all(label, "seal")) => Some(Kind::Signature),
+            () if is_alone(row) && is_spoilt(label) => None,
+            () if is_in_block || (is_apart && (is_out_of_place || is_beside_evident)) => Some(self.remark(row)),
+            () if is_out_of_place && if is_alone(row) { is_phrase(label) } else { above > 0 || is_formal(row) } => {
+                Some(self.remark(row))
+            }
+            () => (is_suspect || is_formal(row) || (is_out_of_place && (evident > 0 || !is_alone(row))))
+                .then_some(Kind::Doubtful),
+        }
+    }
+
+    /// What a row without a key is that ballots follow.
+    fn between_ballots(&self, row: &Row) -> Option<Kind> {
+        let (_, label) = filled(row).next().filter(|_| self.pattern.key.is_some())?;
+        let (is_alone, is_out_of_place) = (is_alone(row), self.is_out_of_place(row));
+        // Such a heading may begin another vote, or ballots that do not count.
+        let may_divide = || {
+            Word::Office.is_in(label)
+                || ["round", "motion", "constituency", "void", "spoilt"].iter().any(|meaning| has(label, meaning))
+        };
+        match () {
+            () if self.pattern.has_vote(row) => None,
+            () if is_out_of_place && signs(row) && (!is_alone || label.contains(['_', '.'])) => Some(Kind::Signature),
+            () if !(is_alone && (is_out_of_place || is_formal(row))) => None,
+            () if may_divide() || !is_phrase(label) => Some(Kind::Doubtful),
+            () => Some(self.remark(row)),
+        }
+    }
+
+    /// Whether a row below the ballots only seems to have a key: it is a date, a sentence, or one of those who sign.
+    fn is_numbered_remark(&self, at: usize) -> bool {
+        let row = &self.rows[at];
+        let is_listed = at > self.gap && self.rows[self.gap..at].iter().any(|above| signs(above));
+        let is_like_last =
+            || self.pattern.key.is_some_and(|key| punctuation(&row[key]) == punctuation(&self.rows[self.end - 1][key]));
+        is_listed || (is_formal(row) && !is_like_last())
+    }
+
+    /// Whether the first row is the `1,2,3` that printed tables have below their header.
+    fn numbers_columns(&self) -> bool {
+        let [first, second, ..] = self.rows else { return false };
+        let is_next = filled(second).next().is_some_and(|(_, cell)| cell == "2");
+        filled(first).zip(1..).all(|((_, cell), number)| whole_number(cell) == Some(number))
+            && self.pattern.sums(first) > usize::from(is_next)
+    }
+
+    /// The empty row above the remarks in a single column, where a blank ballot looks the same.
+    fn gap_like_ballot(&self, kinds: &[Option<Kind>]) -> Option<Stray> {
+        let is_blank = |row: &Row| !row.is_empty() && is_empty(row);
+        let has_remarks = kinds.iter().skip(self.gap).any(|kind| kind.is_some_and(|kind| kind != Kind::Doubtful));
+        let kind = if self.rows[..self.gap].iter().any(is_blank) { Kind::Doubtful } else { Kind::Signature };
+        (self.headers.len() == 1 && has_remarks && is_blank(&self.rows[self.gap])).then(|| Stray {
+            column: 0,
+            label: String::new(),
+            kind,
+        })
+    }
+}

@@ -1,0 +1,68 @@
+//! Asks about sheets whose rows are not one ballot each, and finds the tally that a teller keeps beside the ballots.
+
+use std::ops::Range;
+
+use saylau_tally::message::say;
+
+use super::columns::{Column, Sample};
+use super::form::FormContext;
+use crate::Role;
+use crate::ask::error::DraftError;
+use crate::ask::{Answer, Argument};
+use crate::words::{has, suggested_role, whole_number};
+
+impl Sample<'_> {
+    pub(super) fn ensure_ballot_in_each_row(&self, asked: &FormContext) -> Result<(), DraftError> {
+        let (question, advice, column) = if let Some(at) = self.continued_numbers() {
+            let advice = say!("If so, move those ballots below the others.");
+            (say!("Do the ballots go on in column {}?", at + 1), advice, at)
+        } else if let Some(at) = self.merged_numbers().filter(|_| asked.choices.votes_each > Some(1)) {
+            let advice = say!("If so, write the ballot's number in each of its rows.");
+            (say!("Does a row without a number belong to the ballot above it?"), advice, at)
+        } else {
+            return Ok(());
+        };
+        let unused = Answer::new([Argument::column("none", column + 1)], say!("no, each row is one ballot"));
+        Err(asked.ask(question, [Answer::advice(advice), unused]))
+    }
+
+    /// A column whose numbers go on where those of an earlier one with the same header end.
+    fn continued_numbers(&self) -> Option<usize> {
+        let first = self.columns.iter().position(|column| column.filled > 0).filter(|at| self.counts_up(*at))?;
+        let next = whole_number(&self.rows.last()?[first])?.checked_add(1);
+        (first + 1..self.columns.len()).find(|at| {
+            let column = &self.columns[*at];
+            !column.is_told
+                && column.heading.text == self.columns[first].heading.text
+                && whole_number(&self.rows[0][*at]) == next
+        })
+    }
+
+    /// A column of ballot numbers in which most are followed by a row without one.
+    fn merged_numbers(&self) -> Option<usize> {
+        let is_headed = |column: &Column| {
+            !column.is_told && matches!(suggested_role(&column.heading.text), Some(Role::Ballot | Role::RowNumber))
+        };
+        let at = self
+            .columns
+            .iter()
+            .position(is_headed)
+            .filter(|at| self.rows.first().is_some_and(|row| !row[*at].is_empty()))?;
+        let continued = self.rows.windows(2).filter(|pair| !pair[0][at].is_empty() && pair[1][at].is_empty()).count();
+        (continued > 2 && 2 * continued > self.columns[at].filled).then_some(at)
+    }
+
+    /// The columns of a short table with figures that an empty column keeps apart from the ballots.
+    pub(super) fn side_table(&self) -> Range<usize> {
+        let is_gap = |column: &Column| column.filled == 0 && column.heading.text.is_empty();
+        let (margin, width) = (self.columns.iter().take_while(|column| is_gap(column)).count(), self.columns.len());
+        let gap = (margin..width).find(|at| is_gap(&self.columns[*at])).unwrap_or(width);
+        let (main, side) = (&self.columns[margin..gap], &self.columns[gap..]);
+        let is_vote = |header: &str| suggested_role(header) == Some(Role::Choice) || has(header, "elects");
+        let is_apart = side.iter().any(Column::has_figures)
+            && self.rows[self.rows.len() / 2..].iter().all(|row| row[gap..].iter().all(String::is_empty))
+            && main.iter().any(|column| is_vote(&column.heading.text))
+            && !main.iter().skip(1).any(Column::has_figures);
+        if is_apart { gap..width } else { 0..0 }
+    }
+}

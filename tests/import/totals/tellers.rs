@@ -1,0 +1,168 @@
+//! Ballots as tellers keep them by hand: what they add is no ballot, and no odd ballot is lost.
+
+use super::layouts::shows;
+use super::surroundings::padded;
+use super::{CLUB, Election, PRESIDENT};
+
+const TWO: [&str; 4] = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
+const COUNT: [&str; 3] = ["Ann Ash 16", "Bo Elm 8", "Spoilt 0 Ballots 24"];
+const SIGNED: &str = "\nChair;P. Moss\nSecretary;T. Reed\n";
+const DOUBT: &str = "look like headings, remarks or signatures (1)";
+
+/// A header and a row, with `#` for a number, `~` for a voter, `?` for a name and `!` for crosses.
+type Layout = (&'static str, &'static str);
+
+const NUMBERED: Layout = ("Ballot no;Choice", "#;?");
+const ROLL_CALL: Layout = ("Member;Choice", "~;?");
+const CROSSES: Layout = ("Paper;Ann Ash;Bo Elm", "#;!");
+
+/// 24 ballots, of which every third is for Bo Elm.
+fn sheet((header, row): Layout) -> String {
+    let rows = (1..=24).zip('A'..).map(|(number, initial)| {
+        let (name, crosses) = if number % 3 == 0 { ("Bo Elm", ";x") } else { ("Ann Ash", "x;") };
+        let row = row.replace('#', &number.to_string()).replace('~', &format!("{initial}. Lee"));
+        row.replace('?', name).replace('!', crosses) + "\n"
+    });
+    format!("{header}\n{}", rows.collect::<String>())
+}
+
+#[track_caller]
+fn counts(text: &str, figures: &[&str]) {
+    shows(&CLUB, &padded(text), figures);
+    shows(&PRESIDENT, &padded(text), figures);
+}
+
+#[test]
+fn signatures_and_remarks_are_no_ballots_in_any_layout() {
+    for layout in [ROLL_CALL, ("Choice;Ballot", "?;#"), ("Station;Choice", "North;?"), ("Voter;Choice", "#;?")] {
+        for below in [SIGNED, &SIGNED[1..], "\nЖалоб и заявлений не поступало\n"] {
+            counts(&(sheet(layout) + below), &COUNT);
+        }
+    }
+    counts(&(sheet(("Vote", "?")) + "\"\"\nPapers kept in the safe\n"), &COUNT);
+}
+
+#[test]
+fn the_result_below_the_ballots_adds_no_vote() {
+    counts(&(sheet(NUMBERED) + "-----;-----\nElected;Ann Ash\nMajority;8\n"), &COUNT);
+    counts(&(sheet(ROLL_CALL) + "\nWinner;Ann Ash\nPresent;24\n"), &COUNT);
+}
+
+#[test]
+fn headings_and_sums_between_ballots_are_named() {
+    let bundles = sheet(NUMBERED).replace("\n13;", "\nIn bundle;12\n\nBundle 2\n13;");
+    counts(&bundles, &COUNT);
+    Election::of(&CLUB, &padded(&bundles)).finds(&[], "Bundle 2");
+    counts(&sheet(CROSSES).replace("\n13;", "\nCarried forward;8;4\nPage 2 of 2\n13;"), &COUNT);
+}
+
+#[test]
+fn a_heading_that_may_begin_another_vote_is_a_warning() {
+    Election::of(&CLUB, &sheet(NUMBERED).replace("\n13;", "\nSecond round;\n13;")).finds(&[], DOUBT);
+}
+
+#[test]
+fn officers_vote_too() {
+    let nine = ["Bo Elm 9", "Ballots 25"];
+    counts(&(sheet(("Voter;Choice", "#;?")) + "Chair;Bo Elm\n"), &nine);
+    counts(&(sheet(("Member;Choice;Signature", "~;?;_____")) + "Chair;Bo Elm;_____\n"), &nine);
+    counts(&(sheet(("Кто;Ann Ash;Bo Elm", "~;!")) + "Председатель;;x\nНабрано;16;9\n"), &nine);
+}
+
+#[test]
+fn a_row_that_may_be_either_counts_with_a_warning_that_an_option_settles() {
+    let election = Election::of(&CLUB, &(sheet(ROLL_CALL) + "Chair;Cy Oak\n"));
+    let first = election.certify(&[]);
+    assert_eq!(first.votes, "Ann Ash 16, Bo Elm 8, Cy Oak 1");
+    assert!(first.findings.contains(DOUBT) && !first.findings.contains("Chair"), "{}", first.findings);
+    assert!(first.run.said().contains("--skip Member=Chair"), "{}", first.run.said());
+    assert_eq!(election.votes(&["--skip=Member=Chair"]), "Ann Ash 16, Bo Elm 8");
+}
+
+#[test]
+fn the_end_of_a_long_file_is_searched() {
+    let rows = "North;Ann Ash\nNorth;Ann Ash\nNorth;Bo Elm\n".repeat(30_000);
+    Election::of(&CLUB, &format!("Station;Choice\n{rows};\nChair;P. Moss\n")).finds(&[], DOUBT);
+}
+
+#[test]
+fn an_empty_row_among_bare_crosses_is_a_warning() {
+    let crosses = sheet(("Ann Ash;Bo Elm", "!")) + ";\n16;8\n";
+    Election::of(&CLUB, &crosses).finds(&[], "counted as blank ballots");
+}
+
+#[test]
+fn a_remark_of_one_file_leaves_out_no_ballot_of_another() {
+    let signed = sheet(("Choice", "?")) + "\nThe count was made by:\nCy Oak\n";
+    let both = Election::of(&CLUB, &signed).and("b.csv", "Choice\nCy Oak\nAnn Ash\nCy Oak\nAnn Ash\n").certify(&[]);
+    assert!(both.votes.contains("Cy Oak 3") && both.findings.contains(DOUBT), "{}", both.run.said());
+}
+
+#[test]
+fn numbers_stay_secret_and_may_begin_anew_beside_a_numbered_remark() {
+    let remark = "\nПротокол составлен в 2 экземплярах\n";
+    assert_eq!(Election::of(&PRESIDENT, &padded(&(sheet(NUMBERED) + remark))).votes(&[]), "Ann Ash 16, Bo Elm 8");
+    let [one, other] = ["#;7;?", "#;8;?"].map(|row| sheet(("Ballot;Station;Choice", row)));
+    counts(&(one + &other + "25;8;Bo Elm\n" + remark), &["Bo Elm 17", "Ballots 49"]);
+}
+
+#[test]
+fn the_header_is_found_below_figures_and_above_column_numbers() {
+    for above in ["Vacancies;1\nMembers present;39\n\n", "Result\nAnn Ash;16\nBo Elm;8\n\n"] {
+        counts(&(above.to_owned() + &sheet(("Slip;Vote", "#;?"))), &COUNT);
+    }
+    counts(&sheet(ROLL_CALL).replacen('\n', "\n1;2\n", 1), &COUNT);
+    counts(&sheet(("Выборы старосты хора\nФамилия в бюллетене", "?")), &COUNT);
+}
+
+#[test]
+fn a_tally_beside_the_ballots_is_not_counted() {
+    let beside = sheet(NUMBERED).replace("\n2;", ";;Ann Ash;16\n2;").replace("\n3;", ";;Bo Elm;8\n3;");
+    counts(&beside, &COUNT);
+}
+
+#[test]
+fn ballots_side_by_side_are_a_question() {
+    let rows = (1..=12).map(|at| [at.to_string(), (at + 12).to_string()].join(";Ann Ash;") + ";Bo Elm\n");
+    Election::of(&CLUB, &format!("Ballot;Choice;Ballot;Choice\n{}", rows.collect::<String>()))
+        .stops(&[], "go on in column 3");
+}
+
+#[test]
+fn the_rows_of_one_number_are_one_ballot() {
+    shows(&TWO, &sheet(("ballot_id;selection", "B-#;?\nB-#;Cy Oak")), &["Cy Oak 24", "Ann Ash 16", "Ballots 24"]);
+    Election::of(&TWO, &sheet(("Ballot;Choice", "#;?\n;Cy Oak"))).stops(&[], "belong to the ballot above");
+}
+
+#[test]
+fn a_column_that_cannot_fill_the_seats_is_a_question() {
+    let three = ["--rule=plurality", "--seats=3", "--votes-each=2", "--date=2025-05-01"];
+    let table = sheet(("Paper no.;Vote 1;Vote 2;Desk", "#;?;Cy Oak;HB")) + "25;Cy Oak;Ann Ash;JK\n";
+    let election = Election::of(&three, &table);
+    election.stops(&[], "--column none=4");
+    assert_eq!(election.certify(&["--column=none=4"]).votes, "Ann Ash 17, Bo Elm 8, Cy Oak 25");
+}
+
+#[test]
+fn a_phrase_for_spoilt_ballots_means_the_same_in_every_shape() {
+    for phrase in ["Blank ballots", "Over voted", "Want of an official mark"] {
+        for table in [
+            format!("{}25;{phrase}\n", sheet(NUMBERED)),
+            format!("station;Ann Ash;Bo Elm;{phrase}\n1;11;2;1\n2;5;6;0\n"),
+            format!("candidate;votes\nAnn Ash;16\nBo Elm;8\n{phrase};1\n"),
+        ] {
+            shows(&PRESIDENT, &table, &["Spoilt 1", "Ballots 25"]);
+        }
+    }
+}
+
+#[test]
+fn a_rare_station_or_weight_is_no_sum() {
+    counts(&(sheet(("Station;Choice", "1;?")) + "\n2;Bo Elm\n" + SIGNED), &["Bo Elm 9", "Ballots 25"]);
+    shows(&CLUB, &padded(&(sheet(("Member;Weight;Choice", "~;1;?")) + "Z. Kim;5;Bo Elm" + SIGNED)), &["Bo Elm 13"]);
+}
+
+#[test]
+fn a_row_that_could_be_a_ballot_is_not_left_out_without_a_warning() {
+    Election::of(&CLUB, &(sheet(ROLL_CALL) + ";\nChair;Cy Oak\n")).finds(&[], "taken for remarks (1)");
+}
