@@ -166,3 +166,18 @@ fn a_rare_station_or_weight_is_no_sum() {
 fn a_row_that_could_be_a_ballot_is_not_left_out_without_a_warning() {
     Election::of(&CLUB, &(sheet(ROLL_CALL) + ";\nChair;Cy Oak\n")).finds(&[], "taken for remarks (1)");
 }
+
+#[test]
+fn several_names_in_a_cell_are_told_apart_above_signatures() {
+    let table = sheet(("№ бюллетеня;За кого подан голос", "#;?, Cy Oak")) + "25;Cy Oak\n26;Bo Elm, Ann Ash\n" + SIGNED;
+    shows(&TWO, &padded(&table), &["Cy Oak 25", "Ann Ash 17", "Ballots 26"]);
+}
+
+#[test]
+fn neither_an_elected_office_nor_a_numbered_name_makes_remarks() {
+    let offices =
+        sheet(("Office;Choice", "President;?")) + ";\n" + &"Secretary;Cy Oak\n".repeat(4) + "Secretary;Di Yew\n";
+    shows(&CLUB, &offices, &["Cy Oak 4", "Di Yew 1"]);
+    let numbered = sheet(("Choice;Comment", "?;")).replace("Ann", "1. Ann").replace("Bo ", "2. Bo ") + "Against all;\n";
+    shows(&PRESIDENT, &numbered, &["Against all 1", "Ballots 25"]);
+}

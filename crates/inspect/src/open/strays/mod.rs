@@ -56,7 +56,7 @@ impl Stray {
 /// The strays among the `rows` below these `headers`. An empty line is an empty row.
 fn find(headers: &[String], rows: &[Row]) -> Vec<Stray> {
     let is_data = |row: &&Row| !is_empty(row) && *row != headers;
-    let pattern = Pattern::of(&rows.iter().filter(is_data).collect::<Vec<_>>(), headers.len());
+    let pattern = Pattern::of(&rows.iter().filter(is_data).collect::<Vec<_>>(), headers);
     let sheet = Sheet::new(headers, rows, pattern);
     let kinds: Vec<_> = (0..rows.len()).map(|at| is_data(&&rows[at]).then(|| sheet.kind(at)).flatten()).collect();
     let all = || rows.iter().zip(&kinds);
@@ -96,7 +96,9 @@ impl<'s> Sheet<'s> {
     fn new(headers: &'s [String], rows: &'s [Row], pattern: Pattern<'s>) -> Self {
         let mut sheet = Self { headers, rows, pattern, end: 0, gap: 0, evident: Vec::new() };
         let is_ballot = |row: &Row| {
-            let may_be = || sheet.pattern.key.is_none() && !signs(row) && !names_winner(row) && !is_field(row);
+            let is_labelled =
+                || (signs(row) || names_winner(row) || is_field(row)) && !sheet.pattern.begins_like_others(row);
+            let may_be = || sheet.pattern.key.is_none() && !is_labelled();
             (sheet.pattern.has_key(row) || may_be()) && sheet.pattern.sums(row) == 0 && sheet.pattern.has_vote(row)
         };
         let end = rows.iter().rposition(is_ballot).map_or(rows.len(), |last| last + 1);
@@ -153,7 +155,7 @@ impl<'s> Sheet<'s> {
         self.pattern.key.is_some_and(|key| first == Some(key) && (is_alone(row) || !self.names_voters(key)))
     }
 
-    /// Whether it has that, or a line to sign on that the ballots lack.
+    /// Whether a row has words for its key, or a line to sign on that the ballots lack.
     fn is_out_of_place(&self, row: &Row) -> bool {
         let has_line = |row: &Row| row.iter().any(|cell| cell.contains("___")) || is_rule(row);
         self.replaces_key(row) || (has_line(row) && !has_line(&self.rows[self.end - 1]))
@@ -194,15 +196,14 @@ impl<'s> Sheet<'s> {
         let is_in_block = (evident > 1 && is_formal(row) && !may_vote)
             || above > 1
             || self.evident[..above].iter().any(|other| self.pattern.adds_marks(&self.rows[*other]));
+        let is_label = if is_alone(row) { is_phrase(label) } else { above > 0 || is_formal(row) };
         let is_beside_evident = above > 0
             || self.evident.first().is_some_and(|first| !self.rows[at..*first].iter().any(|row| is_empty(row)));
         match () {
             () if is_out_of_place && (signs(row) || is_all(label, "seal")) => Some(Kind::Signature),
             () if is_alone(row) && is_spoilt(label) => None,
             () if is_in_block || (is_apart && (is_out_of_place || is_beside_evident)) => Some(self.remark(row)),
-            () if is_out_of_place && if is_alone(row) { is_phrase(label) } else { above > 0 || is_formal(row) } => {
-                Some(self.remark(row))
-            }
+            () if is_out_of_place && is_label => Some(self.remark(row)),
             () => (is_suspect || is_formal(row) || (is_out_of_place && (evident > 0 || !is_alone(row))))
                 .then_some(Kind::Doubtful),
         }
@@ -229,7 +230,8 @@ impl<'s> Sheet<'s> {
     /// Whether a row below the ballots only seems to have a key: it is a date, a sentence, or one of those who sign.
     fn is_numbered_remark(&self, at: usize) -> bool {
         let row = &self.rows[at];
-        let is_listed = at > self.gap && self.rows[self.gap..at].iter().any(|above| signs(above));
+        let is_listed =
+            self.evident.first().is_some_and(|first| (self.gap..at).contains(first) && signs(&self.rows[*first]));
         let is_like_last =
             || self.pattern.key.is_some_and(|key| punctuation(&row[key]) == punctuation(&self.rows[self.end - 1][key]));
         is_listed || (is_formal(row) && !is_like_last())

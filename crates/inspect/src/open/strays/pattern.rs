@@ -5,7 +5,8 @@ use saylau_columns::words::is_signature;
 
 use super::Row;
 use super::looks::{filled, is_key, is_spoilt, punctuation};
-use crate::words::{is_marked, whole_number};
+use crate::Role;
+use crate::words::{is_marked, suggested_role, whole_number};
 
 /// Numbers that begin anew, or that the marks of one ballot share, still stand in fewer rows each than this.
 const ROWS_PER_KEY: usize = 4;
@@ -37,7 +38,8 @@ pub(super) struct Pattern<'r> {
 }
 
 impl<'r> Pattern<'r> {
-    pub(super) fn of(rows: &[&'r Row], width: usize) -> Self {
+    pub(super) fn of(rows: &[&'r Row], headers: &[String]) -> Self {
+        let width = headers.len();
         let cells = |at: usize| rows.iter().filter_map(move |row| row.get(at)).filter(|cell| !cell.is_empty());
         let column = |at: usize| {
             let mut times = FxHashMap::<&str, usize>::default();
@@ -58,6 +60,7 @@ impl<'r> Pattern<'r> {
         let has_keys = |at: &usize| {
             2 * cells(*at).filter(|cell| is_key(cell) && !is_mark(cell)).count() > rows.len()
                 && (Some(*at) == first || ROWS_PER_KEY * columns[*at].1.len() > rows.len())
+                && !matches!(suggested_role(&headers[*at]), Some(Role::Choice | Role::Party))
         };
         let key = (0..width).find(has_keys).filter(|_| width > 1);
         let mut words: Vec<usize> = key.into_iter().flat_map(cells).map(|cell| cell.split(' ').count()).collect();
@@ -96,11 +99,16 @@ impl<'r> Pattern<'r> {
             || FIGURES_ONE_IN * rows.iter().filter(|row| self.sums(row) > 0).count() > rows.len();
         for (at, column) in self.columns.iter_mut().enumerate() {
             let mut marked = rows.iter().filter(|row| filled(row).any(|(_, cell)| is_mark(cell)));
-            let is_full = marked.all(|row| row.get(at).is_some_and(|cell| is_marked(cell) != Some(false)));
-            if matches!(column.0, Holds::Marks(_)) && !has_crosses(column) && (are_figures || is_full) {
+            let mut is_full = || marked.all(|row| row.get(at).is_some_and(|cell| is_marked(cell) != Some(false)));
+            if matches!(column.0, Holds::Marks(_)) && !has_crosses(column) && (are_figures || is_full()) {
                 column.0 = Holds::Figures;
             }
         }
+    }
+
+    /// Whether a row begins as several others do, like the ballots for one office.
+    pub(super) fn begins_like_others(&self, row: &Row) -> bool {
+        self.cells(row).next().is_some_and(|(at, cell)| self.columns[at].1.get(cell.as_str()) > Some(&2))
     }
 
     /// Whether a row has one of the names that recur in a column.

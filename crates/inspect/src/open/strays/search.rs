@@ -14,8 +14,8 @@ use crate::open::heads::{Head, SNIFF_BYTES, rows};
 /// So many bytes at the end of a file show whether somebody has added to it by hand.
 const TAIL_BYTES: usize = 4 << 10;
 
-/// More files than this are too many to search each of their rows twice.
-const MANY_FILES: usize = 100;
+/// Files of about so many bytes in all are always searched whole.
+const SEARCHED_BYTES: usize = 128 << 10;
 
 /// A packed file cannot be read from its end, so only one of up to this many bytes is unpacked for its last rows.
 const MAX_PACKED_BYTES: u64 = 4 << 20;
@@ -31,7 +31,7 @@ impl Head {
             // A label leaves out all rows that have it, and most of them were not seen.
             let found = at_end(&read_end(&self.path, &self.opening, &self.text).unwrap_or_default());
             found.into_iter().map(|stray| Stray { kind: Kind::Doubtful, ..stray }).collect()
-        } else if (files <= MANY_FILES && body.len() <= SNIFF_BYTES) || !at_end(body).is_empty() {
+        } else if body.len().saturating_mul(files) <= SEARCHED_BYTES || !at_end(body).is_empty() {
             find(body)
         } else {
             Vec::new()

@@ -72,6 +72,8 @@ pub(super) struct FormContext<'a> {
     pub hints: &'a Hints,
     /// Whether the user gave an option that only applies to forms, such as `--keep` or a voter column.
     pub insists: bool,
+    /// Whether remarks stand among the rows, which the reader of lists would count.
+    pub has_strays: bool,
 }
 
 impl FormContext<'_> {
@@ -157,8 +159,11 @@ impl FormEvidence {
                 && question.columns.len() > 1
                 && (asked.choices.votes_each > Some(1) || (may_be_numbered && question.columns.iter().all(is_numbered)))
         });
-        let has_several_votes =
-            has_slots || (sample.counts_marks && self.places.is_empty() && asked.choices.votes_each > Some(1));
+        let has_several_votes = has_slots
+            || (asked.has_strays
+                && asked.choices.votes_each > Some(1)
+                && questions.iter().all(|question| question.separator.is_some()))
+            || (sample.counts_marks && self.places.is_empty() && asked.choices.votes_each > Some(1));
         // Serial numbers in the order in which the ballots left the box: all different, and of one length.
         let are_serials = |at: usize| {
             let numbers = &sample.columns[at].values;

@@ -126,7 +126,15 @@ impl FileSet {
         let BallotContext { choices, hints, .. } = *asking;
         let insists = hints.keep.is_some()
             || choices.tells(&[Role::Voter, Role::Weight, Role::Rank, Role::Preference, Role::Score]);
-        let asked = FormContext { file: &display_name, delimiter: first.dialect.delimiter, choices, hints, insists };
+        let has_strays = heads.iter().flat_map(|head| &head.strays).any(Stray::is_left_out);
+        let asked = FormContext {
+            file: &display_name,
+            delimiter: first.dialect.delimiter,
+            choices,
+            hints,
+            insists,
+            has_strays,
+        };
         if glance[0][0] == "META" && glance.iter().any(|row| row[0] == "PROJECTS") {
             let why = say!("This is a participatory budget. Saylau has no rule that spends a budget on projects.");
             return Err(asked.ask(why, []).into());
@@ -383,8 +391,9 @@ impl PlainBallots<'_> {
         let Some(told) = self.told(&rows, asking)? else { return Ok(None) };
         let hints = self.hints();
         let voter = sample.voter_key();
-        let are_ballots =
-            self.guess.is_some() || asked.insists || (asked.choices.decides() && self.is_sheet_of_crosses());
+        let are_ballots = self.guess.is_some()
+            || asked.insists
+            || (asked.choices.decides() && asked.has_strays && self.is_sheet_of_crosses());
         let first = SampledRows {
             headers,
             hints: &hints,
@@ -395,10 +404,14 @@ impl PlainBallots<'_> {
             are_ballots,
         };
         let lacks_votes = !asking.insists && list_ballots_alone(headers.iter().map(String::as_str));
-        // The reader of lists would count the remarks.
-        let has_strays = self.heads.iter().any(|head| !head.strays.is_empty());
-        let is_export =
-            self.records.is_some_and(|records| first.is_export(&records, asking.insists || are_ballots || has_strays));
+        let is_export = self.records.is_some_and(|records| {
+            first.is_export(
+                &records,
+                asking.insists
+                    || are_ballots
+                    || (asked.has_strays && records.contests.iter().all(|contest| contest.votes_each == 1)),
+            )
+        });
         if rows.is_empty() || lacks_votes || is_export {
             return Ok(None);
         }
@@ -416,13 +429,11 @@ impl PlainBallots<'_> {
         }))
     }
 
-    /// Whether several columns have crosses, and sums or remarks stand among the rows, which hide that from the reader
-    /// of tables.
+    /// Whether several columns have crosses. Remarks among them would hide that from the reader of tables.
     fn is_sheet_of_crosses(&self) -> bool {
         let has_crosses =
             |column: &&Column| !column.has_figures() && column.mostly(|cell| is_marked(cell) == Some(true));
-        self.heads[0].strays.iter().any(Stray::is_left_out)
-            && self.sample.columns.iter().filter(has_crosses).count() > 1
+        self.sample.columns.iter().filter(has_crosses).count() > 1
     }
 
     /// Samples rows from the first files, and says whether those are all the rows.
