@@ -154,13 +154,3 @@ fn a_protocol_may_be_set_in_capitals() {
     let table = "Число избирателей, включенных в списки;170\nБюллетеней в урне;118\nНедействительных;5\nAnn Ash;70\nBo Elm;43\n";
     shows(&PRESIDENT, &table.to_uppercase(), &["ANN ASH 70", "Spoilt 5", "Ballots 118", "Voters 170"]);
 }
-
-#[test]
-fn names_written_in_that_would_deny_a_majority_are_a_question() {
-    let election = Election::of(&PRESIDENT, "station;Ann Ash;Bo Elm;Write in\n1;20;13;4\n2;10;15;3\n");
-    election.stops(&[], "--invalid 'Write in'");
-    for answer in ["--invalid=Write in", "--same=Write in=Write in"] {
-        let run = election.certify(&[answer]).run;
-        assert!(run.stdout.contains("33 votes needed"), "{}", run.said());
-    }
-}

@@ -75,9 +75,7 @@ impl Names<'_> {
         let is_ranked = is_lenient && self.firsts.is_some();
         let (why, is_slight) = match role(name) {
             _ if in_totals && self.total(name) == 0 => return None,
-            Some("write-in") if is_barred || (is_by_law && self.depends_on_figures_of(name)) => {
-                (say!("the law has no names written in"), false)
-            }
+            Some("write-in") if is_barred => (say!("the law has no names written in"), false),
             Some("yes" | "no") if is_barred || (elects() && wins()) => {
                 (say!("it is an answer, and no name"), is_lenient)
             }
