@@ -1,5 +1,6 @@
 //! Tables of totals: known headers bind, one thing has one name, and nothing that a person gives is passed over.
 
+mod boxes;
 mod controls;
 mod damage;
 mod documents;

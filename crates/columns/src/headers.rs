@@ -162,6 +162,22 @@ pub fn keywords(meaning: &str) -> &'static str {
     rule.and_then(|rule| rule.split(" ! ").next()).unwrap_or_default()
 }
 
+/// The line that a normalised phrase of nothing but words for ballots or members names, in whatever order. Unlike one
+/// that merely has a keyword, it is nobody's name.
+pub(crate) fn plain_line(said: &str) -> Option<Account> {
+    // The rules know the words as they are written, not as they are normalised.
+    static WRITTEN: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
+        let all = HEADERS.list("line-subjects").iter().chain(HEADERS.list("line-words"));
+        all.map(|word| (words::norm(word), *word)).collect()
+    });
+    let written: Vec<&str> = said.split(' ').map(|word| WRITTEN.get(word).copied()).collect::<Option<_>>()?;
+    let is_plain = written.len() > 1 && written.iter().any(|word| HEADERS.list("line-subjects").contains(word));
+    match is_plain.then(|| read(&written.join(" ")))?? {
+        Says::Account(account) => Some(account),
+        _ => None,
+    }
+}
+
 /// Whether the label of a row says that its figures are percentages.
 #[doc(hidden)]
 pub fn labels_shares(label: &str) -> bool {
@@ -399,7 +415,7 @@ mod tests {
 
     #[test]
     fn every_rule_is_about_something() {
-        let lists = ["surnames", "no-first-names"];
+        let lists = ["line-subjects", "line-words", "surnames", "no-first-names"];
         for line in RULES.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let name = line.split([' ', '=', ':', '~']).next().unwrap();
             let name = if name == "part" { line.split([':']).next().unwrap().trim() } else { name };

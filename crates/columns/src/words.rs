@@ -89,7 +89,13 @@ fn account_of(said: &str) -> Option<Account> {
         return Some(*found);
     }
     let rest = said.split(' ').filter(|word| !Word::Thing.has(word)).collect::<Vec<_>>().join(" ");
-    words.accounts.get(&rest).copied().filter(|account| matches!(account, Account::Invalid | Account::Valid))
+    let of_votes =
+        words.accounts.get(&rest).copied().filter(|account| matches!(account, Account::Invalid | Account::Valid));
+    of_votes.or_else(|| match headers::plain_line(said)? {
+        count::Account::OnList => Some(Account::Electors),
+        count::Account::Valid => Some(Account::Valid),
+        _ => Some(Account::Ballots),
+    })
 }
 
 /// A part of a header is a translation only if the whole has fewer than this many times its words.

@@ -26,7 +26,7 @@ fn an_answer_about_one_station_holds_for_the_others() {
 #[test]
 fn a_doubt_about_one_station_is_asked_and_drops_no_sheet() {
     let [one, two, three] = [90, 40, 95]
-        .map(|voters| format!("Candidate,Votes\nAsh,{}\nElm,20\nOak,9\nRegistered voters,{voters}\n", voters / 5 + 20));
+        .map(|voters| format!("Candidate,Votes\nAsh,{}\nElm,20\nOak,9\nRegistered,{voters}\n", voters / 5 + 20));
     let rule = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
     let election = Election::of_sheets(&rule, &[("Station 1", &one), ("Station 2", &two), ("Station 3", &three)]);
     assert_eq!(election.answered("the number of voters", &["--reading", "1"]), "Ash 105, Elm 60, Oak 27");

@@ -119,6 +119,7 @@ fn the_header_is_found_below_figures_and_above_column_numbers() {
 fn a_tally_beside_the_ballots_is_not_counted() {
     let beside = sheet(NUMBERED).replace("\n2;", ";;Ann Ash;16\n2;").replace("\n3;", ";;Bo Elm;8\n3;");
     counts(&beside, &COUNT);
+    Election::of(&PRESIDENT, &padded(&beside)).stops(&["--strict"], "--column none=3-5");
 }
 
 #[test]
@@ -180,4 +181,103 @@ fn neither_an_elected_office_nor_a_numbered_name_makes_remarks() {
     shows(&CLUB, &offices, &["Cy Oak 4", "Di Yew 1"]);
     let numbered = sheet(("Choice;Comment", "?;")).replace("Ann", "1. Ann").replace("Bo ", "2. Bo ") + "Against all;\n";
     shows(&PRESIDENT, &numbered, &["Against all 1", "Ballots 25"]);
+}
+
+#[test]
+fn what_is_stated_decides_a_row_that_could_be_a_ballot() {
+    let table = sheet(ROLL_CALL) + ";\nChair;Cy Oak\n";
+    for rule in [&CLUB[..], &PRESIDENT[..]] {
+        let election = Election::of(rule, &table);
+        assert!(election.certify(&[]).run.said().contains("--same Chair=Chair"));
+        for (option, votes) in [
+            ("--same=Chair=Chair", "Ann Ash 16, Bo Elm 8, Cy Oak 1"),
+            ("--candidates=Ann Ash,Bo Elm,Cy Oak", "Ann Ash 16, Bo Elm 8, Cy Oak 1"),
+            ("--skip=Member=Chair", "Ann Ash 16, Bo Elm 8"),
+            ("--skip=Choice=Cy Oak", "Ann Ash 16, Bo Elm 8"),
+        ] {
+            let result = election.certify(&[option]);
+            assert!(result.votes == votes && !result.findings.contains("taken for"), "{}", result.run.said());
+        }
+        election.stops(&["--strict"], "--skip Member=Chair");
+    }
+}
+
+#[test]
+fn a_confirmed_name_makes_no_ballot_of_the_result() {
+    for layout in [NUMBERED, CROSSES] {
+        let table = padded(&(sheet(layout) + "\nElected;Ann Ash\n"));
+        shows(&[&PRESIDENT[..], &["--same=Ann Ash=Ann Ash"]].concat(), &table, &COUNT);
+    }
+}
+
+#[test]
+fn an_odd_last_ballot_counts() {
+    counts(&(sheet(ROLL_CALL) + "\nJuan de la Cruz;Cy Oak" + SIGNED), &["Cy Oak 1", "Ballots 25"]);
+    counts(&(sheet(("Email;Choice", "m#@example.org;?")) + "by phone;\n"), &["Spoilt 1", "Ballots 25"]);
+}
+
+#[test]
+fn whoever_wrote_the_sheet_is_no_candidate() {
+    for below in ["\nMinuted by;P. Moss\n", "\nЗаписала;Фомина Т.Г.\n", "\nРешили:;Ann Ash\n"] {
+        counts(&(sheet(ROLL_CALL) + below), &COUNT);
+    }
+}
+
+#[test]
+fn a_bare_total_is_checked() {
+    Election::of(&PRESIDENT, &(sheet(NUMBERED) + ";25\n")).stops(&[], "The total is 25");
+}
+
+#[test]
+fn yes_and_no_under_rivals_are_marks() {
+    for layout in [("Ballot;Ann Ash;Bo Elm", "#;!"), ("Member;Ann Ash;Bo Elm", "~;!")] {
+        let table = sheet(layout).replace(";;x", ";no;yes").replace("x;", "yes;no");
+        shows(&CLUB, &table, &COUNT);
+        let both = table.replace("no;yes", "yes;yes");
+        shows(&TWO, &both, &["Ann Ash 24", "Bo Elm 8", "Ballots 24"]);
+        let majority = ["--rule=majority", "--date=2025-05-01"];
+        shows(&majority, &table, &COUNT);
+        Election::of(&majority, &table.replacen("no;yes", "no;no", 3)).finds(&[], "--column option=2");
+    }
+}
+
+#[test]
+fn deputies_vote_together_whatever_their_constituencies() {
+    shows(&CLUB, &sheet(("№;ФИО депутата;Округ;Проголосовал за", "#;~;№ #;?")), &COUNT);
+}
+
+#[test]
+fn several_names_in_a_cell_are_told_apart_beside_the_teller() {
+    let table =
+        sheet(("Номер;Отмеченные кандидаты;Счётчик", "#;?, Cy Oak;Ким")) + "25;Cy Oak;Пак\n26;Bo Elm, Ann Ash;Пак\n";
+    shows(&TWO, &table, &["Cy Oak 25", "Ann Ash 17", "Ballots 26"]);
+}
+
+#[test]
+fn files_that_number_their_own_ballots_are_offered_an_option() {
+    let election =
+        Election::of(&PRESIDENT, &sheet(NUMBERED)).and("b.csv", "Ballot no;Choice\n1;Bo Elm\n2;Bo Elm\n3;Ann Ash\n");
+    assert!(election.certify(&[]).run.said().contains("--column none=1 "));
+    assert_eq!(election.certify(&["--column=none=1"]).votes, "Ann Ash 17, Bo Elm 10");
+}
+
+#[test]
+fn a_listed_candidate_need_not_stand_alone_on_any_ballot() {
+    let table = sheet(("Slip,Names marked", "#,?; Cy Oak")) + "25,Cy Oak\n";
+    let result = Election::of(&TWO, &table).certify(&["--candidates=Ann Ash,Bo Elm,Cy Oak"]);
+    assert_eq!(result.votes, "Ann Ash 16, Bo Elm 8, Cy Oak 25", "{}", result.run.said());
+}
+
+#[test]
+fn surnames_on_the_ballots_are_offered_the_listed_names() {
+    let election = Election::of(&CLUB, &sheet(NUMBERED).replace("Ann ", "").replace("Bo ", ""));
+    election.stops(&["--candidates=Ann Ash,Bo Elm"], "Ash=Ann Ash");
+}
+
+#[test]
+fn what_a_form_asks_about_the_voter_is_no_vote() {
+    for header in ["Voter;Your class;Choice", "Voter;Курсыңыз;Choice"] {
+        let table = sheet((header, "~;Junior;?")) + "Z. Kim;Senior;Bo Elm\n";
+        assert_eq!(Election::of(&CLUB, &table).certify(&[]).votes, "Ann Ash 16, Bo Elm 9");
+    }
 }

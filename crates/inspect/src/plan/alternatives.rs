@@ -23,6 +23,7 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     let mut answers = each_column_alone(open, offered);
     if choices.decides() && open.given.is_empty() && !open.is_rearranged && !open.table.turned {
         answers.extend(candidates_in_rows(open, offered).unwrap_or_default());
+        answers.extend(without_excessive(open, offered));
         answers.extend(marks_in_columns(open));
         answers.extend(ballots_in_rows(open).filter(|_| choices.votes_each > Some(1)));
     }
@@ -69,6 +70,19 @@ fn candidates_in_rows(open: &OpenTable, offered: &[(usize, Reading)]) -> Option<
     };
     (!offered.iter().any(|(_, reading)| counts_them(reading)))
         .then(|| sum.into_iter().chain(alone.map(|votes| votes_in(open, people.at, votes.at))).collect())
+}
+
+/// Where every `offered` reading gives a choice more votes than there are ballots, the answer that it is none.
+fn without_excessive(open: &OpenTable, offered: &[(usize, Reading)]) -> Option<Answer> {
+    let ballots = open.table.counting(Account::Ballots).map(Column::whole).max().filter(|_| !offered.is_empty())?;
+    let excessive = those(open, |column| {
+        column.whole() > ballots
+            && offered
+                .iter()
+                .all(|(_, Reading { roles, .. })| roles.votes.is_empty() && roles.choices.contains(&column.at))
+    });
+    let &[at] = &excessive[..] else { return None };
+    Some(Answer::new([Argument::column("none", at + 1)], say!("“{header}” is not used", header = open.headers[at])))
 }
 
 /// Where the same few texts recur beside figures that nothing calls votes, the answer that each row is a ballot.

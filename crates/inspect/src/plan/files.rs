@@ -16,6 +16,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::compile::source::Source;
 use crate::open::heads::Head;
+use crate::open::strays::Stated;
 use crate::open::{self, files};
 use crate::propose::sample::FileSet;
 use crate::propose::{BallotContext, Stop};
@@ -45,7 +46,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     let (mut described, mut others) = (DescribedFiles::default(), Vec::new());
     let (mut met, mut empty) = (vec![None; choices.columns.len()], Vec::new());
     for (paths, is_second) in files_by_round(request)? {
-        let mut sets = VecDeque::from(group_by_header(&paths, is_second, request, &mut others)?);
+        let mut sets = VecDeque::from(group_by_header(&paths, is_second, request, asking.stated(), &mut others)?);
         while let Some(mut heads) = sets.pop_front() {
             heads.retain(|head| !described.skip(head, request.filters));
             let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
@@ -118,11 +119,12 @@ fn group_by_header(
     paths: &[InputPath],
     must_open: bool,
     request: &Request,
+    stated: Stated,
     others: &mut Vec<InputPath>,
 ) -> Result<Vec<Vec<Head>>, Error> {
     let (wanted, mut alike) = (open::wanted("", &request.look)?, Vec::<Vec<Head>>::new());
     let heads: Vec<_> =
-        paths.par_iter().enumerate().map(|(at, path)| heads_of(path, &wanted, at == 0, paths.len())).collect();
+        paths.par_iter().enumerate().map(|(at, path)| heads_of(path, &wanted, at == 0, paths.len(), stated)).collect();
     for (path, heads) in paths.iter().zip(heads) {
         let heads = if must_open { heads? } else { heads.unwrap_or_default() };
         others.extend(heads.is_empty().then(|| path.clone()));
@@ -137,7 +139,13 @@ fn group_by_header(
 }
 
 /// Reads the start of one of so many `files`, or of every sheet of a workbook if no sheet is named.
-fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool, files: usize) -> Result<Vec<Head>, Error> {
+fn heads_of(
+    path: &InputPath,
+    wanted: &Wanted,
+    is_sampled: bool,
+    files: usize,
+    stated: Stated,
+) -> Result<Vec<Head>, Error> {
     let head = Head::open(path, wanted);
     let is_book = match &head {
         Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
@@ -148,7 +156,7 @@ fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool, files: usize) -
     let mut heads =
         if sheets.is_empty() { Vec::from_iter(head?) } else { sheets.into_iter().filter_map(of_sheet).collect() };
     for head in &mut heads {
-        head.find_strays(files);
+        head.find_strays(files, stated);
     }
     heads.iter_mut().skip(usize::from(is_sampled)).for_each(Head::shorten);
     Ok(heads)

@@ -236,6 +236,7 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         None => {
             lines.extend(unread_columns(open));
             lines.push(say!("If each row names a choice and holds its votes, add --column choice=N --column votes=N. If each choice has a column, add --column option=N-N."));
+            lines.push(say!("If each row is one ballot, add --column choice=N alone."));
             lines.push(say!("If the votes stand inside texts, give them a column of their own in the file."));
         }
     }

@@ -13,6 +13,7 @@ use saylau_tally::message::Message;
 
 use crate::ask::Answer;
 use crate::ask::error::{DraftError, TallyError};
+use crate::open::strays::Stated;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 
@@ -47,6 +48,10 @@ pub(crate) struct BallotContext<'a> {
 }
 
 impl BallotContext<'_> {
+    pub(crate) fn stated(&self) -> Stated<'_> {
+        Stated { hints: self.hints, listed: self.listed }
+    }
+
     /// Builds the error that asks the user `question` about the current file, with the `ways` to answer it.
     pub(crate) fn ask(&self, question: Message, ways: impl IntoIterator<Item = Answer>) -> Stop {
         DraftError::ask(self.file.clone(), question, ways).into()

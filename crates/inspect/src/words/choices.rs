@@ -99,6 +99,11 @@ pub(crate) fn is_full_name(name: &str) -> bool {
     name.split([' ', '.']).filter(|part| part.starts_with(char::is_uppercase)).count() > 1
 }
 
+/// Whether a text is written as a person's full name, and as nothing more.
+pub(crate) fn is_personal_name(text: &str) -> bool {
+    is_full_name(text) && has_capitals(text) && !has_digit(text) && !text.contains([':', '?'])
+}
+
 /// Whether a label says that it counts people or ballots, as `Number of pupils` does. A name would have
 /// further capitals or quotation marks.
 pub(crate) fn is_head_count(label: &str) -> bool {

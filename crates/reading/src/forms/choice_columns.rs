@@ -9,6 +9,7 @@ use super::{Proof, similar_turnout};
 use crate::column::{Code, Column, Columns, Kind};
 use crate::parties;
 use crate::sums::{self, Sum};
+use crate::table::Table;
 use crate::tolerance::{
     A_LITTLE_MORE, ALL_BUT_NEGLIGIBLE, ALL_BUT_SLIPS, BULK, HALF, NEARLY_ALL, NEGLIGIBLE, RARE, Ratio, THIRD, TRACE,
     percent, ratio,
@@ -77,7 +78,7 @@ const CENSUS_SUMS: usize = 6;
 
 /// Proposes sets of choice columns, the likeliest first: those that add up to a total column or, without one, all that
 /// are neither account lines nor codes.
-pub(super) fn hypotheses<'t>(columns: &[&'t Column], kinds: &[Numbers]) -> Vec<Hypothesis<'t>> {
+pub(super) fn hypotheses<'t>(table: &Table, columns: &[&'t Column], kinds: &[Numbers]) -> Vec<Hypothesis<'t>> {
     let mut sums = sums::of_columns(columns);
     // Ignore "winner = runner-up + margin", which is no total.
     sums.retain(|sum| {
@@ -96,11 +97,11 @@ pub(super) fn hypotheses<'t>(columns: &[&'t Column], kinds: &[Numbers]) -> Vec<H
         let left = |at: &usize| !parts.contains(at);
         let rest: Vec<usize> = (0..columns.len()).filter(left).collect();
         let kinds: Vec<Numbers> = rest.iter().map(|&at| kinds[at]).collect();
-        return hypotheses(&rest.iter().map(|&at| columns[at]).collect::<Vec<_>>(), &kinds);
+        return hypotheses(table, &rest.iter().map(|&at| columns[at]).collect::<Vec<_>>(), &kinds);
     }
     let figures = NumericColumns { columns, kinds, sums, sizes: columns.iter().map(|column| column.whole()).collect() };
     let found = figures.summed_groups();
-    let Some(first) = found.first() else { return figures.hypotheses_without_total() };
+    let Some(first) = found.first() else { return figures.hypotheses_without_total(table.told.votes_each <= Some(1)) };
     // Valid ballots are a part of all ballots. A census has nested sums too, but many more of them.
     let known =
         first.said || (!first.above.is_empty() && found.len() < CENSUS_SUMS && !columns[first.total].name.is_empty());
@@ -318,7 +319,7 @@ impl<'t> NumericColumns<'t, '_> {
     }
 
     /// Proposes sets of choice columns for a table in which no column is their exact total.
-    fn hypotheses_without_total(&self) -> Vec<Hypothesis<'t>> {
+    fn hypotheses_without_total(&self, has_one_vote: bool) -> Vec<Hypothesis<'t>> {
         // The parts of the registered voters or of the invalid ballots are not choices.
         let nobody = |sum: &&Sum| matches!(self.account(sum.total), Some(Account::Electors | Account::Invalid));
         let mut used: BTreeSet<usize> = self.sums.iter().filter(nobody).flat_map(Sum::parts).collect();
@@ -345,7 +346,7 @@ impl<'t> NumericColumns<'t, '_> {
         let mut found = vec![Hypothesis { proof, groups, known: false, spare: None }];
         found.extend(by_prefix(&options).map(|groups| Hypothesis { proof, groups, known: false, spare: None }));
         found.extend(self.with_invalid(&options).map(|columns| Hypothesis::single_contest(proof, columns, false)));
-        let rest = within_ballots(&options, self.columns, self.kinds);
+        let rest = has_one_vote.then(|| within_ballots(&options, self.columns, self.kinds)).flatten();
         found.splice(0..0, rest.map(|columns| Hypothesis::single_contest(proof, columns, false)));
         for side in &mut found {
             side.spare = spare.map(|column| column.name.clone());
@@ -422,7 +423,7 @@ impl<'t> NumericColumns<'t, '_> {
 const NEARLY_THE_BALLOTS: Ratio = percent(85);
 
 /// If all columns together exceed the ballots, finds the run of adjacent ones that nearly adds up to them; the rest may
-/// be codes or unrecognised account lines. `None` if voters have several votes, as no run fits then.
+/// be codes or unrecognised account lines.
 fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Numbers]) -> Option<Vec<&'t Column>> {
     let stated = |account| figures.iter().zip(kinds).filter(move |(_, kind)| kind.account() == Some(account));
     let ballots = [Account::Valid, Account::Ballots, Account::Total].into_iter().find_map(|account| {

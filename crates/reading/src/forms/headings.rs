@@ -246,7 +246,7 @@ pub(super) fn below_headings<'t>(
         }
         let columns: Vec<&Column> = part.iter().map(|&at| figures[at]).collect();
         let of_part: Vec<Numbers> = part.iter().map(|&at| kinds[at]).collect();
-        let Some(side) = hypotheses(&columns, &of_part).into_iter().next() else { continue };
+        let Some(side) = hypotheses(table, &columns, &of_part).into_iter().next() else { continue };
         let accounts = of_part.iter().filter_map(|kind| kind.account());
         all.known &= side.known || accounts.into_iter().any(|account| account < Account::Total);
         let stated = columns.iter().find(|column| column.account == Some(Account::Valid));

@@ -108,7 +108,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     }
     let mut found = Vec::new();
     let apart = column_years(&figures, &kinds).or_else(|| {
-        found = hypotheses(&figures, &kinds);
+        found = hypotheses(table, &figures, &kinds);
         // A column that the user declared to be invalid ballots is never a candidate, however large.
         let is_invalid =
             |column: &&Column| table.told.columns.contains(&(column.at, hints::Is::Account(Account::Invalid)));

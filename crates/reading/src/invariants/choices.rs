@@ -436,9 +436,12 @@ fn sum_contest(facts: &Facts, group: &[ChoiceTotal], all: u128, usual: bool) -> 
         });
     }
     doubts.extend(sums_of_some(facts, &options));
+    // Where each has several votes, the voters are fewer than those. Only a single word may be a name too.
+    let is_phrase = |label: &str| label.contains(' ') && matches!(headers::read(label), Some(Says::Account(_)));
     let short = |choice: &&&ChoiceTotal| {
         is_account(choice) == Some(Account::Electors)
             && u128::from(choice.votes) < together
+            && !(is_phrase(&name(choice).text) && choice.votes >= most)
             && !Word::Away.is(&name(choice).text)
     };
     if let Some(choice) = rest.iter().find(short) {

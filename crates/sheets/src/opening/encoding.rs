@@ -257,7 +257,7 @@ pub(super) fn instead_of_cyrillic(head: &[u8]) -> Option<Encoding> {
     if is_greek {
         return Encoding::from_name(seems.name());
     }
-    if seems == encoding_rs::KOI8_U && 2 * mixed > all { Some(Encoding::Koi8R) } else { kazakh(head) }
+    if seems == encoding_rs::KOI8_U && 5 * mixed > all { Some(Encoding::Koi8R) } else { kazakh(head) }
 }
 
 /// How many letters beyond ASCII make a text one that somebody wrote in another encoding; fewer may be broken.
@@ -271,6 +271,10 @@ pub(super) fn guess(head: &[u8], wanted: bool) -> Option<Encoding> {
     }
     if is_hebrew(head) {
         return Encoding::from_name("windows-1255");
+    }
+    // Excel curls the apostrophe of O'Brien. Quotation marks and dashes are the same in all code pages of Windows.
+    if wanted && head.iter().all(|byte| matches!(byte, ..0x80 | 0x91..=0x94 | 0x96 | 0x97)) {
+        return Encoding::from_name("windows-1252");
     }
     let broken = head.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count();
     let valid = multibyte(head);
@@ -375,6 +379,18 @@ mod tests {
         let bytes = encoding_rs::WINDOWS_874.encode(&text).0;
         assert!(multibyte(&bytes) > 0);
         assert_eq!(guess(&bytes, true).map(Encoding::name), Some("windows-874"));
+    }
+
+    #[test]
+    fn a_curled_apostrophe_shows_a_text_of_windows() {
+        assert_eq!(guess(b"name,votes\nO\x92Brien,4\n", true).map(Encoding::name), Some("windows-1252"));
+    }
+
+    #[test]
+    fn koi8_is_known_though_most_words_have_no_capital() {
+        let text =
+            "Включено в список избирателей;846\nПротив всех кандидатов;19\nБюллетеней признано недействительными;15\n";
+        assert_eq!(instead_of_cyrillic(&written(text, Encoding::Koi8R)), Some(Encoding::Koi8R));
     }
 
     #[test]

@@ -18,14 +18,15 @@ use saylau_tally::message::say;
 use crate::Role;
 use crate::ask::common::is_the_runoff;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::words::wording::{shell_word, value_counts};
-use crate::words::{has, is_second};
+use crate::words::choices::is_personal_name;
+use crate::words::wording::{quoted_names, range, shell_word, value_counts};
+use crate::words::{answer, has, is_second};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(crate) struct LooseEnds<'l> {
@@ -56,6 +57,7 @@ impl LooseEnds<'_> {
             self.check_parties(table, ledger);
             self.check_joined_spellings(table, ledger);
             self.check_rounds(read, ledger);
+            self.check_rivals(read, ledger);
             read.check_copies(&self.within[table], ledger);
 
             read.check_thousands_in_weights(ledger);
@@ -93,7 +95,9 @@ impl LooseEnds<'_> {
                 .flat_map(|read| read.files.rows.iter().flatten());
             let statuses = self.all.iter().filter_map(|read| Some(&read.table.columns[read.roles.status.as_ref()?.0]));
             let cells = cells.chain(statuses.flat_map(|column| &column.values).map(String::as_str));
-            cells.map(visible).any(|value| value == cell) || rows.any(|value| value.contains(cell))
+            cells.map(visible).any(|value| value == cell)
+                || rows.any(|value| value.contains(cell))
+                || self.all.iter().any(|read| read.files.is_confirmed(cell))
         };
         let hints = self.request.hints;
         let options = hints.invalid.iter().map(|word| (word, format!("--invalid {}", shell_word(word))));
@@ -105,6 +109,29 @@ impl LooseEnds<'_> {
         );
         for (_, option) in options.filter(|(cell, _)| !is_found(cell.trim())) {
             ledger.note(say!("{option} changes nothing: no ballot has this value."));
+        }
+    }
+
+    /// Warns where votes of yes and no are headed by people, who may stand against each other.
+    fn check_rivals(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        if !self.asking.choices.decides() || self.asking.choices.answers() {
+            return;
+        }
+        let answered =
+            self.election.contests.iter().filter(|contest| contest.meanings.keys().any(|cell| answer(cell).is_some()));
+        let titles: Vec<_> = answered
+            .filter_map(|contest| Some(&contest.in_file.as_ref()?.name))
+            .filter(|title| is_personal_name(title))
+            .collect();
+        let is_rival = |at: &usize| files.told[*at].is_none() && titles.contains(&&files.headers[*at]);
+        let columns: Vec<_> = (0..files.headers.len()).filter(is_rival).collect();
+        if columns.len() > 1 {
+            let names = quoted_names(columns.iter().map(|at| files.headers[*at].as_str()));
+            let option = Argument::column("option", range(&columns));
+            ledger.remark(Remark::new(
+                &say!("{names} are each counted as a vote of yes and no; if they are rivals, add {option}"),
+                [option],
+            ));
         }
     }
 
@@ -166,6 +193,8 @@ pub(crate) fn left_out(all: &[BallotSet], skipped_files: &[Argument], request: &
                 .filter(|((other, _), _)| *other == at)
                 .map(|((_, cell), rows)| (cell.as_str(), *rows));
             values.extend(column.values.iter().map(String::as_str).zip(column.ballots.iter().copied()).chain(left_out));
+            let strays = read.files.strays.iter().map(|stray| &stray.row).chain(&read.table.stray_rows);
+            values.extend(strays.filter_map(|row| Some((row.get(at).filter(|cell| filter.fits(cell))?.as_str(), 1))));
             is_private |= column.hint == Some(Role::Voter);
         }
         if !values.iter().any(|(cell, _)| filter.fits(cell)) {

@@ -126,7 +126,7 @@ impl Names<'_> {
             || (!self.law.are_lists && !has_capitals(label) && self.people.iter().copied().any(has_capitals))
     }
 
-    /// The phrases among the people of a protocol, which may be its lines.
+    /// The phrases among the people of a table, which may be lines of the protocol.
     pub(crate) fn phrases(&self) -> Vec<&str> {
         let usual = self.usual();
         let is_phrase = |name: &&str| self.is_phrase_among_people(name, &usual) && !is_account_name(name);

@@ -65,7 +65,7 @@ pub(crate) fn check(
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, ledger);
-            super::strays::check_table(taken, ledger);
+            super::strays::check_table(taken, request, ledger);
             rows::check_text_rows(taken, ledger);
             gaps::check_empty(taken, ledger);
             if let Some(warning) = sums::excessive_total(taken) {

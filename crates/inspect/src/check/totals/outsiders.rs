@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::words;
+use saylau_reading::words::{self, Word};
 use saylau_statement::{Role, documented};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -61,13 +61,14 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
     }
 }
 
-/// Warns of names that may be lines of the protocol: a phrase among people, and a first or last name that is unlike the
-/// others and, without leading, takes a seat or denies a majority.
+/// Warns of names that may be lines of the protocol: a phrase among people, a bare word after them, and a first or last
+/// name that is unlike the others and, without leading, takes a seat or denies a majority.
 pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.hints.candidates.is_some() {
         return;
     }
-    let names = paper.is_protocol().then(|| paper.to_names());
+    let names =
+        (request.choices.decides() && !paper.names.iter().all(|name| has_capitals(name))).then(|| paper.to_names());
     let phrases = names.as_ref().map(Names::phrases).unwrap_or_default();
     let is_reconciled = request.choices.has_one_vote() && has_ballots(&paper.places[0]);
     let is_odd_end = |at: usize| {
@@ -78,8 +79,20 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
             && role(paper.names[at]).is_none()
             && paper.depends_on(|_, figure| figure.name == at)
     };
+    let is_person = |name: &&str| role(name).is_none() && !Word::Rest.is(name);
+    let (full, bare): (Vec<&str>, Vec<&str>) =
+        paper.names.iter().copied().filter(is_person).partition(|name| is_full_name(name));
+    // Blank ballots under an unknown word add up as votes do.
+    let is_last_word = |at: usize| {
+        request.choices.decides()
+            && !paper.law.are_lists
+            && full.len() > 1
+            && bare == paper.names[at..]
+            && bare.len() == 1
+            && paper.votes[at] > 0
+    };
     for (at, name) in paper.names.iter().enumerate() {
-        if (phrases.contains(name) || is_odd_end(at))
+        if (phrases.contains(name) || is_last_word(at) || is_odd_end(at))
             && !request.hints.explains(name)
             && let Some(option) = exclude_option(paper, at)
         {

@@ -241,8 +241,12 @@ impl List {
         let facts = FactColumns::find(self);
         // Yes/no ballots for a sole candidate do not contain the name.
         let is_only = |at: &usize| self.only_name().is_some_and(|name| self.rows[self.rows.len() - 1][*at] == name);
-        // Names that are all shortened are still the ballot paper, and each is asked about.
-        let is_part = |row: &Vec<String>| chosen.iter().any(|name| name.contains(&fold(&row[0])));
+        // Names that are all shortened, here or on the ballots, are still the ballot paper, and each is asked about.
+        let is_part = |row: &Vec<String>| {
+            let listed = fold(&row[0]);
+            chosen.iter().any(|name| name.contains(&listed))
+                || row[0].split(' ').any(|word| word.len() > 2 && chosen.contains(&fold(word)))
+        };
         let is_shortened = first.len() == 1 && self.rows[1..].iter().any(is_part);
         let key = self
             .columns()

@@ -36,13 +36,20 @@ pub(crate) fn is_numbered(row: &[String]) -> bool {
     filled(row).next().is_some_and(|(_, cell)| is_key(cell))
 }
 
+/// Whether a row begins with an office, or says who counted or wrote.
 pub(super) fn signs(row: &[String]) -> bool {
-    filled(row).next().is_some_and(|(_, label)| is_signature(label))
+    let attests = |label: &str| {
+        label.trim_end_matches(':').to_lowercase().ends_with("ed by")
+            || label.split(' ').take(1).chain([label]).any(|start| is_all(start, "teller"))
+    };
+    filled(row).next().is_some_and(|(_, label)| is_signature(label) || attests(label))
 }
 
 /// Whether a label is more than what a clerk writes for a missing number.
 pub(super) fn is_phrase(label: &str) -> bool {
-    label.len() > 2 && label.contains([' ', '-', '_', ':']) && (has_digit(label) || !has(label, "unnumbered"))
+    let is_note =
+        || has(label, "unnumbered") || (label.starts_with(char::is_lowercase) && label.split(' ').count() == 2);
+    label.len() > 2 && label.contains([' ', '-', '_', ':']) && (has_digit(label) || !is_note())
 }
 
 pub(super) fn is_alone(row: &[String]) -> bool {
@@ -59,12 +66,6 @@ pub(super) fn names_winner(row: &[String]) -> bool {
 
 /// Whether a row is a signature, a date, a sentence, or a label with its figure in one cell.
 pub(super) fn is_formal(row: &[String]) -> bool {
-    let is_sentence = |text: &str| {
-        let words = || text.split(' ');
-        // A long name has more capitals.
-        let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
-        words().count() >= SENTENCE_WORDS && words().filter(|word| !is_name(word)).count() >= SENTENCE_WORDS - 1
-    };
     let is_dated = || says_when(row.iter().map(String::as_str));
     match filled(row).take(2).collect::<Vec<_>>()[..] {
         _ if is_rule(row) || signs(row) || names_winner(row) || is_field(row) => true,
@@ -76,4 +77,11 @@ pub(super) fn is_formal(row: &[String]) -> bool {
 /// Whether a row is a line that is drawn with dashes.
 pub(super) fn is_rule(row: &[String]) -> bool {
     filled(row).next().is_some_and(|(_, cell)| cell.starts_with("-----"))
+}
+
+pub(super) fn is_sentence(text: &str) -> bool {
+    let words = || text.split(' ');
+    // A long name has more capitals.
+    let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
+    words().count() >= SENTENCE_WORDS && words().filter(|word| !is_name(word)).count() >= SENTENCE_WORDS - 1
 }

@@ -9,6 +9,7 @@ pub(crate) mod search;
 use std::collections::BTreeSet;
 
 use saylau_columns::words::Word;
+use saylau_sheets::alike::fold;
 use saylau_statement::says_total;
 
 use self::looks::{
@@ -16,6 +17,8 @@ use self::looks::{
     signs,
 };
 use self::pattern::Pattern;
+use crate::request::hints::Hints;
+use crate::words::choices::is_personal_name;
 use crate::words::{has, has_digit, is_all, whole_number};
 
 /// More blank ballots than this seldom come last by chance.
@@ -33,6 +36,7 @@ pub(crate) struct Stray {
     pub column: usize,
     pub label: String,
     pub kind: Kind,
+    pub row: Row,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,27 +49,61 @@ pub(crate) enum Kind {
     Unlikely,
     /// It counts, with a warning.
     Doubtful,
+    /// It counts, as the user asked.
+    Confirmed,
+}
+
+impl Kind {
+    fn is_left_out(self) -> bool {
+        !matches!(self, Self::Doubtful | Self::Confirmed)
+    }
 }
 
 impl Stray {
     pub(crate) fn is_left_out(&self) -> bool {
-        self.kind != Kind::Doubtful
+        self.kind.is_left_out()
+    }
+
+    /// The same row where its label cannot leave it out, since ballots may have it too.
+    fn counted(self) -> Self {
+        if self.is_left_out() { Self { kind: Kind::Doubtful, ..self } } else { self }
+    }
+}
+
+/// What the user says that ballots hold.
+#[derive(Clone, Copy)]
+pub(crate) struct Stated<'s> {
+    pub hints: &'s Hints,
+    /// The cells of the ballot paper, folded.
+    pub listed: &'s BTreeSet<String>,
+}
+
+impl Stated<'_> {
+    fn is_choice(&self, cell: &str) -> bool {
+        self.hints.explains(cell)
+            || self.hints.invalid.iter().any(|word| word == cell)
+            || (cell.contains(char::is_alphabetic) && self.listed.contains(&fold(cell)))
+    }
+
+    fn confirms(&self, label: &str) -> bool {
+        self.hints.same.iter().any(|(written, meant)| written == label && meant == label)
     }
 }
 
 /// The strays among the `rows` below these `headers`. An empty line is an empty row.
-fn find(headers: &[String], rows: &[Row]) -> Vec<Stray> {
+fn find(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray> {
     let is_data = |row: &&Row| !is_empty(row) && *row != headers;
     let pattern = Pattern::of(&rows.iter().filter(is_data).collect::<Vec<_>>(), headers);
     let sheet = Sheet::new(headers, rows, pattern);
-    let kinds: Vec<_> = (0..rows.len()).map(|at| is_data(&&rows[at]).then(|| sheet.kind(at)).flatten()).collect();
+    let kinds: Vec<_> =
+        (0..rows.len()).map(|at| is_data(&&rows[at]).then(|| sheet.stated_kind(at, stated)).flatten()).collect();
     let all = || rows.iter().zip(&kinds);
     let ballots = all().filter(|(_, kind)| kind.is_none()).count();
     // The pattern is that of the ballots only if they are most of the rows.
     if ballots == rows.len() || 2 * ballots < rows.len() {
         return Vec::new();
     }
-    let counted = all().filter(|(_, kind)| matches!(kind, None | Some(Kind::Doubtful)));
+    let counted = all().filter(|(_, kind)| !kind.is_some_and(Kind::is_left_out));
     let counted: BTreeSet<_> = counted.flat_map(|(row, _)| filled(row)).chain(filled(headers)).collect();
     let stray = |(row, kind): (&Row, &Option<Kind>)| {
         let (kind, cells) = ((*kind)?, || filled(row).filter(|(at, _)| *at < headers.len()));
@@ -76,7 +114,8 @@ fn find(headers: &[String], rows: &[Row]) -> Vec<Stray> {
             .filter(|cell| !counted.contains(cell))
             .min_by_key(|cell| (is_lost(cell), is_key(cell.1) && !sheet.pattern.has_choices_in(cell.0)));
         let (column, label) = own.or_else(|| cells().next())?;
-        Some(Stray { column, label: label.clone(), kind: if own.is_some() { kind } else { Kind::Doubtful } })
+        let stray = Stray { column, label: label.clone(), kind, row: row.clone() };
+        Some(if own.is_some() { stray } else { stray.counted() })
     };
     all().filter_map(stray).chain(sheet.gap_like_ballot(&kinds)).collect()
 }
@@ -112,13 +151,45 @@ impl<'s> Sheet<'s> {
         let (row, pattern) = (&self.rows[at], &self.pattern);
         (at > self.gap && pattern.sums(row) > 0)
             || pattern.adds_marks(row)
-            || (is_formal(row) && !pattern.has_vote(row))
+            || (is_formal(row) && !pattern.has_vote(row) && !self.is_like_ballot(row))
+    }
+
+    /// Whether a row may be the only vote for a choice, or a blank ballot: it begins with a voter's name, or with what
+    /// is written as the choices in that column are.
+    fn is_like_ballot(&self, row: &Row) -> bool {
+        let is_usual = |(at, cell): (usize, &String)| {
+            (self.names_voters(at) && is_personal_name(cell)) || self.pattern.is_like_choices(at, cell)
+        };
+        !signs(row)
+            && !is_field(row)
+            && filled(row).next().is_some_and(|cell| !has_digit(cell.1) && !cell.1.contains(':') && is_usual(cell))
     }
 
     /// Whether ballots name their voter in this column, who may be the chair.
     fn names_voters(&self, column: usize) -> bool {
         let header = self.headers.get(column);
         header.is_some_and(|header| ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning)))
+    }
+
+    /// The kind of a row, where what is `stated` overrules a guess. A candidate's sum is no vote even so.
+    fn stated_kind(&self, at: usize, stated: Stated) -> Option<Kind> {
+        let (kind, row) = (self.kind(at)?, &self.rows[at]);
+        let is_sum = self.pattern.sums(row) > 0 && !is_alone(row);
+        let is_confirmed = |(_, cell): (usize, &String)| stated.confirms(cell) && !self.is_chosen(cell);
+        let is_vote = |(at, cell): (usize, &String)| self.pattern.may_have_choices_in(at) && stated.is_choice(cell);
+        Some(match kind {
+            _ if filled(row).any(is_confirmed) => Kind::Confirmed,
+            Kind::Unlikely if !is_sum && filled(row).any(is_vote) => Kind::Doubtful,
+            _ => kind,
+        })
+    }
+
+    /// Whether a ballot has this name, so that `--same` speaks of a candidate and not of a row.
+    fn is_chosen(&self, name: &str) -> bool {
+        let mut cells =
+            self.rows[..self.end].iter().filter(|row| self.pattern.has_vote(row)).flat_map(|row| filled(row));
+        cells.any(|(at, cell)| cell.contains(name) && self.pattern.has_choices_in(at))
+            || filled(self.headers).any(|(at, header)| header == name && !self.pattern.has_names_in(at))
     }
 
     /// What the row at this index is; `None` for a ballot.
@@ -141,7 +212,7 @@ impl<'s> Sheet<'s> {
 
     /// The kind of a row that is left out. No ballot is a total, a result or a sentence, or has a label for its number.
     fn remark(&self, row: &Row) -> Kind {
-        let may_be_choice = !self.pattern.has_choices() || filled(row).any(|(at, _)| self.pattern.has_choices_in(at));
+        let may_be_choice = filled(row).any(|(at, _)| self.pattern.may_have_choices_in(at));
         let is_text = is_formal(row) && (self.is_out_of_place(row) || (is_alone(row) && !signs(row) && !may_be_choice));
         let is_total = self.pattern.adds_marks(row) || filled(row).take(1).any(|(_, label)| says_total(label));
         let is_heading =
@@ -202,6 +273,9 @@ impl<'s> Sheet<'s> {
         match () {
             () if is_out_of_place && (signs(row) || is_all(label, "seal")) => Some(Kind::Signature),
             () if is_alone(row) && is_spoilt(label) => None,
+            () if above == 0 && self.is_like_ballot(row) => {
+                (is_suspect || is_formal(row) || (is_apart && evident > 0)).then_some(Kind::Doubtful)
+            }
             () if is_in_block || (is_apart && (is_out_of_place || is_beside_evident)) => Some(self.remark(row)),
             () if is_out_of_place && is_label => Some(self.remark(row)),
             () => (is_suspect || is_formal(row) || (is_out_of_place && (evident > 0 || !is_alone(row))))
@@ -222,9 +296,19 @@ impl<'s> Sheet<'s> {
             () if self.pattern.has_vote(row) => None,
             () if is_out_of_place && signs(row) && (!is_alone || label.contains(['_', '.'])) => Some(Kind::Signature),
             () if !(is_alone && (is_out_of_place || is_formal(row))) => None,
-            () if may_divide() || !is_phrase(label) => Some(Kind::Doubtful),
+            () if !is_phrase(label) && !self.is_first_heading(row) => Some(Kind::Doubtful),
+            () if may_divide() => {
+                Some(if is_formal(row) && !is_spoilt(label) { Kind::Unlikely } else { Kind::Doubtful })
+            }
             () => Some(self.remark(row)),
         }
+    }
+
+    /// Whether a row stands above the first ballot, in a sheet whose ballots have further headings.
+    fn is_first_heading(&self, row: &Row) -> bool {
+        let is_heading =
+            |other: &Row| other != row && is_alone(other) && !self.pattern.has_key(other) && self.replaces_key(other);
+        *row == self.rows[0] && self.rows[..self.end].iter().any(is_heading)
     }
 
     /// Whether a row below the ballots only seems to have a key: it is a date, a sentence, or one of those who sign.
@@ -247,13 +331,17 @@ impl<'s> Sheet<'s> {
 
     /// The empty row above the remarks in a single column, where a blank ballot looks the same.
     fn gap_like_ballot(&self, kinds: &[Option<Kind>]) -> Option<Stray> {
-        let is_blank = |row: &Row| !row.is_empty() && is_empty(row);
-        let has_remarks = kinds.iter().skip(self.gap).any(|kind| kind.is_some_and(|kind| kind != Kind::Doubtful));
+        let is_blank = |row: &Row| row.first().is_some_and(String::is_empty);
+        // A tally may stand beside the first ballots.
+        let is_single = self.headers.get(1).is_none_or(String::is_empty)
+            && self.rows[self.end / 2..self.end].iter().all(|row| filled(row).all(|(at, _)| at == 0));
+        let has_remarks = kinds.iter().skip(self.gap).any(|kind| kind.is_some_and(Kind::is_left_out));
         let kind = if self.rows[..self.gap].iter().any(is_blank) { Kind::Doubtful } else { Kind::Signature };
-        (self.headers.len() == 1 && has_remarks && is_blank(&self.rows[self.gap])).then(|| Stray {
+        (is_single && has_remarks && is_blank(&self.rows[self.gap])).then(|| Stray {
             column: 0,
             label: String::new(),
             kind,
+            row: Row::new(),
         })
     }
 }

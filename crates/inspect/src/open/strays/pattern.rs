@@ -4,8 +4,9 @@ use rustc_hash::FxHashMap;
 use saylau_columns::words::is_signature;
 
 use super::Row;
-use super::looks::{filled, is_key, is_spoilt, punctuation};
+use super::looks::{filled, is_key, is_sentence, is_spoilt, punctuation};
 use crate::Role;
+use crate::words::choices::is_personal_name;
 use crate::words::{is_marked, suggested_role, whole_number};
 
 /// Numbers that begin anew, or that the marks of one ballot share, still stand in fewer rows each than this.
@@ -33,6 +34,8 @@ pub(super) struct Pattern<'r> {
     key_words: usize,
     /// The words that stand for a key on ballots with votes, as `Abroad` among stations, and on how many.
     other_keys: FxHashMap<&'r str, usize>,
+    /// The columns that are headed as places, where a number is a name.
+    places: Vec<usize>,
     /// What each column holds, and how often it has each name.
     columns: Vec<(Holds, FxHashMap<&'r str, usize>)>,
 }
@@ -68,7 +71,8 @@ impl<'r> Pattern<'r> {
         let key_words = words.get(words.len() / 2).copied().unwrap_or(0);
         let form = |at: usize| Some((at, punctuation(cells(at).find(|cell| is_key(cell))?)));
         let more_keys = (0..width).filter(has_keys).skip(1).filter_map(form).collect();
-        let mut pattern = Self { key, more_keys, key_words, other_keys: FxHashMap::default(), columns };
+        let places = (0..width).filter(|at| suggested_role(&headers[*at]).is_some_and(Role::is_place)).collect();
+        let mut pattern = Self { key, places, more_keys, key_words, other_keys: FxHashMap::default(), columns };
         pattern.find_figures(rows);
         for row in rows {
             if let Some(word) = key.and_then(|at| row.get(at)).filter(|cell| !cell.is_empty() && !is_key(cell))
@@ -144,7 +148,23 @@ impl<'r> Pattern<'r> {
         matches!(self.columns.get(column), Some((Holds::Names | Holds::Marks(_), _)))
     }
 
-    pub(super) fn has_choices(&self) -> bool {
+    pub(super) fn has_names_in(&self, column: usize) -> bool {
+        matches!(self.columns.get(column), Some((Holds::Names, _)))
+    }
+
+    pub(super) fn may_have_choices_in(&self, column: usize) -> bool {
+        self.has_choices_in(column) || !self.has_choices()
+    }
+
+    /// Whether a cell is a sentence or a person's name, as one that recurs in its column is.
+    pub(super) fn is_like_choices(&self, column: usize, cell: &str) -> bool {
+        let form = |text: &str| (is_sentence(text), is_personal_name(text));
+        self.columns.get(column).filter(|_| form(cell) != (false, false)).is_some_and(|(holds, times)| {
+            *holds == Holds::Names && times.iter().any(|(name, times)| *times > 1 && form(name) == form(cell))
+        })
+    }
+
+    fn has_choices(&self) -> bool {
         (0..self.columns.len()).any(|column| self.has_choices_in(column))
     }
 
@@ -183,6 +203,7 @@ impl<'r> Pattern<'r> {
             // One of the choices may be a number, and then many have it.
             let is_rare = self.key.is_some() || times.get(cell.as_str()) <= Some(&2);
             is_rare
+                && !self.places.contains(at)
                 && match holds {
                     Holds::Names => is_figure(cell) || whole_number(cell).is_some(),
                     Holds::Marks(_) => is_figure(cell) && !times.contains_key("1"),

@@ -8,7 +8,7 @@ use saylau_sheets::folder::Bytes;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{self, Encoding, Wanted};
 
-use super::{Kind, Row, Stray};
+use super::{Row, Stated, Stray};
 use crate::open::heads::{Head, SNIFF_BYTES, rows};
 
 /// So many bytes at the end of a file show whether somebody has added to it by hand.
@@ -22,15 +22,15 @@ const MAX_PACKED_BYTES: u64 = 4 << 20;
 
 impl Head {
     /// Looks for rows that are no ballots. A long file or one of many `files` is searched whole only if its end has any.
-    pub(crate) fn find_strays(&mut self, files: usize) {
+    pub(crate) fn find_strays(&mut self, files: usize, stated: Stated) {
         let (text, delimiter) = (&self.text.content, self.dialect.delimiter);
         let body = &text[self.length..];
-        let find = |text: &[u8]| super::find(&self.headers, &rows_with_gaps(text, delimiter));
+        let find = |text: &[u8]| super::find(&self.headers, &rows_with_gaps(text, delimiter), stated);
         let at_end = |text: &[u8]| last_lines(text, delimiter).map(find).unwrap_or_default();
         self.strays = if !self.whole {
             // A label leaves out all rows that have it, and most of them were not seen.
             let found = at_end(&read_end(&self.path, &self.opening, &self.text).unwrap_or_default());
-            found.into_iter().map(|stray| Stray { kind: Kind::Doubtful, ..stray }).collect()
+            found.into_iter().map(Stray::counted).collect()
         } else if body.len().saturating_mul(files) <= SEARCHED_BYTES || !at_end(body).is_empty() {
             find(body)
         } else {
@@ -53,9 +53,8 @@ pub(crate) fn of_files(heads: &[Head]) -> Result<BTreeSet<Stray>, Error> {
         // Samples have no empty rows, so the blank ballots of a single column were not seen.
         unused.remove(&(0, String::new()));
     }
-    let kind =
-        |stray: &Stray| if unused.contains(&(stray.column, stray.label.clone())) { stray.kind } else { Kind::Doubtful };
-    Ok(all.into_iter().map(|stray| Stray { kind: kind(stray), ..stray.clone() }).collect())
+    let is_unused = |stray: &Stray| unused.contains(&(stray.column, stray.label.clone()));
+    Ok(all.into_iter().cloned().map(|stray| if is_unused(&stray) { stray } else { stray.counted() }).collect())
 }
 
 /// The last lines of a long file with this `start`. If they cannot be read, the count reports it.

@@ -115,7 +115,7 @@ pub(crate) fn find(
     ledger: &mut Ledger,
     asking: &BallotContext,
 ) -> Result<Election, Stop> {
-    let (chosen, places) = chosen_and_places(all);
+    let (chosen, places) = chosen_and_places(all, asking);
     let listed: Option<Vec<Candidate>> = candidates.map(|list| list.candidates(&chosen, &places)).transpose()?;
     let areas = areas::constituency_columns(all, asking);
     let mut cells: Vec<ContestSlice> =
@@ -148,10 +148,14 @@ pub(crate) fn find(
 }
 
 /// The folded values of all choice columns, and those of all place columns above the station level.
-pub(super) fn chosen_and_places(all: &[BallotSet]) -> (BTreeSet<String>, BTreeSet<String>) {
+fn chosen_and_places(all: &[BallotSet], asking: &BallotContext) -> (BTreeSet<String>, BTreeSet<String>) {
     let values = |columns: &dyn Fn(&BallotSet) -> Vec<usize>| {
         let columns = all.iter().flat_map(|read| columns(read).into_iter().map(|at| &read.table.columns[at]));
-        columns.flat_map(|column| &column.values).map(|value| fold(words::whole(value))).collect()
+        columns
+            .flat_map(|column| &column.values)
+            .flat_map(|value| names::possible_names(value, asking))
+            .map(|value| fold(words::whole(value)))
+            .collect()
     };
     let places =
         |read: &BallotSet| read.roles.places.iter().copied().filter(|at| Some(*at) != read.roles.stations).collect();

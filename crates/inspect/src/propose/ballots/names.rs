@@ -213,6 +213,12 @@ pub(super) fn build_papers(
     Ok(assumed)
 }
 
+/// A cell and, where a voter has several votes, its parts: a candidate may never stand alone on a ballot.
+pub(super) fn possible_names<'v>(value: &'v str, asking: &BallotContext) -> impl Iterator<Item = &'v str> + use<'v> {
+    let parts = (asking.choices.votes_each > Some(1)).then(|| value.split(ALL_SEPARATORS).map(str::trim));
+    parts.into_iter().flatten().chain([value])
+}
+
 /// The candidates allowed in `contest`, from its first round or the user's table; `None` if neither applies.
 fn allowed_candidates(
     contest: &Contest,
@@ -239,7 +245,8 @@ fn allowed_candidates(
         return Some(first.papers.iter().flat_map(of_paper).collect());
     }
     let listed = known.listed?;
-    let found: BTreeSet<String> = values.keys().map(|(value, _)| match_key(value)).collect();
+    let found: BTreeSet<String> =
+        values.keys().flat_map(|(value, _)| possible_names(value, asking)).map(match_key).collect();
     let is_found =
         |one: &Candidate| [&one.name].into_iter().chain(&one.code).any(|called| found.contains(&match_key(called)));
     let is_placed = listed.iter().any(|one| one.constituency.is_some());

@@ -81,7 +81,11 @@ impl BallotSet {
         let number = self.files.serial.scanned().filter(|_| self.survey.is_none())? + 1;
         let is_unused =
             |at: &usize| self.table.columns[*at].hint == Some(Role::Beside) && self.table.columns[*at].varies();
-        let at = (0..self.table.file()).filter(is_unused).find(|at| self.restarts_in(None, *at))?;
+        let Some(at) = (0..self.table.file()).filter(is_unused).find(|at| self.restarts_in(None, *at)) else {
+            return self.restarts_in(None, self.table.file()).then(|| {
+                Answer::new([Argument::column("none", number)], say!("if each file or sheet numbers its own ballots"))
+            });
+        };
         Some(Answer::new(
             [Argument::column("ballot", format!("{},{number}", at + 1))],
             say!("if the numbers begin anew with each “{}”", self.table.columns[at].display_name()),

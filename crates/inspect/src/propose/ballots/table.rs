@@ -15,6 +15,7 @@ use saylau_statement::{Meaning, documented, says_total};
 use saylau_tally::count::Account;
 
 use crate::Role;
+use crate::open::strays::Stray;
 use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::request::filters::leaves_out;
@@ -221,8 +222,7 @@ impl Table {
                         && files.is_stray(&cells, &kept, 1, is_sum);
                     if files.is_stray(&cells, &kept, group.rows, is_sum) {
                         table.totals.entry(input).or_default().extend(
-                            stated_total(&cells)
-                                .filter(|_| !files.numbers_columns(&cells))
+                            stated_total(files.stray_like(&cells).map_or(&cells, |stray| &stray.row))
                                 .into_iter()
                                 .flat_map(|total| (0..group.rows).map(move |_| total)),
                         );
@@ -353,12 +353,11 @@ pub(crate) const NEARLY_ALL: u64 = 900;
 pub(crate) const ALL: u64 = 1000;
 
 impl FileSet {
-    fn numbers_columns(&self, cells: &[String]) -> bool {
-        self.is_known_stray(cells) && !cells.concat().contains(char::is_alphabetic)
-    }
-
-    fn is_known_stray(&self, cells: &[String]) -> bool {
-        self.strays.iter().any(|stray| cells.get(stray.column).is_some_and(|cell| one_line(cell) == stray.label))
+    /// The stray that these cells of a group stand for. The group lacks its unique cells, which the stray has.
+    fn stray_like(&self, cells: &[String]) -> Option<&Stray> {
+        let has_label = |stray: &&Stray| cells.get(stray.column).is_some_and(|cell| one_line(cell) == stray.label);
+        let shared = |stray: &&Stray| stray.row.iter().zip(cells).filter(|(one, other)| one == other).count();
+        self.strays.iter().filter(has_label).max_by_key(shared)
     }
 
     /// Whether a group of rows is not ballots: empty rows, a repeated header or title, a total or a signature.
@@ -369,7 +368,7 @@ impl FileSet {
             .enumerate()
             .filter(|(at, cell)| !(cell.is_empty() || (is_numbered && Some(*at) == self.serial.scanned())));
         let Some((_, first)) = filled.next() else {
-            return !is_numbered && (cells.len() > 1 + self.serial.left_out.len() || self.is_known_stray(cells));
+            return !is_numbered && (cells.len() > 1 + self.serial.left_out.len() || self.stray_like(cells).is_some());
         };
         let rest: Vec<&String> = filled.map(|(_, cell)| cell).collect();
         let is_header =
@@ -395,10 +394,13 @@ impl FileSet {
                     && words::is_all(first, "seal"))
         };
         is_header
-            || self.is_known_stray(cells)
+            || self.stray_like(cells).is_some()
             || (!is_numbered
                 && ((rest.is_empty() && self.titles.contains(first))
-                    || (rows <= self.inputs.len() as u64 && words::is_marked(first).is_none() && is_note())))
+                    || (rows <= self.inputs.len() as u64
+                        && words::is_marked(first).is_none()
+                        && !self.is_confirmed(first)
+                        && is_note())))
     }
 }
 

@@ -4,6 +4,7 @@
 //! its header. The cells decide only under an unknown header.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use saylau_columns::words::{Word, norm};
 use saylau_cvr::words::is_beside;
@@ -86,6 +87,10 @@ pub(super) struct Sample<'s> {
     pub together: Vec<Position>,
     /// Whether a column has the number of marks in each row, as tellers keep it to find overvotes.
     pub counts_marks: bool,
+    /// Whether columns of yes and no were found to be the candidates of one contest.
+    pub has_rivals: bool,
+    /// The columns of a tally beside the ballots.
+    pub side: Range<usize>,
 }
 
 /// One column of a [`Sample`].
@@ -111,8 +116,18 @@ impl<'s> Sample<'s> {
             Column { kind: column.classify(rows.len()), ..column }
         };
         let columns = header.headings.iter().enumerate().map(column).collect();
-        let mut sample = Self { header, rows, columns, told: Vec::new(), together: Vec::new(), counts_marks: false };
-        for at in sample.side_table() {
+        let mut sample = Self {
+            header,
+            rows,
+            columns,
+            told: Vec::new(),
+            together: Vec::new(),
+            counts_marks: false,
+            has_rivals: false,
+            side: 0..0,
+        };
+        sample.side = sample.side_table();
+        for at in sample.side.clone() {
             sample.columns[at].kind = Kind::Is(Role::Beside);
         }
         sample.doubt_voters();
@@ -274,7 +289,7 @@ impl Column<'_> {
             Kind::Voter(Voter::Response)
         } else if is_short && (heads_weight(text) || has(text, "portion")) && self.has_figures() {
             Kind::Is(Role::Weight)
-        } else if says("beside") || self.names_tellers()
+        } else if says("beside") || is_all(own, "of-voter") || is_all(without_your(text), "of-voter") || self.names_tellers()
             || self.says_which_rows_count()
             // An anonymous form says so where it would name its voters.
             || (is_short && self.values.len() == 1 && self.mostly(|cell| form::voter([cell].into_iter()).is_empty()))
@@ -342,6 +357,12 @@ impl Column<'_> {
 pub(super) fn is_figure(cell: &str) -> bool {
     cell.contains(|c: char| c.is_ascii_digit())
         && cell.chars().all(|c| c.is_ascii_digit() || " \u{a0}.,%/-".contains(c))
+}
+
+/// A header without the word or the ending with which a form addresses the voter: `Your class`, `Курсыңыз`.
+fn without_your(header: &str) -> &str {
+    let rest = header.split_once(' ').filter(|(first, _)| is_all(first, "your")).map_or(header, |(_, rest)| rest);
+    ["ыңыз", "іңіз", "ңыз", "ңіз"].iter().find_map(|ending| rest.strip_suffix(ending)).unwrap_or(rest)
 }
 
 /// Whether a cell could be one person's name or id, rather than a number or a list of names.

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use saylau_sheets::form::{self, Form, Holds, Keep, Marker, Position, Question};
+use saylau_statement::Paper;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
@@ -70,6 +71,7 @@ pub(super) struct FormContext<'a> {
     pub delimiter: u8,
     pub choices: &'a DraftChoices,
     pub hints: &'a Hints,
+    pub paper: &'a Paper,
     /// Whether the user gave an option that only applies to forms, such as `--keep` or a voter column.
     pub insists: bool,
     /// Whether remarks stand among the rows, which the reader of lists would count.
@@ -136,7 +138,14 @@ impl FormEvidence {
             return (self.named.is_some() || self.places.is_empty() || is_ranked) && figures <= questions.len();
         } else if self.named.is_some() {
             let most = usize::from(self.named == Some(Voter::Member));
-            return figures <= most && (is_voted || asked.choices.decides()) && !self.may_be_protocols;
+            // Each deputy has a constituency of their own, but a protocol would have figures.
+            let is_roll_call = sample.own_constituency().is_some()
+                && figures == 0
+                && is_voted
+                && asked.choices.decides()
+                && questions.iter().all(|question| question.holds == Holds::Names);
+            return is_roll_call
+                || (figures <= most && (is_voted || asked.choices.decides()) && !self.may_be_protocols);
         }
         let columns = || questions.iter().flat_map(Question::positions).map(|at| &sample.columns[at]);
         let is_weighed =
@@ -160,7 +169,8 @@ impl FormEvidence {
                 && (asked.choices.votes_each > Some(1) || (may_be_numbered && question.columns.iter().all(is_numbered)))
         });
         let has_several_votes = has_slots
-            || (asked.has_strays
+            || sample.has_rivals
+            || ((asked.has_strays || sample.columns.iter().any(Column::names_tellers))
                 && asked.choices.votes_each > Some(1)
                 && questions.iter().all(|question| question.separator.is_some()))
             || (sample.counts_marks && self.places.is_empty() && asked.choices.votes_each > Some(1));
@@ -279,7 +289,7 @@ fn find_questions(
     around: &FormEvidence,
     asked: &FormContext,
 ) -> Result<Option<Vec<Question>>, DraftError> {
-    let questions = match questions::find(sample, asked.choices, asked.hints) {
+    let questions = match questions::find(sample, asked) {
         Ok(questions) => questions,
         Err(RanksOrScores(columns)) => {
             let is_small = Grid::new(sample, &columns).highest() <= columns.len().max(USUAL_SCALE) as u64;
@@ -503,7 +513,9 @@ fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
     match question.holds {
         Holds::Scores => Some(Grid::new(sample, &columns).highest() * columns.len() as u64),
         Holds::Names if columns.len() > 1 && question.separator.is_none() => Some(columns.len() as u64),
-        Holds::Marks if !sample.header.is_survey && question.same.keys().all(is_typed) => Some(1),
+        Holds::Marks if sample.has_rivals || (!sample.header.is_survey && question.same.keys().all(is_typed)) => {
+            Some(1)
+        }
         _ => None,
     }
 }

@@ -163,6 +163,13 @@ impl Grid {
         })
     }
 
+    /// Whether no ballot has more than one mark, but for slips, and the marks are not all in one column.
+    pub(super) fn has_one_mark_each(&self) -> bool {
+        let several = self.rows.iter().filter(|row| row.iter().sum::<u64>() > 1).count();
+        let marked: BTreeSet<_> = self.rows.iter().filter_map(|row| row.iter().position(|mark| *mark > 0)).collect();
+        marked.len() > 1 && saylau_cvr::boxes::is_slip(several, self.rows.len())
+    }
+
     /// Whether most ballots have more than one mark.
     pub(super) fn has_several(&self) -> bool {
         2 * self.rows.iter().filter(|row| row.iter().sum::<u64>() > 1).count() > self.rows.len()

@@ -85,7 +85,7 @@ impl Header {
 
 /// Whether a header is one of the metadata columns that survey software adds.
 fn is_survey_metadata(cell: &str) -> bool {
-    ["response", "submitted", "beside"].iter().any(|meaning| is_all(cell, meaning)) || has(cell, "voter")
+    ["response", "submitted", "beside", "of-voter"].iter().any(|meaning| is_all(cell, meaning)) || has(cell, "voter")
 }
 
 impl Heading {

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use saylau_tally::message::say;
 
-use super::columns::{Column, Sample};
+use super::columns::{Column, Kind, Sample};
 use super::form::FormContext;
 use crate::Role;
 use crate::ask::error::DraftError;
@@ -50,6 +50,16 @@ impl Sample<'_> {
             .filter(|at| self.rows.first().is_some_and(|row| !row[*at].is_empty()))?;
         let continued = self.rows.windows(2).filter(|pair| !pair[0][at].is_empty() && pair[1][at].is_empty()).count();
         (continued > 2 && 2 * continued > self.columns[at].filled).then_some(at)
+    }
+
+    /// The column in which most members of a roll call have a constituency of their own. It elected them, and is not
+    /// where they vote.
+    pub(super) fn own_constituency(&self) -> Option<usize> {
+        self.first(Kind::Is(Role::Constituency)).filter(|at| {
+            let constituencies = &self.columns[*at].values;
+            let own = constituencies.values().filter(|ballots| **ballots == 1).count();
+            own > 2 && 2 * own > constituencies.len()
+        })
     }
 
     /// The columns of a short table with figures that an empty column keeps apart from the ballots.

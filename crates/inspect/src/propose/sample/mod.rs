@@ -85,6 +85,9 @@ pub(crate) struct FileSet {
     /// has the roles given by the user, in the same order.
     pub hints: Vec<Option<Role>>,
     pub told: Vec<Option<Role>>,
+    /// The columns that are left out as if the user had asked, but on a guess: a tally beside the ballots, or each
+    /// deputy's own constituency.
+    pub side: Vec<usize>,
     pub serial: GroupingColumns,
     pub voters: Voters,
     /// The form's layout, if the ballots are read as form responses rather than by the scanner.
@@ -132,6 +135,7 @@ impl FileSet {
             delimiter: first.dialect.delimiter,
             choices,
             hints,
+            paper: asking.paper,
             insists,
             has_strays,
         };
@@ -256,6 +260,13 @@ impl FileSet {
             let marker = |stray: &Stray| Marker { column: Position(stray.column), equals: stray.label.clone() };
             guess.form.not_ballots.extend(self.strays.iter().map(marker));
         }
+    }
+
+    /// Whether `--same` says that the row with this cell is a ballot.
+    pub(crate) fn is_confirmed(&self, cell: &str) -> bool {
+        self.doubtful
+            .iter()
+            .any(|stray| stray.kind == strays::Kind::Confirmed && stray.row.iter().any(|own| own == cell))
     }
 
     /// The note on the remarks in a form. The source of plain ballots names its own, and signatures need none.
@@ -388,7 +399,13 @@ impl PlainBallots<'_> {
     fn describe(self, asking: &BallotContext, asked: &FormContext) -> Result<Option<FileSet>, Stop> {
         let (sample, headers) = (self.sample, &self.heads[0].headers);
         let (rows, is_whole) = self.rows()?;
-        let Some(told) = self.told(&rows, asking)? else { return Ok(None) };
+        let Some(mut told) = self.told(&rows, asking)? else { return Ok(None) };
+        let own = sample.own_constituency().filter(|_| is_whole && self.guess.is_some());
+        let side: Vec<_> =
+            sample.side.clone().chain(own).filter(|at| *at < headers.len() && told[*at].is_none()).collect();
+        for at in &side {
+            told[*at] = Some(Role::Beside);
+        }
         let hints = self.hints();
         let voter = sample.voter_key();
         let are_ballots = self.guess.is_some()
@@ -421,6 +438,7 @@ impl PlainBallots<'_> {
             headers: headers.clone(),
             hints,
             told,
+            side,
             serial,
             voters,
             rows,
@@ -514,9 +532,6 @@ impl PlainBallots<'_> {
             if is_one && all.iter().filter(|other| **other == Some(role)).count() > 1 {
                 return Err(given.refused(say!("ballots have only one column of this role")).into());
             }
-        }
-        for at in self.sample.side_table().filter(|at| *at < width) {
-            all[at].get_or_insert(Role::Beside);
         }
         Ok(Some(all))
     }

@@ -7,16 +7,18 @@ use saylau_cvr::boxes::{Marked, of_candidates};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::votes_in;
 use saylau_sheets::form::{Holds, Marker, Position, Question};
+use saylau_statement::{DraftRule, Paper};
 
 use super::cells::{self, is_answer, takes_no_side};
 use super::columns::{Column, Kind, Sample, Voter};
-use super::form::ONE_ROW_EACH_PERCENT;
+use super::form::{FormContext, ONE_ROW_EACH_PERCENT};
 use super::grids::{self, Cell, Grid};
 use super::header::Numbered;
 use super::ranks::rank_in;
 use crate::Role;
-use crate::request::choices::DraftChoices;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
+use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::{counts, has, is, is_all, is_marked, is_unanswered, suggested_role};
 
 /// The title used for a contest that has no heading.
@@ -51,12 +53,16 @@ pub(super) struct QuestionFinder<'f, 's> {
     sample: &'f mut Sample<'s>,
     choices: &'f DraftChoices,
     hints: &'f Hints,
+    paper: &'f Paper,
     found: Vec<Question>,
 }
 
 /// Finds the questions of a form, in column order.
-pub(super) fn find(sample: &mut Sample, choices: &DraftChoices, hints: &Hints) -> Result<Vec<Question>, RanksOrScores> {
-    let mut finder = QuestionFinder { sample, choices, hints, found: Vec::new() };
+pub(super) fn find(
+    sample: &mut Sample,
+    &FormContext { choices, hints, paper, .. }: &FormContext,
+) -> Result<Vec<Question>, RanksOrScores> {
+    let mut finder = QuestionFinder { sample, choices, hints, paper, found: Vec::new() };
     finder.add_user_questions();
     finder.find_contest_column();
     let rank = finder.sample.rank_column(choices.counts_rounds());
@@ -70,6 +76,7 @@ pub(super) fn find(sample: &mut Sample, choices: &DraftChoices, hints: &Hints) -
         finder.add_single_columns();
         finder.drop_constants();
         finder.join_single_votes();
+        finder.join_candidates();
     }
     if let Some((rank, kind)) =
         rank.filter(|(rank, _)| finder.found.iter().flat_map(Question::positions).all(|at| at != *rank))
@@ -387,6 +394,43 @@ impl QuestionFinder<'_, '_> {
             self.found.clear();
             self.add_names(String::new(), &columns, Holds::Names);
         }
+    }
+
+    /// Joins columns of yes and no into one contest where they are its candidates. Where a majority is needed, each
+    /// ballot has to have its yes: a no to all would become a blank ballot, and lower it.
+    fn join_candidates(&mut self) {
+        let columns = match self.choices.rule.filter(|_| self.choices.kind == DraftKind::Custom) {
+            Some(DraftRule::Plurality | DraftRule::Majority) => self.rivals(),
+            _ => return,
+        };
+        if self.choices.rule == Some(DraftRule::Majority) && Grid::new(self.sample, &columns).one_first_percent() < 100
+        {
+            return;
+        }
+        let title = |at: &usize| self.sample.columns[*at].heading.of.as_ref().map(|(title, _)| title.clone());
+        if columns.len() > 1 && columns.windows(2).all(|pair| title(&pair[0]) == title(&pair[1])) {
+            let title = title(&columns[0]).unwrap_or_default();
+            self.found.retain(|question| !columns.contains(&question.columns[0].0));
+            self.add_candidates(title, &columns, Holds::Marks);
+            self.sample.has_rivals = true;
+        }
+    }
+
+    /// The columns of yes and no that the ballot paper lists. If they are the whole form, it is enough that they have
+    /// several seats to fill, or that they are people to only one of whom a voter says yes.
+    fn rivals(&self) -> Vec<usize> {
+        let sample = &*self.sample;
+        let single = self.found.iter().filter(|question| question.columns.len() == 1).flat_map(Question::positions);
+        let mut columns: Vec<_> = single.filter(|at| sample.columns[*at].mostly(is_answer)).collect();
+        let mut names = columns.iter().map(|at| sample.columns[*at].candidate());
+        let are_all = columns.len() == self.found.len()
+            && if self.choices.has_one_vote() {
+                names.all(is_personal_name) && Grid::new(sample, &columns).has_one_mark_each()
+            } else {
+                names.all(|name| has_capitals(name) && !name.ends_with('?'))
+            };
+        columns.retain(|at| are_all || self.paper.has(sample.columns[*at].candidate()));
+        columns
     }
 
     /// Drops questions that are really constants written by the platform. An uncontested office has a single value too,

@@ -203,7 +203,11 @@ impl SampledRows<'_> {
                 continue;
             }
             let counts = words::counts(&self.headers[at]) || (self.is_headed_as_counts(at) && !one.count_up());
-            let is_figures = (is_number || one.shares > 0) && counts && !hint.is_some_and(Role::is_place);
+            // In a short protocol, the signatures are a good part of the rows.
+            let counts_choices = 2 * one.numbers > one.filled
+                && columns.clone().any(|other| other != at && self.hints[other] == Some(Role::Choice));
+            let is_figures =
+                (is_number || counts_choices || one.shares > 0) && counts && !hint.is_some_and(Role::is_place);
             let is_placed = hint.is_some_and(|hint| hint.is_place() || matches!(hint, Role::Contest | Role::Round));
             // A ballot scanner may record a confidence score for each numbered ballot.
             let is_measured = one.nearly_all(one.shares) && !is_placed;

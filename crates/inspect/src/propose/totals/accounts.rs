@@ -13,6 +13,7 @@ use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
 use saylau_tally::relations::contradictions;
 
+use super::boxes::{self, MAX_PARTS_PERCENT, MIN_TOTAL_PERCENT};
 use crate::Role;
 use crate::state::OpenTable;
 use crate::state::columns::role_of;
@@ -36,11 +37,6 @@ const MAX_BALLOTS_PER_VOTE: u128 = 2;
 /// Blank and overvoted ballots may exceed the invalid ones in this percentage of rows by mistake. In more rows, they
 /// are counted separately from them.
 const MAX_MISTYPED_PERCENT: usize = 1;
-/// A column of voters or ballots that reaches this percentage of the votes can be the total; a smaller one is a part.
-const MIN_TOTAL_PERCENT: u128 = 98;
-/// Ballot columns that sum to less than this percentage of the votes are all parts. From here on, one of them may be
-/// the total of the others.
-const MAX_PARTS_PERCENT: u128 = 150;
 /// A sum still holds if one row in this many violates it.
 const ROWS_PER_MISMATCH: usize = 10;
 /// An electorate up to this size may be a chamber, where those who abstain are present.
@@ -142,10 +138,12 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
     }
     // Several headers may name the same account. The figures show whether one of those columns is the total.
     let votes = table.at(&reading.roles.choices).whole();
+    let each = table.told.votes_each.unwrap_or(1).max(1);
+    let differ = each > 1 || called.get(&Account::Invalid).is_some_and(|invalid| invalid.whole() > 0);
     let whole = |account: Account, columns: &[&Column]| {
         let all = columns.whole();
         let is_whole = |column: &&&Column| match account {
-            Account::OnList | Account::InBoxes | Account::Valid => 100 * column.whole() >= MIN_TOTAL_PERCENT * votes,
+            Account::OnList | Account::Valid => 100 * column.whole() >= MIN_TOTAL_PERCENT * votes,
             Account::Invalid | Account::Blank | Account::Overvoted => 2 * column.whole() == all,
             _ => {
                 !is_part(column)
@@ -156,13 +154,12 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
         };
         let wholes = columns.iter().filter(is_whole);
         let whole = match account {
-            // Where a voter has several votes, their sum says too little; `pick_ballots` chooses.
-            Account::InBoxes if table.told.votes_each > Some(1) => None,
+            Account::InBoxes => {
+                let figures: Vec<_> = columns.iter().map(|column| (column.name.as_str(), column.whole())).collect();
+                boxes::whole(&figures, votes, each, differ).map(|at| &columns[at])
+            }
             Account::OnList => wholes.max_by_key(|column| column.whole()),
-            // The ballots may be split over two boxes or piles. If the columns together are still close to the votes,
-            // they are all parts.
-            Account::InBoxes | Account::Valid if 100 * all < MAX_PARTS_PERCENT * votes => None,
-            Account::InBoxes => wholes.min_by_key(|column| (column.whole() <= votes, column.whole())),
+            Account::Valid if 100 * all < MAX_PARTS_PERCENT * votes => None,
             _ => wholes.min_by_key(|column| column.whole().abs_diff(votes)),
         };
         whole.map_or_else(|| columns.iter().map(|column| column.at).collect(), |column| vec![column.at])

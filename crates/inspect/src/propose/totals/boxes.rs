@@ -9,6 +9,32 @@ use crate::Role;
 use crate::words::choices::may_count_votes;
 use crate::words::{has, header_role};
 
+/// A figure of voters or ballots that reaches this percentage of the votes can be the total; a smaller one is a part.
+pub(super) const MIN_TOTAL_PERCENT: u128 = 98;
+
+/// Figures of ballots that sum to less than this percentage of the votes are all parts. From here on, one of them may be
+/// the total of the others.
+pub(super) const MAX_PARTS_PERCENT: u128 = 150;
+
+/// The index of the figure that has all ballots in the boxes; `None` if the figures are parts, which are added up. A voter
+/// has `each` of the `votes`, and `differ` says that ballots and votes cannot be as many.
+pub(super) fn whole(figures: &[(&str, u128)], votes: u128, each: u64, differ: bool) -> Option<usize> {
+    let names_part = |label: &str| {
+        label.ends_with(char::is_numeric) || has(label, "way") || matches!(header_role(label), Some(Role::Part(_)))
+    };
+    let are_parts =
+        each == 1 && 100 * figures.iter().map(|(_, figure)| figure).sum::<u128>() < MAX_PARTS_PERCENT * votes;
+    let rank = |(at, &(label, figure)): (usize, &(&str, u128))| {
+        let most_votes = figure.saturating_mul(each.into());
+        let is_short = most_votes < votes || (figure == votes && (differ || may_count_votes(label)));
+        let may_be = most_votes.saturating_mul(100) >= MIN_TOTAL_PERCENT * votes
+            && (each == 1 || !(names_part(label) || (figure == votes && may_count_votes(label))));
+        // Some voters take their ballot away, so the smallest figure is that of the boxes.
+        may_be.then(|| (is_short, names_part(label), figure, at))
+    };
+    figures.iter().enumerate().filter_map(rank).min().map(|(.., at)| at).filter(|_| !are_parts)
+}
+
 impl TableReading<'_> {
     /// Keeps only those labels of the ballots in the boxes that are added up. The sum of the votes is not their number,
     /// and "Voted" beside "Ballots in the box" is the same number once more.
@@ -27,16 +53,10 @@ impl TableReading<'_> {
         let differ = each > 1 || self.figures_of(Account::Invalid).iter().any(|(_, invalid)| *invalid > 0);
         let (mut others, mut parts): (Vec<_>, Vec<_>) =
             labels.into_iter().partition(|(label, figure)| differ && *figure == votes && may_count_votes(label));
-        let is_whole = |(label, figure): &(String, u128)| {
-            let names_part = label.ends_with(char::is_numeric)
-                || has(label, "way")
-                || matches!(header_role(label), Some(Role::Part(_)));
-            !names_part && figure.saturating_mul(each.into()) >= votes
-        };
-        if parts.iter().all(is_whole) || (each > 1 && parts.iter().any(is_whole)) {
-            // Some voters take their ballot away, so the smallest figure is that of the boxes.
-            parts.sort_by_key(|part| (!is_whole(part), part.1));
-            others.extend(parts.into_iter().skip(1));
+        let figures: Vec<_> = parts.iter().map(|(label, figure)| (label.as_str(), *figure)).collect();
+        if let Some(at) = whole(&figures, votes, each, differ) {
+            parts.remove(at);
+            others.extend(parts);
         }
         let is_kept = |label: &str| others.iter().all(|(other, _)| other != label);
         self.account_rows.retain(|label, _| is_kept(label));

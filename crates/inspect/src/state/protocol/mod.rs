@@ -179,7 +179,9 @@ pub(crate) fn lines_alone(table: &Table) -> Option<BTreeMap<Account, u64>> {
         // Only the votes would show whether `Total votes` counts them or their ballots.
         if let Some(account) = known[*line].filter(|account| *account == Account::Invalid || !may_count_votes(line)) {
             let sum = all.entry(account).or_default();
-            *sum = sum.checked_add(figure)?;
+            // Without the votes, the ballots in the boxes are taken to follow the voters who came.
+            let is_whole = header_role(line) != Some(Role::Part(account)) && account == Account::InBoxes;
+            *sum = if is_whole { figure } else { sum.checked_add(figure)? };
         }
     }
     Some(all)
@@ -193,8 +195,8 @@ fn numbers_lines(table: &Table, column: &Column) -> bool {
         && column.texts[1..].iter().all(|text| text.len() < "10.10".len())
 }
 
-/// The account of each line. Of two that sound alike, the first is the whole and the second a part of it, except that
-/// the ballots in the boxes follow the voters who came. `None` if another account has to be added up from its
+/// The account of each line. Of two that sound alike, the first is the whole and the second a part of it; among
+/// those of the ballots in the boxes, the figures decide. `None` if another account has to be added up from its
 /// parts, which the guesser does where it knows all lines.
 fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
     let mut all: BTreeMap<String, Option<Account>> = BTreeMap::new();
@@ -212,11 +214,10 @@ fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),
         };
         let is_part = has(line, "of-which") || has(line, "way");
-        match all.values_mut().find(|other| **other == account) {
+        match all.values().find(|other| **other == account) {
             None if matches!(account, Some(Account::Invalid | Account::Valid | Account::Blank)) => {}
             _ if is_part => account = None,
-            Some(other @ Some(Account::InBoxes)) if !may_count_votes(line) => *other = None,
-            None | Some(Some(Account::Invalid | Account::Blank)) => {}
+            None | Some(Some(Account::Invalid | Account::Blank | Account::InBoxes)) => {}
             Some(_) => account = None,
         }
         all.insert((*line).to_owned(), account);

@@ -263,6 +263,7 @@ impl<'g> Sheet<'g> {
                 || (is_below && self.entries().filter(|entry| is_protocol_line(entry.label)).count() == 1)
                 || (is_below && head.cells[at[0]..].iter().filter(|cell| !cell.is_empty()).count() > 2)
                 || words::header_account(head.cells[at[1]]) == Some(Account::Electors)
+                || (is_below && self.notes.iter().any(|(line, class)| *class == Class::Header && *line < head.line))
         };
         // Tables that each begin with the header, and have no sentences, can be counted where they are.
         let begins_with_head = self.head.as_ref().zip(self.blocks.last()).is_some_and(|(head, last)| {

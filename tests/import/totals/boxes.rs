@@ -1,0 +1,96 @@
+//! The lines for voters and ballots mean the same in rows as in columns, however they are worded or ordered.
+
+use super::layouts::shows;
+use super::{CLUB, Election, PRESIDENT};
+
+const TWO: [&str; 4] = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
+
+/// The same figures as a protocol and as the row of a station.
+fn shapes(lines: &[(&str, u64)]) -> [String; 2] {
+    let (labels, figures): (Vec<_>, Vec<_>) = lines.iter().map(|(label, figure)| (*label, figure.to_string())).unzip();
+    let rows: Vec<_> = lines.iter().map(|(label, figure)| format!("{label};{figure}")).collect();
+    [
+        format!("Candidate;Votes\n{}\n", rows.join("\n")),
+        format!("Station;{}\n1;{}\n", labels.join(";"), figures.join(";")),
+    ]
+}
+
+#[test]
+fn the_boxes_are_told_from_the_voters_who_came_in_any_order() {
+    let (came, boxes) = (("Number of voters who voted", 107), ("Number of ballots in the box", 105));
+    for [one, other] in
+        [[came, boxes], [boxes, came], [("Ballots in ballot box 1", 60), ("Ballots in ballot box 2", 45)]]
+    {
+        for invalid in [0, 5] {
+            for table in
+                shapes(&[one, other, ("Ann Ash", 55 - invalid), ("Bo Elm", 31), ("Cy Oak", 19), ("Invalid", invalid)])
+            {
+                shows(&PRESIDENT, &table, &["Bo Elm 31", "Ballots 105"]);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_phrase_for_ballots_or_members_takes_no_seat() {
+    for label in ["Papers in box", "Ballots returned", "Сдано бюллетеней", "Барлық бюллетень"]
+    {
+        let lines = [
+            ("Members entitled to vote", 140),
+            (label, 105),
+            ("Ann Ash", 97),
+            ("Bo Elm", 61),
+            ("Cy Oak", 32),
+            ("Invalid", 5),
+        ];
+        for table in shapes(&lines) {
+            assert_eq!(Election::of(&TWO, &table).certify(&[]).votes, "Ann Ash 97, Bo Elm 61, Cy Oak 32", "{table}");
+        }
+    }
+}
+
+#[test]
+fn candidates_who_happen_to_come_close_to_the_ballots_raise_no_question() {
+    let table = "Branch;Ballots cast;Ann Ash;Bo Elm;Cy Oak;Di Yew;Spoilt\nNorth;146;16;113;43;50;1\nDocks;172;27;122;35;56;7\n\
+        Office;110;17;85;29;37;2\nAirport;201;29;156;46;70;1\nRetired;169;23;125;38;52;1\n";
+    shows(&TWO, table, &["Bo Elm 601", "Di Yew 265", "Ballots 798"]);
+}
+
+#[test]
+fn signed_protocols_are_no_ballots() {
+    let protocol = |ash, elm| {
+        format!(
+            "Candidate,Number of votes\nAnn Ash,{ash}\nBo Elm,{elm}\nCy Oak,4\nRejected ballot papers,3\n,\nPresiding officer,K. Moss\n"
+        )
+    };
+    let election = Election::of(&CLUB, &protocol(32, 62)).and("b.csv", &protocol(41, 17));
+    assert_eq!(election.certify(&[]).votes, "Ann Ash 73, Bo Elm 79, Cy Oak 8");
+}
+
+#[test]
+fn a_last_column_that_is_no_person_is_known_or_warned_of() {
+    let of = |label| shapes(&[("Ким А.Б.", 77), ("Цой В.Г.", 20), ("Пак Д.Е.", 12), ("Испорчено", 6), (label, 3)]);
+    for table in of("Не заполнено") {
+        shows(&CLUB, &table, &["Spoilt 9", "Ballots 118"]);
+    }
+    for table in [of("Мятые"), of("Чужого образца")].concat() {
+        Election::of(&CLUB, &table).finds(&[], "if it is a line of the protocol");
+    }
+}
+
+#[test]
+fn votes_received_heads_the_table_below_the_lines() {
+    let sheet = "Item,Number\nVoters on the list,357\nBallots found in the box,173\nBallots declared invalid,6\n,\n\
+        Candidate,Votes received\nAnn Ash,76\nBo Elm,91\n";
+    shows(&PRESIDENT, sheet, &["Bo Elm 91", "Ballots 173"]);
+}
+
+#[test]
+fn a_column_that_exceeds_the_ballots_can_be_left_out() {
+    let table = "Дата собрания;Членов ГСК;Голосовало;Ash;Elm;Oak;Недействительные\n01.05.2025;120;96;24;36;32;4\n";
+    assert!(
+        Election::of(&CLUB, table)
+            .answered("Are these votes?", &["--column", "none=2"])
+            .starts_with("Ash 24, Elm 36, Oak 32")
+    );
+}
