@@ -94,3 +94,16 @@ fn a_column_that_exceeds_the_ballots_can_be_left_out() {
             .starts_with("Ash 24, Elm 36, Oak 32")
     );
 }
+
+#[test]
+fn answers_to_questions_of_earlier_releases_still_work() {
+    let table = "Candidate;In person;Postal;Total\nAnn Ash;10;40;50\nBo Elm;6;25;31\nCy Oak;4;15;19\nRejected papers;1;4;5\n\
+        Total papers counted;21;84;105\n;;;\nPresiding officer;;;K. Moss\n";
+    let election = Election::of(&CLUB, table);
+    for answer in ["--reading=2", "--skip=1=Total papers counted", "--skip=Candidate=Presiding officer"] {
+        let result = election.certify(&[answer]);
+        assert_eq!(result.votes, "Ann Ash 50, Bo Elm 31, Cy Oak 19", "{}", result.run.said());
+    }
+    election.stops(&["--skip=Postal=Ann Ash"], "no row has this value");
+    election.stops(&["--reading=3"], "no such answer");
+}

@@ -49,6 +49,11 @@ pub(crate) fn choose_reading<'t>(
     let mut has_doubtful_leader = false;
     let reading = match (verdict, choices.reading) {
         (Verdict::Read(reading), None | Some(1)) => *reading,
+        // Earlier releases asked about lines of a protocol that are known now, and this answer left them out.
+        (Verdict::Read(mut reading), Some(2)) if has_protocol_lines(open, &reading) => {
+            reading.notes.push(say!("--reading 2 changes nothing, as this table has only one reading"));
+            *reading
+        }
         (Verdict::Ask(mut question), Some(number)) if (1..=question.readings.len()).contains(&number) => {
             question.readings.swap_remove(number - 1)
         }
@@ -89,6 +94,12 @@ pub(crate) fn choose_reading<'t>(
     ensure_obeyed(&open.given, &open.table, &reading)?;
     let taken = TableReading { has_doubtful_leader, ..TableReading::new(open, reading, choices.reading.is_some()) };
     unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
+}
+
+fn has_protocol_lines(open: &OpenTable, reading: &Reading) -> bool {
+    let rows = reading.facts.choices.iter().map(|name| name.account);
+    let turned = open.table.columns.iter().map(|column| column.account).filter(|_| open.table.turned);
+    rows.chain(turned).any(|line| matches!(line, Some(Account::Electors | Account::Ballots | Account::Valid)))
 }
 
 /// Whether the only reading is a landslide, whose columns merely look like accounts because one candidate is far ahead

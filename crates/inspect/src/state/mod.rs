@@ -36,6 +36,9 @@ use crate::request::choices::DraftChoices;
 use crate::request::opening::{BYTES, InspectOptions, LONG_TABLE_SAMPLE_BYTES};
 use crate::request::profiles::with_display_names;
 
+/// A sheet with more rows was written by a program, and is a table.
+const MAX_ROWS: usize = 20_000;
+
 /// The size in bytes above which only the start of a ballot list is parsed to see whether it is really a table of
 /// results.
 const LONG_LIST_BYTES: u64 = 2 << 20;
@@ -320,6 +323,8 @@ fn build_tables(
             untidy.entry(read.clone()).or_default().insert(written.clone());
         }
     }
+    let skipped: BTreeMap<_, _> =
+        grids.iter().map(|(grid, file)| (file.name.clone(), said.skipped_labels(grid))).collect();
     let is_unwrapped = grids.iter().any(|(grid, _)| grid.is_unwrapped());
     let (grids, files): (Vec<_>, Vec<File>) =
         grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
@@ -335,6 +340,9 @@ fn build_tables(
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let mut applied = RowOptionEffects::default();
         let mut table = said.filtered(table, &mut applied);
+        for row in files.iter().flat_map(|file| &skipped[&file.name]) {
+            applied.skip_idle_row(row, &table);
+        }
         let mut given = if at == first && is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header, key};
+use saylau_reading::{Grid, Table};
 use saylau_statement::compile::RowMarkers;
 use saylau_statement::{DraftRule, Paper};
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use super::OpenTable;
 use super::columns::{self, AssignedRole, role_of};
+use super::{MAX_ROWS, OpenTable};
 use crate::Role;
 use crate::ask::Argument;
 use crate::ask::error::{DraftError, refused};
@@ -54,6 +54,21 @@ impl RowOptionEffects {
     pub(super) fn skip_sheet(&mut self, filter: &RowFilter) {
         self.met.insert(filter.option());
         self.left_out.push(sanitized(&say!("{} leaves out this sheet.", filter.option())));
+    }
+
+    /// Accepts a `--skip` for a row that gives the table no votes anyway, such as a signature.
+    pub(super) fn skip_idle_row(&mut self, (label, option): &(String, Argument), table: &Table) {
+        let is_part =
+            |text: &str| text.contains(char::is_alphabetic) && (label.starts_with(text) || text.starts_with(label));
+        let is_used = |column: &Column| {
+            let is_counted =
+                column.kind == Kind::Figure && column.account.is_none_or(|line| line == words::Account::Invalid);
+            (is_counted && is_part(&column.name)) || column.texts.iter().any(|text| is_part(text))
+        };
+        if !self.has_met(option) && !table.columns.iter().any(is_used) {
+            self.met.insert(option.clone());
+            self.left_out.push(sanitized(&say!("{option} changes nothing: this row holds no votes.")));
+        }
     }
 
     pub(crate) fn has_met(&self, option: &Argument) -> bool {
@@ -123,6 +138,15 @@ impl<'s> RowOptions<'s> {
             }
         }
         table.of_rows(&rows)
+    }
+
+    /// The labels of the rows of a sheet that `--skip` names, each with its option.
+    pub(super) fn skipped_labels(self, grid: &Grid) -> Vec<(String, Argument)> {
+        let is_searched = !self.filters.is_empty() && grid.lines().len() <= MAX_ROWS;
+        let rows = is_searched.then(|| grid.lines()).into_iter().flatten();
+        let labels = rows.filter_map(|(_, cells)| cells.into_iter().find(|cell| cell.contains(char::is_alphabetic)));
+        let skip = |label: &str| self.filters.iter().find(|filter| !filter.is_only() && filter.fits(label));
+        labels.filter_map(|label| Some((label.to_owned(), skip(label)?.option()))).collect()
     }
 
     /// If `--invalid` names numeric columns, adds the equivalent `--column invalid=…` to `given`, including the columns

@@ -14,15 +14,13 @@ use saylau_statement::{DraftRule, says_total};
 
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
+use crate::state::MAX_ROWS;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
 use crate::words::choices::{abstains, has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::figures::first_number;
 use crate::words::figures::{is_figure, labelled_figure, without_words};
 use crate::words::{has, has_digit, header_role, is_all, whole_number};
-
-/// A sheet with more rows was written by a program, and is a table.
-const MAX_ROWS: usize = 20_000;
 
 /// A protocol has fewer lines and candidates.
 const MAX_ENTRIES: usize = 200;
