@@ -37,19 +37,23 @@ impl Table {
     /// refer to them. Each table has yet to be [`finished`](Self::finished).
     #[doc(hidden)]
     pub fn joined(files: Vec<(Grid, String)>) -> Vec<Self> {
-        Self::joined_with(files, |_, _| None)
+        Self::joined_with(files, |_| true, |_, _| None)
     }
 
-    /// The same, where the caller makes its `own` table of some files.
+    /// The same, where the caller may refuse a turned table, and makes its `own` table of some files.
     #[doc(hidden)]
-    pub fn joined_with(files: Vec<(Grid, String)>, mut own: impl FnMut(&Grid, &str) -> Option<Self>) -> Vec<Self> {
+    pub fn joined_with(
+        files: Vec<(Grid, String)>,
+        may_turn: impl Fn(&Self) -> bool,
+        mut own: impl FnMut(&Grid, &str) -> Option<Self>,
+    ) -> Vec<Self> {
         // Each group of tables, with the number of lines in its files.
         let mut groups: Vec<(Vec<Self>, u64)> = Vec::new();
         for (grid, name) in files {
             let lines = grid.last_line();
             let mut table = match own(&grid, &name) {
                 Some(table) => Self { files: vec![File { name, before: 0 }], blank: grid.blank(), ..table },
-                None => Self::unfinished(grid, &name),
+                None => Self::unfinished(grid, &name, &may_turn),
             };
             match groups.iter_mut().find(|(group, _)| belong_together(&group[0], &table)) {
                 Some((group, before)) => {

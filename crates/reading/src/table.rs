@@ -80,14 +80,17 @@ const MIN_LIST_ROWS: usize = 12;
 impl Table {
     /// Builds a table from the cells of a file. The file name is used only in messages.
     pub fn of(grid: Grid, file: &str) -> Self {
-        Self::unfinished(grid, file).finished(ColumnHints::default())
+        Self::unfinished(grid, file, |_| true).finished(ColumnHints::default())
     }
 
     /// Builds a table with the columns as they are in the file, before unpivoting, selecting a count or applying hints.
-    pub(crate) fn unfinished(grid: Grid, file: &str) -> Self {
-        let upright = turned::transpose(&grid);
-        let turned = upright.is_some();
-        let mut grid = upright.unwrap_or(grid);
+    /// One with a column for each place is turned, if `may_turn` accepts it so.
+    pub(crate) fn unfinished(grid: Grid, file: &str, may_turn: impl Fn(&Self) -> bool) -> Self {
+        let turned = turned::transpose(&grid).map(|upright| Self::of_grid(upright, file, true));
+        turned.filter(may_turn).unwrap_or_else(|| Self::of_grid(grid, file, false))
+    }
+
+    fn of_grid(mut grid: Grid, file: &str, turned: bool) -> Self {
         let (mut rows, mut body) = RowClassifier::new(&grid);
         let (head, numeric) = rows.take_header(&mut body);
         rows.without_figures_beyond(&mut body, &head);

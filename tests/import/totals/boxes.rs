@@ -54,6 +54,7 @@ fn candidates_who_happen_to_come_close_to_the_ballots_raise_no_question() {
     let table = "Branch;Ballots cast;Ann Ash;Bo Elm;Cy Oak;Di Yew;Spoilt\nNorth;146;16;113;43;50;1\nDocks;172;27;122;35;56;7\n\
         Office;110;17;85;29;37;2\nAirport;201;29;156;46;70;1\nRetired;169;23;125;38;52;1\n";
     shows(&TWO, table, &["Bo Elm 601", "Di Yew 265", "Ballots 798"]);
+    shows(&[&TWO[..], &["--reading=2"]].concat(), table, &["Di Yew 265"]);
 }
 
 #[test]
@@ -106,4 +107,15 @@ fn answers_to_questions_of_earlier_releases_still_work() {
     }
     election.stops(&["--skip=Postal=Ann Ash"], "no row has this value");
     election.stops(&["--reading=3"], "no such answer");
+}
+
+#[test]
+fn named_columns_are_those_of_the_file_though_it_could_be_turned() {
+    let table = "Фамилия, имя;Корпус А;Корпус Б;Общий итог;Класс\nAsh;17;24;41;9\nElm;13;8;21;10\nOak;12;6;18;10\n\
+        Испорчено бюллетеней;1;2;3;\nПроголосовало;43;40;83;\n";
+    shows(
+        &[&CLUB[..], &["--column=choice=1", "--column=votes=4"]].concat(),
+        table,
+        &["Ash 41", "Elm 21", "Ballots 83"],
+    );
 }

@@ -96,10 +96,16 @@ pub(crate) fn choose_reading<'t>(
     unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
 }
 
+/// Whether rows count voters or ballots, or columns do where a voter has several votes.
 fn has_protocol_lines(open: &OpenTable, reading: &Reading) -> bool {
     let rows = reading.facts.choices.iter().map(|name| name.account);
-    let turned = open.table.columns.iter().map(|column| column.account).filter(|_| open.table.turned);
-    rows.chain(turned).any(|line| matches!(line, Some(Account::Electors | Account::Ballots | Account::Valid)))
+    let columns = open
+        .table
+        .columns
+        .iter()
+        .map(|column| column.account)
+        .filter(|_| open.table.turned || open.table.told.votes_each > Some(1));
+    rows.chain(columns).any(|line| matches!(line, Some(Account::Electors | Account::Ballots | Account::Valid)))
 }
 
 /// Whether the only reading is a landslide, whose columns merely look like accounts because one candidate is far ahead

@@ -84,6 +84,15 @@ pub(crate) fn resolve(table: &Table, choices: &DraftChoices) -> Result<Vec<Assig
     Ok(all)
 }
 
+/// Whether the options allow a table to be `turned`. Whoever names the columns of the choices and of their votes means
+/// those of the file, unless the latter is a row that is labelled as votes.
+pub(super) fn may_turn(turned: &Table, choices: &DraftChoices) -> bool {
+    let are_votes = |given: Vec<AssignedRole>| {
+        turned.at(&columns(&given, Role::Votes)).iter().all(|column| column.header == Some(Header::Votes))
+    };
+    !(choices.tells(&[Role::Choice]) && choices.tells(&[Role::Votes])) || resolve(turned, choices).is_ok_and(are_votes)
+}
+
 /// Fails if a role conflicts with the cells of its columns or with the roles of other columns.
 fn validate(given: &AssignedRole, all: &[AssignedRole], table: &Table) -> Result<(), DraftError> {
     let counts = matches!(given.role, Role::Votes | Role::Option | Role::Account(_));

@@ -330,7 +330,8 @@ fn build_tables(
         grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
     let mut files: BTreeMap<String, File> = files.into_iter().map(|file| (file.name.clone(), file)).collect();
     let mut gathered = BTreeMap::new();
-    let joined = Table::joined_with(grids, |grid, name| {
+    let may_turn = |table: &Table| columns::may_turn(table, choices);
+    let joined = Table::joined_with(grids, may_turn, |grid, name| {
         let (table, columns) = protocol::gather(grid, choices)?;
         gathered.insert(name.to_owned(), columns.map(|at| table.columns[at].name.clone()));
         Some(table)
