@@ -1,12 +1,15 @@
 //! Tables of totals: known headers bind, one thing has one name, and nothing that a person gives is passed over.
 
+mod answers;
 mod boxes;
 mod controls;
 mod damage;
 mod documents;
+mod doubts;
 mod law;
 mod layouts;
 mod literal;
+mod marks;
 mod paper;
 mod proposed;
 mod protocols;
@@ -31,6 +34,7 @@ const SENATE: [&str; 2] = ["--kind=senate", "--date=1999-09-17"];
 const MAJORITY: [&str; 2] = ["--rule=majority", "--date=1999-01-10"];
 const SHARES: [&str; 4] = ["--rule=party-list", "--seats=10", "--method=d-hondt", "--date=1999-01-10"];
 const CLUB: [&str; 3] = ["--rule=plurality", "--seats=1", "--date=1999-01-10"];
+const TWO_VOTES: [&str; 4] = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
 
 const ACCOUNTS: [&str; 6] = ["on_list", "in_boxes", "valid", "invalid", "blank", "overvoted"];
 

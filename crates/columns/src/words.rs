@@ -129,6 +129,14 @@ fn split_by_script(header: &str) -> Option<[&str; 2]> {
         .then(|| [other, latin].map(|half| half.split('(').next().unwrap_or(half)))
 }
 
+/// Splits a header that a line break divided into Kazakh and Russian: `Өтелген Погашено`.
+fn kazakh_and_russian(header: &str) -> Option<[&str; 2]> {
+    let is_kazakh = |text: &str| text.to_lowercase().contains(['ә', 'ғ', 'қ', 'ң', 'ө', 'ұ', 'ү', 'һ', 'і']);
+    let mut spaces = header.match_indices(' ').map(|(at, _)| (&header[..at], &header[at + 1..]));
+    let (first, second) = spaces.find(|(_, rest)| rest.starts_with(char::is_uppercase))?;
+    (is_kazakh(first) && !is_kazakh(second) && !second.is_ascii()).then_some([first, second])
+}
+
 /// The meaning of a phrase that consists of known words only, such as `votes for candidate`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum PhraseMeaning {
@@ -263,7 +271,10 @@ pub fn header_account(header: &str) -> Option<Account> {
         // A known phrase says more than its single words.
         return account_of(&bare(header)).filter(|_| account == Account::Part).or(Some(account));
     }
-    let known = lookup_variants(header).filter(|said| !said.is_empty()).find_map(|said| account_of(&said));
+    let known = lookup_variants(header)
+        .chain(kazakh_and_russian(header).into_iter().flatten().map(norm))
+        .filter(|said| !said.is_empty())
+        .find_map(|said| account_of(&said));
     known.or_else(|| match phrase_meaning(&norm(header)) {
         Some(PhraseMeaning::Account(account)) => Some(account),
         Some(PhraseMeaning::Votes) => None,
@@ -467,9 +478,11 @@ pub fn names_choice(header: &str) -> bool {
 /// An official's title must be among this many first words of a signature.
 const SIGNATURE_WORDS: usize = 3;
 
-/// Whether a cell starts the signature block below a protocol, by naming an official such as the chair.
+/// Whether a cell starts the signature block below a protocol, by naming an official such as the chair, or as
+/// `Counted by` does.
 pub fn is_signature(cell: &str) -> bool {
-    norm(cell).split(' ').take(SIGNATURE_WORDS).any(|word| Word::Signer.has(word))
+    let said = norm(cell);
+    said.split(' ').take(SIGNATURE_WORDS).any(|word| Word::Signer.has(word)) || said.ends_with("ed by")
 }
 
 /// Whether a header contains a word for men or women.

@@ -39,7 +39,7 @@ fn a_ballot_without_a_number_counts_like_the_others() {
 #[test]
 fn an_odd_mark_costs_a_candidate_one_ballot() {
     for (before, mark, none) in [("Ballot,", "x", ""), ("No.,", "X", ""), ("Ballot,", "1", "0")] {
-        for odd in ["2", "spoilt", "*"] {
+        for odd in ["2", "maybe", "*"] {
             let row = |at, marks: String| format!("{at},{}", if at == 1 { marks.replace(mark, odd) } else { marks });
             assert_eq!(counted(before, &marks(mark, none, row)), all_but_one(), "{before} {mark} {odd}");
         }

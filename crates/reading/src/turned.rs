@@ -118,12 +118,14 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     };
     let mut places: Vec<usize> =
         if at + 1 == grid.stores.len() { 0..at } else { at + 1..grid.stores.len() }.filter(is_place).collect();
-    if let Some((last, others)) = places.split_last()
-        && named.iter().all(|(_, row)| !is_number(text(*row, *last)))
-        && holds_ranks(grid, rows, *last, others)
-    {
-        places.pop();
-    }
+    // A column without voters or ballots may describe the candidates.
+    let describes = |own: usize| {
+        let others: Vec<usize> = places.iter().copied().filter(|other| *other != own).collect();
+        named.iter().all(|(_, row)| !is_number(text(*row, own)))
+            && ((places.last() == Some(&own) && holds_ranks(grid, rows, own, &others))
+                || is_outside_total(grid, rows, own, &others))
+    };
+    places = places.iter().copied().filter(|own| !describes(*own)).collect();
     let has_numbers = |(_, row): &(Account, usize)| places.iter().filter(|at| is_number(text(*row, **at))).count() > 1;
     // Do not transpose a table whose header shows a row per candidate, with columns for votes or shares.
     let headed = |row: &usize| {
@@ -141,11 +143,28 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     (named.iter().all(has_numbers) && !above.any(headed)).then_some(places)
 }
 
+fn number(grid: &Grid, row: usize, at: usize) -> Option<u64> {
+    grid.stores[at].text(row).replace([' ', '\u{a0}'], "").parse::<u32>().ok().map(u64::from)
+}
+
+/// Whether one of the `places` is headed as their total, and is the sum of the others wherever column `at` has votes.
+fn is_outside_total(grid: &Grid, rows: &[usize], at: usize, places: &[usize]) -> bool {
+    let with_votes: Vec<usize> = rows.iter().copied().filter(|row| number(grid, *row, at) > Some(0)).collect();
+    let is_total = |total: usize| {
+        let adds_up = |row: &usize| {
+            let all: u64 = places.iter().filter_map(|place| number(grid, *row, *place)).sum();
+            number(grid, *row, total).is_some_and(|total| 2 * total == all)
+        };
+        with_votes.iter().all(adds_up)
+            && rows.iter().any(|row| words::account(grid.stores[total].text(*row)) == Some(Account::Total))
+    };
+    with_votes.len() > 1 && places.iter().copied().any(is_total)
+}
+
 /// Whether column `at` numbers its rows from 1, in the order of their votes in the `places`.
 fn holds_ranks(grid: &Grid, rows: &[usize], at: usize, places: &[usize]) -> bool {
-    let number = |row: usize, at: usize| grid.stores[at].text(row).replace([' ', '\u{a0}'], "").parse::<u32>().ok();
-    let votes = |row: usize| places.iter().filter_map(|at| number(row, *at)).map(u64::from).sum::<u64>();
-    let mut ranked: Vec<_> = rows.iter().filter_map(|row| Some((number(*row, at)?, votes(*row)))).collect();
+    let votes = |row: usize| places.iter().filter_map(|at| number(grid, row, *at)).sum::<u64>();
+    let mut ranked: Vec<_> = rows.iter().filter_map(|row| Some((number(grid, *row, at)?, votes(*row)))).collect();
     ranked.sort_unstable();
     ranked.len() > 2
         && ranked.iter().zip(1..).all(|((rank, _), most)| (1..=most).contains(rank))

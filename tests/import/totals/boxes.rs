@@ -1,9 +1,7 @@
 //! The lines for voters and ballots mean the same in rows as in columns, however they are worded or ordered.
 
 use super::layouts::shows;
-use super::{CLUB, Election, PRESIDENT};
-
-const TWO: [&str; 4] = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
+use super::{CLUB, Election, PRESIDENT, TWO_VOTES};
 
 /// The same figures as a protocol and as the row of a station.
 fn shapes(lines: &[(&str, u64)]) -> [String; 2] {
@@ -44,7 +42,11 @@ fn a_phrase_for_ballots_or_members_takes_no_seat() {
             ("Invalid", 5),
         ];
         for table in shapes(&lines) {
-            assert_eq!(Election::of(&TWO, &table).certify(&[]).votes, "Ann Ash 97, Bo Elm 61, Cy Oak 32", "{table}");
+            assert_eq!(
+                Election::of(&TWO_VOTES, &table).certify(&[]).votes,
+                "Ann Ash 97, Bo Elm 61, Cy Oak 32",
+                "{table}"
+            );
         }
     }
 }
@@ -53,8 +55,8 @@ fn a_phrase_for_ballots_or_members_takes_no_seat() {
 fn candidates_who_happen_to_come_close_to_the_ballots_raise_no_question() {
     let table = "Branch;Ballots cast;Ann Ash;Bo Elm;Cy Oak;Di Yew;Spoilt\nNorth;146;16;113;43;50;1\nDocks;172;27;122;35;56;7\n\
         Office;110;17;85;29;37;2\nAirport;201;29;156;46;70;1\nRetired;169;23;125;38;52;1\n";
-    shows(&TWO, table, &["Bo Elm 601", "Di Yew 265", "Ballots 798"]);
-    shows(&[&TWO[..], &["--reading=2"]].concat(), table, &["Di Yew 265"]);
+    shows(&TWO_VOTES, table, &["Bo Elm 601", "Di Yew 265", "Ballots 798"]);
+    shows(&[&TWO_VOTES[..], &["--reading=2"]].concat(), table, &["Di Yew 265"]);
 }
 
 #[test]

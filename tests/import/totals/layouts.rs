@@ -1,8 +1,7 @@
 //! The same protocols give the same votes, ballots and invalid ballots however they are laid out.
 
-use super::{CLUB, Election, LISTS, PRESIDENT};
+use super::{CLUB, Election, LISTS, PRESIDENT, TWO_VOTES};
 
-const TWO_VOTES: [&str; 4] = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
 const REFERENDUM: [&str; 3] = ["--kind=referendum", "--date=2022-06-05", "--amends-constitution=no"];
 
 /// A label with its figures in three stations.
@@ -98,7 +97,7 @@ fn a_list_that_is_named_after_voters_is_not_dropped_in_silence() {
     }
     for table in &tables("Голос избирателей")[..2] {
         let election = Election::of(&LISTS, table);
-        election.finds(&["--reading=1"], "“Голос избирателей” is not counted");
+        election.asks(&["--reading=1"], "--candidates FILE");
         let paper = "--candidates=Ann Ash,Bo Elm,Cy Oak,Голос избирателей";
         assert!(election.votes(&[paper]).ends_with("Голос избирателей 123"));
     }
@@ -175,9 +174,11 @@ fn a_candidate_without_a_figure_gets_a_warning() {
 }
 
 #[test]
-fn a_total_above_the_votes_and_the_invalid_ballots_gets_a_warning() {
+fn a_total_above_the_votes_and_the_invalid_ballots_is_doubted() {
     let of = |total| Election::of(&CLUB, &format!("Candidate;Votes\nAsh;30\nElm;20\nOak;9\nSpoilt;2\nTotal;{total}\n"));
-    of(81).finds(&[], "total says 81");
+    of(66).finds(&[], "total says 66");
+    of(81).asks(&[], "total says 81");
+    of(81).finds(&["--expect=ballots=61"], "total says 81");
     assert_eq!([59, 61].map(|total| of(total).votes(&[])), ["Ash 30, Elm 20, Oak 9"; 2]);
 }
 

@@ -178,8 +178,9 @@ fn a_header_may_number_a_name_or_give_its_unit() {
 
 #[test]
 fn invalid_ballots_inside_a_note_are_not_passed_over() {
-    Election::of(&PRESIDENT, "candidate,votes\nAsh,70\nElm,30\n\n45 ballots were invalid\n")
-        .finds(&[], "“45 ballots were invalid” are not counted");
+    let of = |note: &str| Election::of(&PRESIDENT, &format!("candidate,votes\nAsh,70\nElm,30\n\n{note}\n"));
+    of("5 ballots were invalid").finds(&[], "“5 ballots were invalid” are not counted");
+    of("45 ballots were invalid").asks(&[], "“45 ballots were invalid” are not counted");
 }
 
 #[test]

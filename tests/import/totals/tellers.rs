@@ -2,22 +2,21 @@
 
 use super::layouts::shows;
 use super::surroundings::padded;
-use super::{CLUB, Election, PRESIDENT};
+use super::{CLUB, Election, PRESIDENT, TWO_VOTES};
 
-const TWO: [&str; 4] = ["--rule=plurality", "--seats=2", "--votes-each=2", "--date=2025-05-01"];
-const COUNT: [&str; 3] = ["Ann Ash 16", "Bo Elm 8", "Spoilt 0 Ballots 24"];
+pub(super) const COUNT: [&str; 3] = ["Ann Ash 16", "Bo Elm 8", "Spoilt 0 Ballots 24"];
 const SIGNED: &str = "\nChair;P. Moss\nSecretary;T. Reed\n";
-const DOUBT: &str = "look like headings, remarks or signatures (1)";
+const DOUBT: &str = "signatures or unused lines (1)";
 
 /// A header and a row, with `#` for a number, `~` for a voter, `?` for a name and `!` for crosses.
 type Layout = (&'static str, &'static str);
 
-const NUMBERED: Layout = ("Ballot no;Choice", "#;?");
-const ROLL_CALL: Layout = ("Member;Choice", "~;?");
-const CROSSES: Layout = ("Paper;Ann Ash;Bo Elm", "#;!");
+pub(super) const NUMBERED: Layout = ("Ballot no;Choice", "#;?");
+pub(super) const ROLL_CALL: Layout = ("Member;Choice", "~;?");
+pub(super) const CROSSES: Layout = ("Paper;Ann Ash;Bo Elm", "#;!");
 
 /// 24 ballots, of which every third is for Bo Elm.
-fn sheet((header, row): Layout) -> String {
+pub(super) fn sheet((header, row): Layout) -> String {
     let rows = (1..=24).zip('A'..).map(|(number, initial)| {
         let (name, crosses) = if number % 3 == 0 { ("Bo Elm", ";x") } else { ("Ann Ash", "x;") };
         let row = row.replace('#', &number.to_string()).replace('~', &format!("{initial}. Lee"));
@@ -131,8 +130,8 @@ fn ballots_side_by_side_are_a_question() {
 
 #[test]
 fn the_rows_of_one_number_are_one_ballot() {
-    shows(&TWO, &sheet(("ballot_id;selection", "B-#;?\nB-#;Cy Oak")), &["Cy Oak 24", "Ann Ash 16", "Ballots 24"]);
-    Election::of(&TWO, &sheet(("Ballot;Choice", "#;?\n;Cy Oak"))).stops(&[], "belong to the ballot above");
+    shows(&TWO_VOTES, &sheet(("ballot_id;selection", "B-#;?\nB-#;Cy Oak")), &["Cy Oak 24", "Ann Ash 16", "Ballots 24"]);
+    Election::of(&TWO_VOTES, &sheet(("Ballot;Choice", "#;?\n;Cy Oak"))).stops(&[], "belong to the ballot above");
 }
 
 #[test]
@@ -171,7 +170,7 @@ fn a_row_that_could_be_a_ballot_is_not_left_out_without_a_warning() {
 #[test]
 fn several_names_in_a_cell_are_told_apart_above_signatures() {
     let table = sheet(("№ бюллетеня;За кого подан голос", "#;?, Cy Oak")) + "25;Cy Oak\n26;Bo Elm, Ann Ash\n" + SIGNED;
-    shows(&TWO, &padded(&table), &["Cy Oak 25", "Ann Ash 17", "Ballots 26"]);
+    shows(&TWO_VOTES, &padded(&table), &["Cy Oak 25", "Ann Ash 17", "Ballots 26"]);
 }
 
 #[test]
@@ -234,7 +233,7 @@ fn yes_and_no_under_rivals_are_marks() {
         let table = sheet(layout).replace(";;x", ";no;yes").replace("x;", "yes;no");
         shows(&CLUB, &table, &COUNT);
         let both = table.replace("no;yes", "yes;yes");
-        shows(&TWO, &both, &["Ann Ash 24", "Bo Elm 8", "Ballots 24"]);
+        shows(&TWO_VOTES, &both, &["Ann Ash 24", "Bo Elm 8", "Ballots 24"]);
         let majority = ["--rule=majority", "--date=2025-05-01"];
         shows(&majority, &table, &COUNT);
         Election::of(&majority, &table.replacen("no;yes", "no;no", 3)).finds(&[], "--column option=2");
@@ -250,7 +249,7 @@ fn deputies_vote_together_whatever_their_constituencies() {
 fn several_names_in_a_cell_are_told_apart_beside_the_teller() {
     let table =
         sheet(("Номер;Отмеченные кандидаты;Счётчик", "#;?, Cy Oak;Ким")) + "25;Cy Oak;Пак\n26;Bo Elm, Ann Ash;Пак\n";
-    shows(&TWO, &table, &["Cy Oak 25", "Ann Ash 17", "Ballots 26"]);
+    shows(&TWO_VOTES, &table, &["Cy Oak 25", "Ann Ash 17", "Ballots 26"]);
 }
 
 #[test]
@@ -264,7 +263,7 @@ fn files_that_number_their_own_ballots_are_offered_an_option() {
 #[test]
 fn a_listed_candidate_need_not_stand_alone_on_any_ballot() {
     let table = sheet(("Slip,Names marked", "#,?; Cy Oak")) + "25,Cy Oak\n";
-    let result = Election::of(&TWO, &table).certify(&["--candidates=Ann Ash,Bo Elm,Cy Oak"]);
+    let result = Election::of(&TWO_VOTES, &table).certify(&["--candidates=Ann Ash,Bo Elm,Cy Oak"]);
     assert_eq!(result.votes, "Ann Ash 16, Bo Elm 8, Cy Oak 25", "{}", result.run.said());
 }
 

@@ -36,6 +36,14 @@ pub(crate) fn leave_out(what: &str, name: &str) -> Answer {
     Answer::new([Argument::new("skip", format_args!("{what}={name}"))], say!("leave it out"))
 }
 
+/// The answer that the ballots are rightly counted, which a control figure has to bear out.
+pub(crate) fn as_counted() -> Answer {
+    Answer::new(
+        [Argument::new("expect", "ballots=N").with_placeholder()],
+        say!("the count; give the number of all ballots from the protocol"),
+    )
+}
+
 /// The answer that a label which speaks of voters is on the ballot paper.
 pub(crate) fn is_on_the_paper() -> Answer {
     Answer::new(

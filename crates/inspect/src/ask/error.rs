@@ -157,3 +157,13 @@ impl From<Error> for TallyError {
         Self::File(Box::new(error))
     }
 }
+
+impl TallyError {
+    /// The same, with these further `answers` if it is a question.
+    pub(crate) fn offering(self, answers: &[super::Answer]) -> Self {
+        match self {
+            Self::Draft(error) => Self::Draft(error.offering(answers)),
+            other @ Self::File(_) => other,
+        }
+    }
+}

@@ -11,7 +11,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use super::error::DraftError;
-use super::{Answer, Argument, Question, Remark};
+use super::{Answer, Argument, Question, Remark, common};
 use crate::Role;
 use crate::words::wording::range;
 
@@ -74,6 +74,16 @@ impl Ledger {
     /// Records a warning about a coincidence in what is stated. It is no loose end, so `--strict` lets it pass.
     pub(crate) fn remark(&mut self, remark: impl Into<Remark>) {
         self.warnings.extend(Some(remark.into()).filter(|remark| !self.warnings.contains(remark)));
+    }
+
+    /// Records a doubt about the number of ballots. It is a question if it `decides` an outcome, and else a warning.
+    pub(crate) fn doubt(&mut self, file: &str, doubt: Message, decides: bool, ways: impl IntoIterator<Item = Answer>) {
+        if decides {
+            let question = say!("{doubt}. The outcome depends on it. Which is right?");
+            self.ask(file, question, ways.into_iter().chain([common::as_counted()]));
+        } else {
+            self.remark(doubt);
+        }
     }
 
     /// Records a note, which is shown with the reading.

@@ -196,6 +196,16 @@ impl DraftError {
         }
     }
 
+    /// The same, with these further `answers` to each question.
+    pub(crate) fn offering(mut self, answers: &[Answer]) -> Self {
+        if let Self::Asked(questions) = &mut self {
+            for question in questions {
+                question.answers.extend_from_slice(answers);
+            }
+        }
+        self
+    }
+
     /// Whether one of its answers has the option of this name.
     pub(crate) fn offers(&self, name: &str) -> bool {
         self.questions()

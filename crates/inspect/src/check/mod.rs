@@ -5,5 +5,5 @@ mod column;
 mod copies;
 pub(crate) mod law;
 pub(crate) mod names;
-pub(crate) mod strays;
+mod strays;
 pub(crate) mod totals;

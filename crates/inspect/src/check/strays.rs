@@ -1,4 +1,4 @@
-//! Warns of rows that may or may not be ballots.
+//! Doubts rows that may or may not be ballots, and asks about them if an outcome depends on it.
 
 use std::collections::BTreeSet;
 
@@ -9,67 +9,124 @@ use saylau_statement::compile::visible;
 use saylau_statement::says_total;
 use saylau_tally::message::say;
 
+use super::ballots::LooseEnds;
+use super::totals::papers::Paper;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::open;
 use crate::open::heads::Head;
 use crate::open::strays::{Kind, Stated, Stray};
 use crate::propose::ballots::BallotSet;
-use crate::propose::sample::FileSet;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option, leaves_out};
+use crate::words::is_marked;
 use crate::words::wording::range;
 
-pub(super) fn check_ballots(BallotSet { files, table, .. }: &BallotSet, request: &Request, ledger: &mut Ledger) {
-    let is_skipped = |cells: &Vec<String>| table.skip.iter().any(|(at, labels)| labels.contains(&cells[*at]));
-    // Where there are remarks, an empty row may only keep them apart.
-    let has_gaps = !files.strays.is_empty()
-        && table.stray_rows.iter().any(|cells| cells.iter().all(String::is_empty) && !is_skipped(cells));
-    if has_gaps || files.doubtful.iter().any(|stray| stray.label.is_empty()) {
-        ledger.remark(say!("empty rows are counted as blank ballots; delete any that is none"));
+/// Whether an outcome depends on these rows.
+type Decides<'d> = &'d dyn Fn(&[&Stray]) -> bool;
+
+impl LooseEnds<'_> {
+    pub(super) fn check_strays(&self, read: &BallotSet, ledger: &mut Ledger) {
+        if !read.is_export() {
+            self.check_ballots(read, ledger);
+        } else if self.request.choices.decides() && read.is_typed_list() {
+            self.check_list(read, ledger);
+        }
     }
-    if !files.side.is_empty() {
-        ledger.guess(Answer::new([Argument::column("none", range(&files.side))], say!("no votes of its own")));
+
+    fn check_ballots(&self, BallotSet { files, table, .. }: &BallotSet, ledger: &mut Ledger) {
+        let (file, headers) = (&files.display_name, &files.headers);
+        let is_skipped = |cells: &Vec<String>| table.skip.iter().any(|(at, labels)| labels.contains(&cells[*at]));
+        // Where there are remarks, an empty row may only keep them apart.
+        let has_gaps = !files.strays.is_empty()
+            && table.stray_rows.iter().any(|cells| cells.iter().all(String::is_empty) && !is_skipped(cells));
+        if has_gaps || files.doubtful.iter().any(|stray| stray.label.is_empty()) {
+            let gaps = vec![&[][..]; files.paths.len()];
+            let decides = self.depends_on_rows(headers, &gaps, u64::saturating_sub);
+            let delete = Answer::advice(say!("Delete any row that is no ballot."));
+            ledger.doubt(file, say!("empty rows are counted as blank ballots"), decides, [delete]);
+        }
+        if !files.side.is_empty() {
+            ledger.guess(Answer::new([Argument::column("none", range(&files.side))], say!("no votes of its own")));
+        }
+        let filters = files.filters(self.request.filters);
+        let is_open = |stray: &&Stray| {
+            !filters.iter().any(|(at, filters)| leaves_out(filters, stray.row.get(*at).map_or("", String::as_str)))
+        };
+        let unlikely: Vec<_> =
+            files.strays.iter().filter(|stray| stray.kind == Kind::Unlikely).filter(is_open).collect();
+        let decides = |strays: &[&Stray]| self.depends_on_rows(headers, &rows(strays), u64::saturating_add);
+        doubt_left_out(&unlikely, file, headers, &decides, ledger);
+        let is_counted = |Stray { column, label, .. }: &&Stray| {
+            !self.request.hints.explains(label)
+                && !table.stray_rows.iter().any(|cells| cells.get(*column) == Some(label))
+        };
+        let decides = |strays: &[&Stray]| self.depends_on_rows(headers, &rows(strays), u64::saturating_sub);
+        doubt_counted(files.doubtful.iter().filter(is_open).filter(is_counted), file, headers, &decides, ledger);
     }
-    let filters = files.filters(request.filters);
-    let is_open = |stray: &&Stray| {
-        !filters.iter().any(|(at, filters)| leaves_out(filters, stray.row.get(*at).map_or("", String::as_str)))
-    };
-    let unlikely: Vec<_> = files.strays.iter().filter(|stray| stray.kind == Kind::Unlikely).filter(is_open).collect();
-    warn_of_left_out(&unlikely, &files.headers, ledger);
-    let is_counted = |Stray { column, label, .. }: &&Stray| {
-        !request.hints.explains(label) && !table.stray_rows.iter().any(|cells| cells.get(*column) == Some(label))
-    };
-    warn_of_counted(files.doubtful.iter().filter(is_open).filter(is_counted), &files.headers, ledger);
+
+    /// The same for the reader of lists, which passes over nothing but totals.
+    fn check_list(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let is_counted = |stray: &&Stray| {
+            !begins_total(&stray.label)
+                && !says_total(&stray.label)
+                && !self.request.filters.iter().any(|filter| filter.fits(&stray.label))
+        };
+        let Ok(wanted) = open::wanted("", &self.request.look) else { return };
+        for Head { strays, headers, .. } in
+            searched(files.paths.iter().map(|path| (path, &wanted)).collect(), self.request)
+        {
+            let decides = |strays: &[&Stray]| self.depends_on_rows(&headers, &rows(strays), u64::saturating_sub);
+            doubt_counted(strays.iter().filter(is_counted), &files.display_name, &headers, &decides, ledger);
+        }
+    }
+
+    /// Whether an outcome is another after a `change` by one ballot for each of these `rows`. A row without a known name
+    /// is a blank ballot, or the only vote for somebody else.
+    fn depends_on_rows(&self, headers: &[String], rows: &[&[String]], change: fn(u64, u64) -> u64) -> bool {
+        let chooses = |row: &[String], name: &str| {
+            let mut cells = row.iter().zip(headers);
+            cells.any(|(cell, header)| cell.contains(name) || (header.contains(name) && is_marked(cell) == Some(true)))
+        };
+        let mut contests = self.election.contests.iter().filter(|_| self.request.is_unreconciled());
+        contests.any(|contest| {
+            let law = contest.law(self.request, self.asking);
+            contest.names.votes.iter().any(|(own, invalid)| {
+                let (mut names, mut votes): (Vec<&str>, Vec<u64>) =
+                    own.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
+                let times = |name: &str| rows.iter().filter(|row| chooses(row, name)).count() as u64;
+                let mut changed: Vec<u64> = own.iter().map(|(name, votes)| change(*votes, times(name))).collect();
+                let others = rows.iter().filter(|row| !names.iter().any(|name| chooses(row, name))).count() as u64;
+                law.differs(&names, (&votes, *invalid), (&changed, change(*invalid, others))) || {
+                    names.push("?");
+                    votes.push(0);
+                    changed.push(change(0, others.min(1)));
+                    law.differs(&names, (&votes, *invalid), (&changed, *invalid))
+                }
+            })
+        })
+    }
 }
 
-/// The same for ballots that only the reader of tables could read.
-pub(super) fn check_table(
-    TableReading { open, table, reading, .. }: &TableReading,
-    request: &Request,
-    ledger: &mut Ledger,
-) {
-    let is_counted = |Stray { column, label, .. }: &&Stray| {
-        let rows = || reading.facts.list.iter().map(|fact| fact.row as usize);
-        table.columns.get(*column).is_some_and(|column| rows().any(|row| column.text(row) == label))
+/// Checks ballots that only the reader of tables could read.
+pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let TableReading { open, table, reading, .. } = taken;
+    let is_in = |Stray { column, label, .. }: &Stray, row: usize| {
+        table.columns.get(*column).is_some_and(|column| column.text(row) == label)
+    };
+    let is_counted = |stray: &&Stray| reading.facts.list.iter().any(|fact| is_in(stray, fact.row as usize));
+    let decides = |strays: &[&Stray]| {
+        request.is_unreconciled()
+            && Paper::of_table(papers, taken).any(|paper| {
+                paper.depends_on(|place, figure| {
+                    std::ptr::eq(place.taken, taken) && strays.iter().any(|stray| is_in(stray, figure.row))
+                })
+            })
     };
     let files = open.files.iter().filter(|_| reading.facts.ballots).map(|file| (&file.path, &file.wanted));
     for head in searched(files.collect(), request) {
-        warn_of_counted(head.strays.iter().filter(is_counted), &open.headers, ledger);
-    }
-}
-
-/// The same for the reader of lists, which passes over nothing but totals.
-pub(crate) fn check_list(files: &FileSet, request: &Request, ledger: &mut Ledger) {
-    let is_counted = |stray: &&Stray| {
-        !begins_total(&stray.label)
-            && !says_total(&stray.label)
-            && !request.filters.iter().any(|filter| filter.fits(&stray.label))
-    };
-    let Ok(wanted) = open::wanted("", &request.look) else { return };
-    for head in searched(files.paths.iter().map(|path| (path, &wanted)).collect(), request) {
-        warn_of_counted(head.strays.iter().filter(is_counted), &head.headers, ledger);
+        doubt_counted(head.strays.iter().filter(is_counted), &open.called(), &open.headers, &decides, ledger);
     }
 }
 
@@ -83,34 +140,48 @@ fn searched(files: Vec<(&InputPath, &Wanted)>, request: &Request) -> impl Iterat
     })
 }
 
+fn rows<'s>(strays: &[&'s Stray]) -> Vec<&'s [String]> {
+    strays.iter().map(|stray| &stray.row[..]).collect()
+}
+
+fn skips(strays: &[&Stray], headers: &[String]) -> Vec<Argument> {
+    strays.iter().map(|stray| filter_option(headers, stray.column, &stray.label, RowFilter::skip)).collect()
+}
+
 /// Leaving out what could be a ballot is a guess, which `--strict` does not allow.
-fn warn_of_left_out(strays: &[&Stray], headers: &[String], ledger: &mut Ledger) {
+fn doubt_left_out(strays: &[&Stray], file: &str, headers: &[String], decides: Decides, ledger: &mut Ledger) {
     if strays.is_empty() {
         return;
     }
-    ledger.remark(say!("some rows are taken for remarks ({}), and are not counted", strays.len()));
-    for Stray { column, label, .. } in strays {
-        let skip = filter_option(headers, *column, label, RowFilter::skip);
-        ledger.guess(Answer::new([skip], say!("leave these rows out")));
-    }
+    let skips = Answer::new(skips(strays, headers), say!("leave these rows out"));
     let options: Vec<_> =
         strays.iter().map(|stray| visible(&stray.label)).map(|label| Argument::same(&label, &label)).collect();
-    let all = options.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+    let ways = [skips.clone(), Answer::new(options.clone(), say!("count all rows"))];
+    let doubt = say!("some rows are taken for remarks ({}), and are not counted", strays.len());
+    ledger.doubt(file, doubt, decides(strays), ways);
+    ledger.guess(skips);
+    let all = Argument::typed(&options);
     ledger.tell(Remark::new(&say!("If a row that is taken for a remark is a ballot, add its option: {all}"), options));
 }
 
-/// The rows may name voters, so only the reading quotes them, and the result does not.
-fn warn_of_counted<'s>(strays: impl Iterator<Item = &'s Stray>, headers: &[String], ledger: &mut Ledger) {
-    let strays =
-        strays.filter(|stray| stray.kind != Kind::Confirmed && stray.column < headers.len() && !stray.label.is_empty());
-    let options: Vec<_> =
-        strays.map(|stray| filter_option(headers, stray.column, &stray.label, RowFilter::skip)).collect();
-    if !options.is_empty() {
-        ledger.remark(say!(
-            "some rows look like headings, remarks or signatures ({}), and are counted as ballots",
-            options.len()
-        ));
-        let all = options.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
-        ledger.tell(Remark::new(&say!("To leave out the rows that look like no ballots, add {all}"), options));
+/// The rows may name voters, so only the reading and the question quote them, and the result does not.
+fn doubt_counted<'s>(
+    strays: impl Iterator<Item = &'s Stray>,
+    file: &str,
+    headers: &[String],
+    decides: Decides,
+    ledger: &mut Ledger,
+) {
+    let is_open =
+        |stray: &&Stray| stray.kind != Kind::Confirmed && stray.column < headers.len() && !stray.label.is_empty();
+    let strays: Vec<_> = strays.filter(is_open).collect();
+    if strays.is_empty() {
+        return;
     }
+    let (options, count) = (skips(&strays, headers), strays.len());
+    let doubt =
+        say!("some rows look like headings, remarks, signatures or unused lines ({count}), and are counted as ballots");
+    ledger.doubt(file, doubt, decides(&strays), [Answer::new(options.clone(), say!("leave these rows out"))]);
+    let all = Argument::typed(&options);
+    ledger.tell(Remark::new(&say!("To leave out the rows that look like no ballots, add {all}"), options));
 }

@@ -22,7 +22,7 @@ use saylau_statement::{Role, documented};
 use super::is_markup;
 use super::strays::looks::is_numbered;
 use super::strays::{self, Row, Stray};
-use crate::words::{Spoilt, is_all, suggested_role, whole_number};
+use crate::words::{Spoilt, is_all, is_marked, suggested_role, whole_number};
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
 pub(super) const SNIFF_BYTES: usize = 64 << 10;
@@ -112,14 +112,20 @@ impl Head {
             < filled(first).min(REPEATED_CELLS_LIMIT)
             || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first)
             || first.iter().enumerate().filter(heads_figures).count() > 1;
-        let mut headers = if has_header { first.clone() } else { vec![String::new(); first.len()] };
+        let below: Vec<&Row> = rows[at + 1..].iter().map(|(_, row)| row).collect();
+        let joined = has_header.then(|| join_header(first, &below)).flatten();
+        let (at, end, is_joined) = if joined.is_some() { (at + 1, &rows[at + 1].0, true) } else { (at, end, false) };
+        let mut headers =
+            joined.unwrap_or_else(|| if has_header { first.clone() } else { vec![String::new(); first.len()] });
         // If only the data rows end with a delimiter, skip the header as if it were a title.
         let width = rows.get(at + 1).map_or(0, |(_, row)| row.len());
         let ends_empty =
             |(_, row): &(usize, Vec<String>)| row.len() == width && row[headers.len()..].iter().all(String::is_empty);
         let is_short = has_header && width > headers.len() && rows[at + 1..].iter().all(ends_empty);
         headers.resize(if is_short { width } else { headers.len() }, String::new());
-        let titles = rows[..at].iter().filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
+        let titles = rows[..at - usize::from(is_joined)]
+            .iter()
+            .filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
         let encoding = text.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
         Ok(Some(Self {
             letterhead,
@@ -128,8 +134,8 @@ impl Head {
             opening: Wanted { delimiter, ..wanted.clone() },
             dialect: CsvDialect {
                 delimiter,
-                titles: at as u64 + u64::from(is_short),
-                has_header: has_header && !is_short,
+                titles: at as u64 + u64::from(is_short || is_joined),
+                has_header: has_header && !is_short && !is_joined,
                 encoding,
                 sheet: wanted.sheet.clone(),
             },
@@ -163,7 +169,7 @@ impl Head {
         let is_data = |row: &Vec<String>| {
             row.len() == self.headers.len()
                 && *row != self.headers
-                && !self.is_stray(row)
+                && !self.is_left_out(row)
                 && row.iter().any(|cell| !cell.is_empty())
         };
         Ok((rows.filter(is_data).collect(), whole))
@@ -176,11 +182,11 @@ impl Head {
         let cut =
             |cell: String| cell.char_indices().nth(LONGEST_CELL).map(|(end, _)| cell[..end].to_owned()).unwrap_or(cell);
         let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.dialect.delimiter).take(most);
-        let is_kept = |((_, row), at): &((usize, Row), u64)| *at < self.above() || !self.is_stray(row);
+        let is_kept = |((_, row), at): &((usize, Row), u64)| *at < self.above() || !self.is_left_out(row);
         Ok(rows.zip(0..).filter(is_kept).map(|((_, row), _)| row.into_iter().map(cut).collect()).collect())
     }
 
-    fn is_stray(&self, row: &[String]) -> bool {
+    fn is_left_out(&self, row: &[String]) -> bool {
         self.strays.iter().any(|stray| stray.is_left_out() && row.get(stray.column) == Some(&stray.label))
     }
 
@@ -203,6 +209,20 @@ impl Head {
         let file = ExportInput { name: self.text.path.clone(), path: self.path.clone(), opened: Some(opened) };
         Ok(survey(None, vec![file], &Wanted::default(), 0, &|_, _| Vec::new())?.map(|survey| survey.described))
     }
+}
+
+/// The headers of marks under one title, such as `Candidates`, that is merged above a second row with their names.
+fn join_header(first: &Row, below: &[&Row]) -> Option<Row> {
+    let (second, ballots) = below.split_first().filter(|(second, _)| second.len() == first.len())?;
+    let names: Vec<usize> = (0..second.len()).filter(|at| !second[*at].is_empty()).collect();
+    let [start @ (1..), ref others @ .., end] = names[..] else { return None };
+    let marks = ballots.iter().filter_map(|row| row.get(start..=end)).flatten().filter(|cell| !cell.is_empty());
+    let (marks, rest): (Vec<_>, Vec<_>) = marks.partition(|cell| is_marked(cell).is_some());
+    let are_marks = end - start == others.len() + 1
+        && first[start + 1..=end].iter().all(String::is_empty)
+        && second[start..=end].iter().all(|name| name.contains(char::is_alphabetic))
+        && marks.len() > rest.len();
+    are_marks.then(|| [&first[..start], &second[start..=end], &first[end + 1..]].concat())
 }
 
 /// Whether a row fills most of a table of this `width`, or heads numbered ballots, beside which anything may stand.

@@ -4,6 +4,7 @@ use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Account, Header};
+use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::Role;
@@ -11,114 +12,185 @@ use crate::ask::{Answer, Argument};
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 use crate::state::columns::column_word;
-use crate::words::choices::{is_full_name, names_station};
+use crate::state::rows::values;
+use crate::words::choices::{has_capitals, is_personal_name, names_station, role};
 use crate::words::wording::range;
 use crate::words::{has, suggested_role, whole_number};
 
-/// The most columns that are offered as the votes.
+/// The most columns or sheets that are offered as the votes.
 const MAX_OFFERED: usize = 6;
 
 /// The answers that name columns, where the readings that are `offered` may all be wrong.
 pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &DraftChoices) -> Vec<Answer> {
-    let mut answers = each_column_alone(open, offered);
-    if choices.decides() && open.given.is_empty() && !open.is_rearranged && !open.table.turned {
-        answers.extend(candidates_in_rows(open, offered).unwrap_or_default());
-        answers.extend(without_excessive(open, offered));
-        answers.extend(marks_in_columns(open));
-        answers.extend(ballots_in_rows(open).filter(|_| choices.votes_each > Some(1)));
+    let offered: Vec<&Reading> = offered.iter().map(|(_, reading)| reading).collect();
+    if !choices.decides() || open.given.iter().any(|given| given.role != Role::Beside) || open.is_rearranged {
+        return each_column_alone(open, &offered);
+    } else if open.table.turned {
+        return each_place_alone(open);
+    }
+    let mut answers = candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered));
+    answers.extend(without_odd_choice(open, &offered, choices));
+    match marks_in_columns(open) {
+        Some(marks) => answers.push(marks),
+        None => answers.extend(ballots_in_rows(open, &offered, choices)),
     }
     answers
 }
 
+/// The answers that count one of the `others` sheets with figures in place of the first.
+pub(super) fn other_sheets(others: &[OpenTable]) -> Vec<Answer> {
+    let with_figures = others.iter().filter(|open| open.table.columns.iter().any(|column| column.kind == Kind::Figure));
+    let sheets = with_figures.filter_map(|open| open.files[0].sheet()).take(MAX_OFFERED);
+    sheets.map(|sheet| Answer::new([Argument::new("sheet", sheet)], say!("count this one"))).collect()
+}
+
 /// Where the first reading adds up two columns of votes, the answers that count one alone, unless those are `offered`.
-fn each_column_alone(open: &OpenTable, offered: &[(usize, Reading)]) -> Vec<Answer> {
+fn each_column_alone(open: &OpenTable, offered: &[&Reading]) -> Vec<Answer> {
     let Some((&[choice], votes @ [_, _])) =
-        offered.first().map(|(_, reading)| (&reading.roles.choices[..], &reading.roles.votes[..]))
+        offered.first().map(|reading| (&reading.roles.choices[..], &reading.roles.votes[..]))
     else {
         return Vec::new();
     };
-    let others = votes.iter().filter(|at| offered.iter().all(|(_, reading)| reading.roles.votes != [**at]));
-    others.map(|at| votes_in(open, choice, *at)).collect()
+    let others = votes.iter().filter(|at| offered.iter().all(|reading| reading.roles.votes != [**at]));
+    others.map(|at| votes_in(open, choice, &[*at], &[])).collect()
 }
 
-/// Where a column may list the candidates and no `offered` reading counts their votes, the answers that do.
-fn candidates_in_rows(open: &OpenTable, offered: &[(usize, Reading)]) -> Option<Vec<Answer>> {
+/// Where each column is taken for a place and none is named like one, the answers that count one alone.
+fn each_place_alone(OpenTable { table, .. }: &OpenTable) -> Vec<Answer> {
+    let labels = table.columns.iter().find(|column| column.kind == Kind::Text && column.filled == table.rows());
+    let Some((names, labels)) = table.head_line.zip(labels) else { return Vec::new() };
+    if table.rows() > MAX_OFFERED || labels.texts.iter().any(|label| names_station(label)) {
+        return Vec::new();
+    }
+    let answer = |(row, line): (usize, &u64)| {
+        let options = [Argument::column("choice", names), Argument::column("votes", format_args!("{line}-{line}"))];
+        Answer::new(options, say!("only “{}” counts", visible(labels.text(row))))
+    };
+    table.lines.iter().enumerate().map(answer).collect()
+}
+
+/// Where the first column of texts has each name once, the answers that count its votes in one column or in all, unless
+/// they are `offered`.
+fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answer>> {
     let columns = &open.table.columns;
-    let has_stations = columns.iter().any(|column| names_station(&column.name));
-    let people = columns.iter().find(|column| {
-        column.kind == Kind::Text
-            && matches!(column.header, None | Some(Header::Choice | Header::Party | Header::List))
-            && column.distinct == column.filled
-            && (has_stations || column.texts.iter().filter(|name| is_full_name(name)).count() > 1)
-    })?;
+    let people = columns.iter().find(|column| column.kind == Kind::Text && column.distinct == column.filled)?;
     let has_figures = |column: &&Column| {
-        matches!(column.account, None | Some(Account::Total))
+        matches!(column.account, None | Some(Account::Total | Account::Other))
             && !has(&column.name, "other-day")
             && 2 * column.texts.iter().filter(|cell| whole_number(cell).is_some()).count() >= column.texts.len()
     };
-    let figures = columns[people.at + 1..].iter().filter(has_figures);
+    let figures: Vec<&Column> = columns[people.at + 1..].iter().filter(has_figures).collect();
+    let has_places_in_rows = !matches!(people.header, None | Some(Header::Choice | Header::Party | Header::List))
+        || columns[..people.at].iter().any(|column| column.header == Some(Header::Place))
+        || figures.iter().any(|column| is_personal_name(&column.name));
+    let is_station = |column: &&Column| names_station(&column.name) || column.name.starts_with('№');
+    if has_places_in_rows && !figures.iter().any(is_station) {
+        return None;
+    }
     let parts: Vec<usize> =
-        figures.clone().take_while(|column| column.account.is_none()).map(|column| column.at).collect();
-    let sum = (parts.len() > 1).then(|| {
-        let options =
-            [Argument::column("choice", column_word(open, people.at)), Argument::column("votes", range(&parts))];
-        Answer::new(options, say!("each row is a candidate, and these columns are added up"))
-    });
-    let alone = figures.filter(|column| !names_station(&column.name)).take(MAX_OFFERED);
-    let counts_them = |Reading { roles, .. }: &Reading| {
-        roles.choices.contains(&people.at) && !matches!(roles.votes[..], [only] if names_station(&columns[only].name))
+        figures.iter().take_while(|column| column.account.is_none()).map(|column| column.at).collect();
+    let alone = figures.iter().rev().filter(|column| !is_station(column)).take(MAX_OFFERED);
+    // The first figure may describe the candidate.
+    let sums = [parts.get(1..).unwrap_or_default(), &parts].into_iter().filter(|parts| parts.len() > 1);
+    let mut all: Vec<Vec<usize>> = alone.map(|column| vec![column.at]).chain(sums.map(<[usize]>::to_vec)).collect();
+    all.retain(|votes| offered.iter().all(|one| one.roles.choices != [people.at] || one.roles.votes != *votes));
+    let answer = |votes: &Vec<usize>| {
+        let describes = |column: &&Column| {
+            let is_before_sum = votes.len() > 1 && column.kind == Kind::Figure && column.at < votes[0];
+            column.at > people.at
+                && !votes.contains(&column.at)
+                && (is_before_sum || column.header.is_some_and(|is| is != Header::Votes))
+        };
+        votes_in(open, people.at, votes, &those(open, describes))
     };
-    (!offered.iter().any(|(_, reading)| counts_them(reading)))
-        .then(|| sum.into_iter().chain(alone.map(|votes| votes_in(open, people.at, votes.at))).collect())
+    Some(all.iter().rev().map(answer).collect())
 }
 
-/// Where every `offered` reading gives a choice more votes than there are ballots, the answer that it is none.
-fn without_excessive(open: &OpenTable, offered: &[(usize, Reading)]) -> Option<Answer> {
-    let ballots = open.table.counting(Account::Ballots).map(Column::whole).max().filter(|_| !offered.is_empty())?;
-    let excessive = those(open, |column| {
-        column.whole() > ballots
-            && offered
-                .iter()
-                .all(|(_, Reading { roles, .. })| roles.votes.is_empty() && roles.choices.contains(&column.at))
-    });
-    let &[at] = &excessive[..] else { return None };
-    Some(Answer::new([Argument::column("none", at + 1)], say!("“{header}” is not used", header = open.headers[at])))
+/// The answers that leave out one of the columns that every `offered` reading takes for a choice, if it is no name among
+/// names, or has more votes than there are ballots.
+fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftChoices) -> Vec<Answer> {
+    let is_choice = |column: &&Column| {
+        let has_it = |Reading { roles, facts, .. }: &&Reading| {
+            roles.votes.is_empty() && !facts.ballots && roles.choices.contains(&column.at)
+        };
+        !offered.is_empty() && offered.iter().all(has_it)
+    };
+    let all = || open.table.columns.iter().filter(is_choice);
+    let are_full = all().filter(|column| is_personal_name(&column.name)).count() > 1;
+    let is_name = |Column { name, .. }: &Column| {
+        let is_usual =
+            if are_full { is_personal_name(name) } else { has_capitals(name) && name.contains(char::is_uppercase) };
+        role(name).is_some() || (!choices.answers() && is_usual)
+    };
+    let has_names = all().filter(|column| is_name(column)).count() > 1;
+    let ballots = open.table.counting(Account::Ballots).map(Column::whole).max().unwrap_or(u128::MAX);
+    let odd = all().filter(|column| (has_names && !is_name(column)) || column.whole() > ballots).take(MAX_OFFERED);
+    let unused = |column: &Column| say!("“{header}” is not used", header = visible(&open.headers[column.at]));
+    odd.map(|column| Answer::new(none(&[column.at]), unused(column))).collect()
 }
 
-/// Where the same few texts recur beside figures that nothing calls votes, the answer that each row is a ballot.
-fn ballots_in_rows(open: &OpenTable) -> Option<Answer> {
-    let columns = &open.table.columns;
-    let names = those(open, |column| {
-        column.kind == Kind::Text
-            && column.distinct < column.filled
-            && suggested_role(&column.name) == Some(Role::Choice)
-    });
-    let figures = those(open, |column| column.kind == Kind::Figure && column.header.is_none());
-    let has_votes = columns.iter().any(|column| column.kind == Kind::Figure && column.header == Some(Header::Votes));
-    (!has_votes && !names.is_empty() && !figures.is_empty()).then(|| as_ballots("choice", &names, &figures))
+/// Where the same few names or codes recur beside figures that nothing calls votes, the answers that each row is a ballot.
+fn ballots_in_rows(open: &OpenTable, offered: &[&Reading], choices: &DraftChoices) -> Vec<Answer> {
+    if open.table.columns.iter().any(|column| column.kind == Kind::Figure && column.header == Some(Header::Votes)) {
+        return Vec::new();
+    }
+    let is_vote = |column: &Column| {
+        let people = values(column).into_iter().filter(|(text, _)| is_personal_name(text)).map(|(_, rows)| rows);
+        suggested_role(&column.name) == Some(Role::Choice)
+            || has(&column.name, "elects")
+            || 2 * people.sum::<u64>() > column.filled as u64
+    };
+    let recurs = |column: &Column| {
+        (2..column.filled).contains(&column.distinct)
+            && !offered.iter().any(|reading| reading.facts.ballots && reading.roles.choices.contains(&column.at))
+    };
+    let is_open_figure = |column: &Column| column.kind == Kind::Figure && column.header.is_none();
+    let mut votes = those(open, |column| column.kind == Kind::Text && recurs(column) && is_vote(column));
+    if offered.is_empty() && votes.is_empty() {
+        votes = those(open, |column| is_open_figure(column) && recurs(column) && 2 * column.distinct < column.filled);
+    }
+    let each = if choices.votes_each > Some(1) { votes.len().max(1) } else { 1 };
+    let answer = |votes: &[usize]| {
+        as_ballots(open, "choice", votes, &those(open, |column| is_open_figure(column) && !votes.contains(&column.at)))
+    };
+    votes.chunks(each).take(MAX_OFFERED).map(answer).collect()
 }
 
-/// Where crosses stand under several names, beside numbers such as those of flats, the answer that each row is a ballot.
+/// Where crosses, or their own names, stand under several names beside numbers such as those of flats, the answer that
+/// each row is a ballot.
 fn marks_in_columns(open: &OpenTable) -> Option<Answer> {
-    let marks = those(open, |column| column.kind == Kind::Text && column.texts[1..].iter().all(|text| is_mark(text)));
+    let marks = those(open, |column| {
+        column.kind == Kind::Text
+            && column.texts[1..].iter().all(|text| is_mark(text) || column.name.ends_with(&**text))
+    });
     let figures = those(open, |column| column.kind == Kind::Figure);
-    (marks.len() > 1 && !figures.is_empty()).then(|| as_ballots("option", &marks, &figures))
+    (marks.len() > 1 && !figures.is_empty()).then(|| as_ballots(open, "option", &marks, &figures))
 }
 
-fn as_ballots(role: &str, votes: &[usize], unused: &[usize]) -> Answer {
-    let options = [Argument::column(role, range(votes)), Argument::column("none", range(unused))];
-    Answer::new(options, say!("each row is read as a ballot"))
+fn as_ballots(open: &OpenTable, role: &str, votes: &[usize], unused: &[usize]) -> Answer {
+    let meaning = match votes {
+        [only] => say!("each row is a ballot, with its choice under “{}”", visible(&open.headers[*only])),
+        _ => say!("each row is read as a ballot"),
+    };
+    Answer::new([Argument::column(role, range(votes))].into_iter().chain(none(unused)), meaning)
+}
+
+fn votes_in(open: &OpenTable, choice: usize, votes: &[usize], unused: &[usize]) -> Answer {
+    let (columns, meaning) = if let [only] = *votes {
+        let header = Some(visible(&open.headers[only])).filter(|header| !header.is_empty());
+        (column_word(open, only), say!("only “{}” counts", header.unwrap_or_else(|| format!("column {}", only + 1))))
+    } else {
+        (range(votes), say!("each row is a candidate, and these columns are added up"))
+    };
+    let options = [Argument::column("choice", column_word(open, choice)), Argument::column("votes", columns)];
+    Answer::new(options.into_iter().chain(none(unused)), meaning)
+}
+
+fn none(unused: &[usize]) -> Option<Argument> {
+    (!unused.is_empty()).then(|| Argument::column("none", range(unused)))
 }
 
 /// The indices of the columns that fit.
 fn those(open: &OpenTable, fits: impl Fn(&&Column) -> bool) -> Vec<usize> {
     open.table.columns.iter().filter(fits).map(|column| column.at).collect()
-}
-
-fn votes_in(open: &OpenTable, choice: usize, votes: usize) -> Answer {
-    let header = Some(open.headers[votes].clone()).filter(|header| !header.is_empty());
-    Answer::new(
-        [("choice", choice), ("votes", votes)].map(|(role, at)| Argument::column(role, column_word(open, at))),
-        say!("only “{}” counts", header.unwrap_or_else(|| format!("column {}", votes + 1))),
-    )
 }

@@ -1,6 +1,5 @@
 //! Takes ballots through the stages.
 
-use saylau_cvr::System;
 use saylau_ingest::grouped::{DraftHints, Grouped};
 use saylau_statement::Assumed;
 use saylau_statement::compile::{BallotSource, Caveats};
@@ -14,8 +13,7 @@ use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::names::ContestBallots;
-use crate::check::ballots::{self, LooseEnds, constituencies, counted, roll};
-use crate::check::strays;
+use crate::check::ballots::{self, LooseEnds, constituencies, counted, roll, votes};
 use crate::check::totals::refuse_unusable;
 use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
 use crate::compile::ballots::{Ballots, from_ballots};
@@ -260,6 +258,7 @@ fn checked_contests(
     request: &Request,
 ) -> Result<contests::Election, Stop> {
     let election = contests::find(all, candidates, ledger, asking)?;
+    votes::check(&election, all, asking, ledger);
     for contest in &election.contests {
         ContestBallots { contest, all, grouped, asking }.check_names(request, ledger)?;
     }
@@ -267,12 +266,6 @@ fn checked_contests(
     constituencies::check(&election, all, asking)?;
     for read in all.iter().filter(|read| !read.is_export()) {
         read.check_rows(grouped.filter(|_| read.survey.is_none()), request, ledger)?;
-    }
-    let is_list = |read: &&BallotSet| {
-        read.is_export() && read.survey.as_ref().is_some_and(|survey| survey.export.system == System::List)
-    };
-    for read in all.iter().filter(|_| request.choices.decides()).filter(is_list) {
-        strays::check_list(&read.files, request, ledger);
     }
     Ok(election)
 }

@@ -12,13 +12,14 @@ use saylau_tally::message::say;
 
 use super::tables::{self, OtherFiles, voting_sheets};
 use crate::Role;
+use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::compile::source::Source;
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
 use crate::open::{self, files};
-use crate::propose::sample::FileSet;
+use crate::propose::sample::{ColumnMatches, FileSet};
 use crate::propose::{BallotContext, Stop};
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
@@ -51,7 +52,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
             heads.retain(|head| !described.skip(head, request.filters));
             let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
             empty.extend(without_rows.into_iter().filter(|head| head.dialect.sheet.is_none()).map(|head| head.path));
-            match if heads.is_empty() { None } else { FileSet::describe(&heads, asking, &mut met)? } {
+            match if heads.is_empty() { None } else { describe(&heads, asking, &mut met)? } {
                 // A form's description fixes the number of rows above its header, so split files that differ in it.
                 Some(files)
                     if files.form.is_some()
@@ -100,6 +101,16 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     others.retain(|path| heads().all(|head| head.path != *path));
     described.add_other_files(&others, request, &BallotContext { insists, ..asking.clone() })?;
     Ok(described)
+}
+
+/// Describes files with the same header. A question about a single sheet offers to leave it out.
+fn describe(heads: &[Head], asking: &BallotContext, met: &mut ColumnMatches) -> Result<Option<FileSet>, Stop> {
+    FileSet::describe(heads, asking, met).map_err(|stop| match (stop, heads[0].dialect.sheet.as_deref()) {
+        (Stop::Error(error), Some(sheet)) if heads.len() == 1 => {
+            Stop::Error(error.offering(&[leave_out("sheet", sheet)]))
+        }
+        (stop, _) => stop,
+    })
 }
 
 /// The input files of the first and the second round, each list flagged with whether it is the second. Tables named by

@@ -18,7 +18,7 @@ use saylau_statement::{Assumed, Open, Statement, Vote};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{self, choose_reading};
-use super::{ballots, spellings};
+use super::{alternatives, ballots, spellings};
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
@@ -45,7 +45,7 @@ use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::stations::tell_stations_apart;
 use crate::propose::totals::{self, has_votes, sheets};
 use crate::propose::typed_lists;
-use crate::request::choices::DraftChoices;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
@@ -198,14 +198,38 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
         refuse_unusable(request.hints)?;
         return Ok(Plan::new(from_blank_form(open, choices).compile(), Err(no_votes_yet(open))));
     }
+    let mut taken = choose_reading(open, Checked { verdict, check }, choices)
+        .map_err(|error| error.offering(&alternatives::other_sheets(&opened.tables[1..])))?;
+    if let Some(plan) = plan_as_ballots(&taken, request)? {
+        return Ok(plan);
+    }
+    if choices.decides() {
+        taken.join_notes();
+    }
     let left_out = opened.markup.iter().map(|file| not_counted(file, &say!("it is no table")));
     let sorted = ClassifiedTables {
-        results: vec![choose_reading(open, Checked { verdict, check }, choices)?],
+        results: vec![taken],
         left_out: left_out.collect(),
         unread: opened.tables[1..].iter().collect(),
         ..ClassifiedTables::default()
     };
     plan_classified(sorted, &[], request)
+}
+
+/// Plans a table whose rows turned out to be ballots by the column of their choice. As a table, they would lose the
+/// constituencies and the spoilt ballots that the law needs.
+fn plan_as_ballots(TableReading { reading, .. }: &TableReading, request: &Request) -> Result<Option<Plan>, TallyError> {
+    let choices = &request.choices;
+    let is_open = choices.kind != DraftKind::Custom && !choices.describe_votes();
+    let [choice] = reading.roles.choices[..] else { return Ok(None) };
+    if !(is_open && reading.facts.ballots && !reading.facts.several_a_row()) {
+        return Ok(None);
+    }
+    let columns = choices.columns.iter().cloned().chain([format!("choice={0}-{0}", choice + 1)]).collect();
+    ballots::plan(
+        &Request { choices: DraftChoices { columns, reading: None, ..choices.clone() }, ..request.clone() },
+        false,
+    )
 }
 
 /// Plans files again as tables of results, after they turned out not to be lists of ballots.
@@ -247,7 +271,7 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
 }
 
 /// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
-/// all of them have the same title too.
+/// all of them have the same title too, or if the same people stand before different voters.
 fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
     let names_contest = |label: String| {
         Word::Office.is_in(&label) || ["constituency", "round", "motion"].iter().any(|what| has(&label, what))
@@ -266,12 +290,13 @@ fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledge
     // Numbered sheets may be years or repeated votes, and all questions have the same answers.
     let may_be_apart =
         choices.answers() || results.iter().map(label).any(|label| has_digit(&label) || names_contest(label));
-    if titles.len() == 1 && !titles.contains(&Vec::new()) && papers(results).len() == 1 && !may_be_apart {
+    let have_one_title = titles.len() == 1 && !titles.contains(&Vec::new());
+    if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
         let each =
             results.iter().map(|taken| Answer::new([Argument::new("sheet", label(taken))], say!("count this one")));
         ledger.ask(
             &results[0].open.called(),
-            say!("The sheets have the same title and the same candidates. Are they places of one vote?"),
+            say!("The sheets have the same candidates. Are they places of one vote?"),
             [Answer::new([option], say!("yes, add them up"))].into_iter().chain(each),
         );
     } else {

@@ -100,6 +100,11 @@ impl<'a> Request<'a> {
         self.hints.tables().chain(self.controls.tables.iter().cloned()).chain(self.levels.lists.clone())
     }
 
+    /// Whether an outcome is wanted, and no control figure would show that ballots are missing or too many.
+    pub(crate) fn is_unreconciled(&self) -> bool {
+        self.choices.decides() && self.controls.is_empty()
+    }
+
     /// A request to add up the votes in `paths`, with defaults for all other options.
     pub fn new(
         paths: &'a [InputPath],

@@ -8,7 +8,7 @@ use saylau_reading::Table;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
-use saylau_statement::documented;
+use saylau_statement::{documented, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
@@ -16,7 +16,9 @@ use super::columns::hint;
 use super::rows::values;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use crate::words::choices::{counts_invalid, counts_voting_method, is_protocol_line, may_count_votes, role};
+use crate::words::choices::{
+    counts_invalid, counts_voting_method, is_personal_name, is_protocol_line, may_count_votes, role,
+};
 use crate::words::header_role;
 use crate::words::place_key;
 use crate::words::{has, is_all};
@@ -42,6 +44,7 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
     let has_votes =
         table.columns.iter().any(|column| column.header == Some(Header::Votes) || role(&column.name) == Some("no"));
     let has_votes_for = !is_long && has_votes_for(table, choices);
+    let places = names_of_places(table).filter(|_| choices.decides());
     let role = |column: &Column| {
         let (is_figure, says) = (column.kind == Kind::Figure, header_role(&column.name));
         let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
@@ -108,10 +111,12 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             (None, Some(Role::Region)) if column.header.is_none() && column.kind == Kind::Text && choices.answers() => {
                 Is::Header(Header::Place)
             }
-            // A remark must not distinguish two rows of one station. One such as `cancelled` is kept, to be asked about.
+            _ if places == Some(column.at) => Is::Header(Header::Place),
+            // A remark must not distinguish two rows of one station. One such as `cancelled` or `total` is kept, to be
+            // asked about.
             _ if column.kind == Kind::Text
                 && Word::Notes.is(&column.name)
-                && !column.texts.iter().any(|text| has(text, "void")) =>
+                && !column.texts.iter().any(|text| has(text, "void") || says_total(text)) =>
             {
                 Is::Nothing
             }
@@ -128,6 +133,18 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
     let is_untold = |at: usize| table.told.columns.iter().all(|(told, _)| *told != at);
     let roles = table.columns.iter().filter_map(|column| Some((column.at, role(column)?)));
     roles.chain(grouped_ballot_roles(table, choices).into_iter().flatten()).filter(|(at, _)| is_untold(*at)).collect()
+}
+
+/// The column that names the rows of a table with a column for each candidate, where no header speaks of places. Without
+/// it, a total would be added like any other row.
+fn names_of_places(table: &Table) -> Option<usize> {
+    let people = table.columns.iter().filter(|column| column.kind == Kind::Figure && is_personal_name(&column.name));
+    let has_people = || people.filter(|column| column.account.is_none() && column.header.is_none()).count() > 1;
+    let labels = table.columns.iter().find(|column| column.kind == Kind::Text && column.distinct == table.rows())?;
+    let has_places = table.columns.iter().any(|column| matches!(column.header, Some(Header::Place | Header::Contest)));
+    let are_people = 2 * labels.texts.iter().filter(|label| is_personal_name(label)).count() > labels.distinct;
+    (!has_places && table.rows() > 2 && (table.turned || (labels.at == 0 && !are_people && has_people())))
+        .then_some(labels.at)
 }
 
 /// Whether a question has a column `Votes for`. That is an answer, and not the votes of whoever a row names.

@@ -14,6 +14,7 @@ use std::sync::Arc;
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
 use saylau_reading::column::Groups;
+use saylau_reading::grid::Class;
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table, grid};
 use saylau_sheets::coded::CodedFile;
@@ -410,6 +411,13 @@ impl OpenTable {
     /// Whether every file was read completely.
     pub(crate) fn is_whole(&self) -> bool {
         self.files.iter().all(|file| file.digest.is_some())
+    }
+
+    /// The filled cells of each title and note.
+    pub(crate) fn notes(&self) -> Vec<Vec<String>> {
+        let lines = self.table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
+        let rows = self.rows(lines).into_values();
+        rows.map(|row| row.cells.into_iter().filter(|cell| !cell.is_empty()).collect()).collect()
     }
 
     /// The raw rows at the given line numbers of the table. In a transposed table, they are columns of the file.

@@ -24,6 +24,8 @@ pub(crate) const AGAINST_ALL: &str = "Against all";
 const LONGEST_ID: usize = 40;
 /// A cell with more bytes is no line of a protocol, and is not searched for its words.
 const LONGEST_LINE: usize = 600;
+/// A text with so many words is a sentence, and no name or note.
+const SENTENCE_WORDS: usize = 4;
 
 /// The special role that an option's name implies: `write-in`, `against-all`, `yes` or `no`.
 pub(crate) fn role(name: &str) -> Option<&'static str> {
@@ -102,6 +104,13 @@ pub(crate) fn is_full_name(name: &str) -> bool {
 /// Whether a text is written as a person's full name, and as nothing more.
 pub(crate) fn is_personal_name(text: &str) -> bool {
     is_full_name(text) && has_capitals(text) && !has_digit(text) && !text.contains([':', '?'])
+}
+
+pub(crate) fn is_sentence(text: &str) -> bool {
+    let words = || text.split(' ');
+    // A long name has more capitals.
+    let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
+    words().count() >= SENTENCE_WORDS && words().filter(|word| !is_name(word)).count() >= SENTENCE_WORDS - 1
 }
 
 /// Whether a label says that it counts people or ballots, as `Number of pupils` does. A name would have

@@ -21,11 +21,12 @@ pub(crate) fn is_figure(cell: &str) -> bool {
         || is_spreadsheet_error(cell)
 }
 
-/// The digits of `43 (forty-three)`. A cell whose words say something else stays as it is, and so is no number.
+/// The digits of `43 (forty-three)` or `43 (12.5%)`. A cell whose words say something else stays as it is, and so is no number.
 pub(crate) fn without_words(cell: &str) -> &str {
     let agree = |(digits, words): &(&str, &str)| {
         whole_number(digits).is_some_and(|number| {
-            Language::ALL.into_iter().any(|language| numerals(&in_words(number, language)) == numerals(words))
+            words.ends_with('%')
+                || Language::ALL.into_iter().any(|language| numerals(&in_words(number, language)) == numerals(words))
         })
     };
     in_brackets(cell).filter(agree).map_or(without_unit(cell), |(digits, _)| digits)

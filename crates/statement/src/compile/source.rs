@@ -92,7 +92,10 @@ impl Toml {
                 if ballots.dialect.titles > 0 {
                     self.key("skip_rows", &ballots.dialect.titles.to_string());
                 }
-                if !ballots.dialect.has_header {
+                if !ballots.dialect.has_header && ballots.headers.iter().any(|header| !header.is_empty()) {
+                    // The header is among the skipped rows.
+                    self.line("header_rows = 0");
+                } else if !ballots.dialect.has_header {
                     self.check(
                         "header_rows = 0",
                         say!("the first row is counted too, as it is like the rows below it"),

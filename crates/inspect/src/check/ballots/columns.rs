@@ -135,12 +135,17 @@ impl LooseEnds<'_> {
         let read @ BallotSet { roles, .. } = &self.all[table];
         let is_remark =
             column.header.is_empty() || words::has(&column.header, "remarks") || Word::Notes.heads(&column.header);
-        if !is_remark || !column.spoilt.contains(&Some(Spoilt::Invalid)) {
+        let calls_invalid = |(cell, spoilt): (&String, &Option<Spoilt>)| {
+            spoilt.or_else(|| Spoilt::from_cell(cell).filter(|_| read.survey.is_some())) == Some(Spoilt::Invalid)
+        };
+        let invalid: Vec<bool> =
+            column.values.iter().zip(&column.spoilt).filter(|_| is_remark).map(calls_invalid).collect();
+        if !invalid.contains(&true) {
             return;
         }
         let is_disputed = |group: usize| {
             let mut choices = roles.choices.iter().map(|at| &read.table.columns[*at]);
-            column.spoilt[column.code(group)] == Some(Spoilt::Invalid)
+            invalid[column.code(group)]
                 && !read.is_spoilt(group)
                 && choices.all(|choice| choice.spoilt[choice.code(group)].is_none())
         };

@@ -1,6 +1,6 @@
 //! Checks that ballots are divided into constituencies as their names suggest.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 use saylau_statement::compile::visible;
@@ -42,11 +42,16 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
     }
     let offered = || -> Vec<Answer> {
         if contest.in_constituencies {
-            let others = [
-                Answer::new([Argument::column("constituency", "file")], say!("each file is one")),
-                Answer::advice(say!("Otherwise add a column of constituencies to the files.")),
-            ];
-            roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(others).collect()
+            let paths: BTreeSet<_> = all.iter().flat_map(|read| &read.files.paths).collect();
+            let sheets = all.iter().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_ref());
+            // The sheets of a workbook share its name.
+            let mut apart: Vec<_> = if paths.len() > 1 {
+                vec![Answer::new([Argument::column("constituency", "file")], say!("each file is one"))]
+            } else {
+                sheets.map(|sheet| Answer::new([Argument::new("sheet", sheet)], say!("count this one"))).collect()
+            };
+            apart.push(Answer::advice(say!("Otherwise add a column of constituencies to the files.")));
+            roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(apart).collect()
         } else {
             let kinds = ["majilis-constituency", "senate", "maslikhat"]
                 .map(|kind| Answer::new([Argument::new("kind", kind)], say!("they are constituencies")));

@@ -9,6 +9,7 @@ mod namesakes;
 pub(crate) mod roll;
 mod rows;
 mod total_rows;
+pub(crate) mod votes;
 
 use saylau_columns::words::norm;
 use saylau_statement::compile::visible;
@@ -24,7 +25,7 @@ use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::words::choices::is_personal_name;
+use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::wording::{quoted_names, range, shell_word, value_counts};
 use crate::words::{answer, has, is_second};
 
@@ -58,11 +59,11 @@ impl LooseEnds<'_> {
             self.check_joined_spellings(table, ledger);
             self.check_rounds(read, ledger);
             self.check_rivals(read, ledger);
+            self.check_strays(read, ledger);
             read.check_copies(&self.within[table], ledger);
 
             read.check_thousands_in_weights(ledger);
             read.check_total_rows(self.request, ledger);
-            read.files.form.iter().flat_map(|form| &form.doubts).for_each(|doubt| ledger.remark(doubt.clone()));
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
                 part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
@@ -112,16 +113,21 @@ impl LooseEnds<'_> {
         }
     }
 
-    /// Warns where votes of yes and no are headed by people, who may stand against each other.
+    /// Warns where votes of yes and no are headed by people, who may stand against each other. Where the most votes
+    /// win, a surname is sign enough.
     fn check_rivals(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
-        if !self.asking.choices.decides() || self.asking.choices.answers() {
+        let choices = self.asking.choices;
+        if !choices.decides() || choices.answers() {
             return;
         }
+        let is_surname = |title: &str| has_capitals(title) && title.chars().all(char::is_alphabetic);
         let answered =
             self.election.contests.iter().filter(|contest| contest.meanings.keys().any(|cell| answer(cell).is_some()));
         let titles: Vec<_> = answered
             .filter_map(|contest| Some(&contest.in_file.as_ref()?.name))
-            .filter(|title| is_personal_name(title))
+            .filter(|title| {
+                is_personal_name(title) || (choices.rule == Some(DraftRule::Plurality) && is_surname(title))
+            })
             .collect();
         let is_rival = |at: &usize| files.told[*at].is_none() && titles.contains(&&files.headers[*at]);
         let columns: Vec<_> = (0..files.headers.len()).filter(is_rival).collect();

@@ -38,7 +38,7 @@ pub(crate) struct ContestBallots<'c> {
 }
 
 impl Contest {
-    pub(super) fn law<'l>(&self, request: &'l Request, asking: &BallotContext) -> Law<'l> {
+    pub(crate) fn law<'l>(&self, request: &'l Request, asking: &BallotContext) -> Law<'l> {
         Law::new(request, self.vote == Vote::List || asking.elects_lists(), self.follows.is_some())
     }
 }

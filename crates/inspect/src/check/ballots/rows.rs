@@ -13,7 +13,6 @@ use saylau_tally::message::say;
 
 use crate::ask::error::stray_quote;
 use crate::ask::ledger::Ledger;
-use crate::check::strays;
 use crate::open;
 use crate::propose::ballots::BallotSet;
 use crate::request::Request;
@@ -131,7 +130,6 @@ impl BallotSet {
             let days: Vec<(&str, u64)> = days.iter().map(|(day, rows)| (text(day), *rows)).collect();
             ledger.times(&files.headers[at], &days, request);
         }
-        strays::check_ballots(self, request, ledger);
         self.check_numbers(&pointed, &request.look, ledger)
     }
 

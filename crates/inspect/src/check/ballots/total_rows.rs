@@ -3,8 +3,9 @@
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
+use crate::ask::Answer;
+use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
 use crate::propose::ballots::BallotSet;
 use crate::request::Request;
 
@@ -32,16 +33,10 @@ impl BallotSet {
                 continue;
             }
             let path = &files.paths[file];
-            if request.choices.decides() && request.controls.is_empty() {
+            if request.is_unreconciled() {
                 let question =
                     say!("The total is {total}, and the file has {ballots} {ballots|ballot|ballots}. Which is right?");
-                let ways = [
-                    Answer::advice(say!("Correct the file.")),
-                    Answer::new(
-                        [Argument::new("expect", "ballots=N").with_placeholder()],
-                        say!("the rows; give the number of all ballots from the protocol"),
-                    ),
-                ];
+                let ways = [Answer::advice(say!("Correct the file.")), as_counted()];
                 ledger.ask(&path.display().to_string(), question, ways);
             } else {
                 let name = visible(&path.file_name().unwrap_or_default().to_string_lossy());

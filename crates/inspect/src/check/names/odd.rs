@@ -7,7 +7,7 @@ use saylau_tally::message::{Message, say};
 use super::{Doubt, Names, Origin};
 use crate::check::law::sum;
 use crate::request::choices::DraftKind;
-use crate::words::choices::{has_capitals, is_account_name, is_full_name, is_mostly_known, role};
+use crate::words::choices::{has_capitals, is_account_name, is_full_name, is_mostly_known, is_sentence, role};
 use crate::words::{self, abbreviates};
 
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.
@@ -84,7 +84,11 @@ impl Names<'_> {
             }
             Some(_) => return None,
             None if is_spreadsheet_error(name) => (say!("it is a spreadsheet's error"), is_ranked),
-            None if is_asked && (words::is(name, "doubtful") || (!in_totals && Word::Pending.is(name))) => {
+            None if is_asked
+                && (words::is(name, "doubtful")
+                    || (in_totals && !has_capital(name) && words::is_all(name, "doubtful"))
+                    || (!in_totals && Word::Pending.is(name))) =>
+            {
                 (say!("it sounds like a spoilt ballot"), is_ranked)
             }
             None if !in_totals && (abbreviates(name, "spoilt") || (is_by_law && words::has(name, "doubtful"))) => {
@@ -106,7 +110,8 @@ impl Names<'_> {
                     !choices.decides() || !(is_spoilt || self.depends_on_figures_of(name)),
                 )
             }
-            None if ((self.is_protocol && self.is_sentence(name))
+            None if in_totals && self.speaks_of_ballots(name) => (say!("it sounds like a line of the protocol"), false),
+            None if ((self.is_protocol && self.may_be_line(name))
                 || (in_totals && self.is_phrase_among_people(name, usual) && speaks_of_turnout(name)))
                 && self.depends_on_figures_of(name) =>
             {
@@ -119,11 +124,24 @@ impl Names<'_> {
     }
 
     /// Whether a label has words for voters or for a total, or is written unlike the names of people beside it.
-    fn is_sentence(&self, label: &str) -> bool {
+    fn may_be_line(&self, label: &str) -> bool {
         hints_at_account(label)
             || has_total(label)
             || account(label).is_some()
             || (!self.law.are_lists && !has_capitals(label) && self.people.iter().copied().any(has_capitals))
+    }
+
+    /// Whether a phrase among names has a word for ballots. Nobody is called so, whatever depends on it.
+    fn speaks_of_ballots(&self, label: &str) -> bool {
+        let are_names = || {
+            let mut others = self.people.iter().filter(|other| !words::has(other, "papers"));
+            self.choices().kind != DraftKind::Custom || others.all(|other| has_capitals(other))
+        };
+        self.choices().decides()
+            && words::has(label, "papers")
+            && !has_capitals(label)
+            && !words::has(label, "party")
+            && are_names()
     }
 
     /// The phrases among the people of a table, which may be lines of the protocol.
@@ -138,7 +156,7 @@ impl Names<'_> {
         self.choices().decides()
             && !self.law.are_lists
             && 2 * usual.full_names >= self.people.len()
-            && !is_full_name(label)
+            && (!is_full_name(label) || is_sentence(label))
             && !has_capitals(label)
     }
 

@@ -1,7 +1,7 @@
 //! Checks the columns of a table that hold neither choices nor figures of the count, and records guessed roles for
 //! `--strict`.
 
-use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::column::{Column, Columns, Groups, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
@@ -15,6 +15,7 @@ use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::column::LooseColumn;
+use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
@@ -71,8 +72,11 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         }
         if request.choices.decides() && role == Role::Votes {
             slips::check_header(taken, column, ledger);
+            if stated.is_none() && !taken.is_chosen {
+                check_votes(taken, column, ledger);
+            }
         }
-        if request.choices.rule.is_some() && role == Role::Contest && stated.is_none() {
+        if request.choices.decides() && role == Role::Contest && stated.is_none() {
             check_occupations(taken, column, request, ledger);
         }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
@@ -98,6 +102,42 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     }
 }
 
+/// Asks about the proposed column of the `votes` if it is a part of another, or if the lines of the protocol have their
+/// figures in another.
+fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let (&[names], [_]) = (&table.at(&roles.choices)[..], &roles.votes[..]) else { return };
+    let is_unused = |column: &&Column| {
+        column.at > names.at && column.at != votes.at && !taken.accounts.values().flatten().any(|at| *at == column.at)
+    };
+    let others = || table.columns.iter().filter(is_unused);
+    let is_whole = |whole: &&Column| {
+        let parts: Vec<&Column> = others().filter(|part| part.at < whole.at && part.kind == Kind::Figure).collect();
+        whole.account == Some(words::Account::Total)
+            && votes.at < whole.at
+            && parts.whole() > 0
+            && (0..table.rows()).all(|row| sum([votes.number(row), parts.sum_in(row)]) == whole.number(row))
+    };
+    let lines: Vec<usize> = (0..table.rows()).filter(|row| words::account(names.name_of(*row)).is_some()).collect();
+    let has_lines = |other: &&Column| {
+        votes.header != Some(Header::Votes)
+            && !lines.is_empty()
+            && lines.iter().all(|row| votes.text(*row).is_empty() && has_digit(other.text(*row)))
+    };
+    if let Some(other) = others().find(|other| is_whole(other) || has_lines(other)) {
+        let answer = |(column, unused): (&Column, &Column)| {
+            let options = [("choice", names), ("votes", column), ("none", unused)];
+            let options = options.map(|(role, column)| Argument::column(role, column_word(taken.open, column.at)));
+            Answer::new(options, say!("only “{}” counts", column.name))
+        };
+        ledger.ask(
+            &taken.open.called(),
+            say!("Which column holds the votes?"),
+            [(other, votes), (votes, other)].map(answer),
+        );
+    }
+}
+
 /// Doubts a column of contests that follows the names and has no known office: it may say what each candidate does for
 /// a living. It is a question if none is written as a title, and some would have fewer candidates than seats.
 fn check_occupations(taken: &TableReading, column: &Column, request: &Request, ledger: &mut Ledger) {
@@ -107,6 +147,8 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
         || taken.reading.roles.choices.iter().any(|names| *names > column.at)
         || column.distinct < 2
         || column.header == Some(Header::Place)
+        || header_role(&column.name).is_some_and(Role::is_place)
+        || [taken.table.title_column(), taken.table.file_column()].into_iter().flatten().any(|own| own.at == column.at)
         || column.texts.iter().any(|text| is_office(text))
     {
         return;
@@ -114,7 +156,8 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
     let [unused, used] = ["none", "contest"].map(|role| Argument::column(role, column_word(taken.open, column.at)));
     let name = &column.name;
     let are_titles = column.texts.iter().any(|text| text.starts_with(char::is_uppercase));
-    if !are_titles && taken.contests().any(|contest| Some(contest.options.len() as u64) < request.choices.seats) {
+    let fewest = if request.choices.kind == DraftKind::Custom { request.choices.seats } else { Some(2) };
+    if !are_titles && taken.contests().any(|contest| Some(contest.options.len() as u64) < fewest) {
         ledger.ask(
             &taken.open.called(),
             sanitized(&say!("Does “{name}” say what each candidate stands for?")),

@@ -5,15 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;
+use saylau_reading::words::Account;
 use saylau_sheets::input::InputPath;
+use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
 use crate::ask::common::{is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::law::sum;
 use crate::open::File;
 use crate::propose::totals::reading::{self, TableReading};
+use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
 use crate::state::columns::column_word;
@@ -28,7 +32,14 @@ const TRUNCATION_FACTOR: u64 = 5;
 const MAX_OFFERED: usize = 8;
 
 /// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
-pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], decides: bool, ledger: &mut Ledger) {
+pub(super) fn check(
+    results: &[TableReading],
+    unread: &[&OpenTable],
+    papers: &[Paper],
+    request: &Request,
+    ledger: &mut Ledger,
+) {
+    let decides = request.choices.decides();
     for open in unread {
         let table = &open.table;
         let cells: Vec<&str> = match table.rows() {
@@ -45,7 +56,13 @@ pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], decides: bo
         if table.rows() <= open.files.len() && results.iter().any(is_header) {
             report_no_rows(&open.files[0], ledger);
         } else if figures().next().is_some() && !(figures().any(has_slip) && is_twin()) {
-            ledger.warn(sanitized(&say!("“{name}” has figures, and is not counted")));
+            let doubt = sanitized(&say!("“{name}” has figures, and is not counted"));
+            if request.is_unreconciled() && has_deciding_invalid(open, papers) {
+                let advice = Answer::advice(say!("Copy its invalid ballots into the table of the votes."));
+                ledger.doubt(&open.called(), doubt, true, [advice]);
+            } else {
+                ledger.warn(doubt);
+            }
         } else if is_twin() {
             let question = say!(
                 "“{name}” has the choices of the other tables, but not all its figures are numbers. Does it count?"
@@ -72,6 +89,14 @@ pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], decides: bo
             check_zero_formulas(taken, at, ledger);
         }
     }
+}
+
+/// Whether an unread table has invalid ballots that the votes lack, and on which an outcome depends.
+fn has_deciding_invalid(OpenTable { table, .. }: &OpenTable, papers: &[Paper]) -> bool {
+    let is_total = |row: &usize| table.columns.iter().any(|column| says_total(column.text(*row)));
+    let places = || (0..table.rows()).filter(|row| !is_total(row));
+    let invalid = sum(table.counting(Account::Invalid).flat_map(|column| places().map(|row| column.number(row))));
+    papers.iter().any(|paper| paper.invalid() == 0 && paper.changes_outcome(&paper.votes, invalid))
 }
 
 /// Asks about a sheet whose only choice is "against all". Its candidates are on another one.

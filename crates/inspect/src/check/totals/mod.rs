@@ -48,7 +48,7 @@ pub(crate) fn check(
     request: &Request,
     ledger: &mut Ledger,
 ) {
-    files::check(results, unread, request.choices.decides(), ledger);
+    files::check(results, unread, papers, request, ledger);
     for taken in results {
         if request.is_strict {
             rows::record_guesses(taken, ledger);
@@ -56,7 +56,7 @@ pub(crate) fn check(
         columns::check(taken, papers, request, ledger);
         rows::check_rounds(taken, ledger);
         if request.choices.decides() && request.choices.has_one_vote() {
-            sums::check_totals(taken, ledger);
+            sums::check_totals(taken, papers, request, ledger);
             if let Some(warning) = percentages::missing_votes(taken) {
                 ledger.remark(warning);
             }
@@ -64,13 +64,11 @@ pub(crate) fn check(
         if request.choices.decides() {
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
-            rows::check_notes(taken, ledger);
-            super::strays::check_table(taken, request, ledger);
+            rows::check_notes(taken, papers, request, ledger);
+            super::strays::check_table(taken, papers, request, ledger);
             rows::check_text_rows(taken, ledger);
             gaps::check_empty(taken, ledger);
-            if let Some(warning) = sums::excessive_total(taken) {
-                ledger.remark(warning);
-            }
+            sums::check_excess(taken, papers, request, ledger);
             sums::check_places(taken, ledger);
             sums::check_ways(taken, ledger);
         }
@@ -87,6 +85,8 @@ pub(crate) fn check(
         outsiders::check_lines(paper, request, ledger);
         outsiders::check_left_out(paper, request, ledger);
         outsiders::check_stations(paper, request, ledger);
+        outsiders::check_people_as_places(paper, request, ledger);
+        sums::check_counted_totals(paper, ledger);
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);
     }

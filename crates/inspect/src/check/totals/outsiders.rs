@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_reading::column::Column;
+use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Word};
 use saylau_statement::{Role, documented};
 use saylau_tally::count::Account;
@@ -16,13 +18,14 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::names::Names;
+use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
-use crate::words::choices::{has_capitals, is_full_name, names_station, role};
-use crate::words::wording::sanitized;
-use crate::words::{has, header_role};
+use crate::words::choices::{has_capitals, is_full_name, is_personal_name, names_station, role};
+use crate::words::wording::{range, sanitized};
+use crate::words::{answer, has, header_role};
 
 /// Warns of a leader whose figures, wording or position suit a line of the protocol.
 pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger) {
@@ -61,7 +64,7 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
     }
 }
 
-/// Warns of names that may be lines of the protocol: a phrase among people, a bare word after them, and a first or last
+/// Warns of names that may be lines of the protocol: a phrase among people, a bare word beside them, and a first or last
 /// name that is unlike the others and, without leading, takes a seat or denies a majority.
 pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.hints.candidates.is_some() {
@@ -82,25 +85,46 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
     let is_person = |name: &&str| role(name).is_none() && !Word::Rest.is(name);
     let (full, bare): (Vec<&str>, Vec<&str>) =
         paper.names.iter().copied().filter(is_person).partition(|name| is_full_name(name));
-    // Blank ballots under an unknown word add up as votes do.
-    let is_last_word = |at: usize| {
+    // Blank ballots under an unknown word add up as votes do, and the number of tellers hardly shows in the sum.
+    let is_odd_word = |at: usize| {
         request.choices.decides()
             && !paper.law.are_lists
             && full.len() > 1
-            && bare == paper.names[at..]
-            && bare.len() == 1
+            && bare == [paper.names[at]]
+            && (at + 1 == paper.names.len() || (at == 0 && !is_reconciled))
             && paper.votes[at] > 0
     };
     for (at, name) in paper.names.iter().enumerate() {
-        if (phrases.contains(name) || is_last_word(at) || is_odd_end(at))
+        if (phrases.contains(name) || is_odd_word(at) || is_odd_end(at))
             && !request.hints.explains(name)
             && let Some(option) = exclude_option(paper, at)
         {
-            let text =
-                say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option);
-            ledger.remark(Remark::new(&text, [option]));
+            if is_odd_word(at) && !is_reconciled && (stands_apart(paper, at) || lacks_total(paper, at)) {
+                let ways = [
+                    Answer::new([option], say!("no votes of its own")),
+                    Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
+                    Answer::new([Argument::same(name, name)], say!("a candidate or list of this name")),
+                ];
+                let question = say!("“{name}” is unlike the candidates, and is kept apart from them. What is it?");
+                ledger.ask(&paper.file(), sanitized(&question), ways);
+            } else {
+                let text = say!(
+                    "“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out",
+                    option
+                );
+                ledger.remark(Remark::new(&text, [option]));
+            }
         }
     }
+}
+
+/// Whether a row of totals leaves the column of a name empty.
+fn lacks_total(paper: &Paper, name: usize) -> bool {
+    let TableReading { table, reading, .. } = paper.places[0].taken;
+    let totals = reading.classes.iter().filter(|(_, class)| *class == Class::Total);
+    let mut rows = totals.filter_map(|(line, _)| table.lines.binary_search(line).ok());
+    let column = table.at(&reading.roles.choices).into_iter().find(|column| column.name == paper.names[name]);
+    column.is_some_and(|column| rows.any(|row| column.text(row).is_empty()))
 }
 
 /// Warns if every candidate is named like a polling station: then the table was read the wrong way round.
@@ -112,6 +136,45 @@ pub(super) fn check_stations(paper: &Paper, request: &Request, ledger: &mut Ledg
         ledger.remark(sanitized(&say!(
             "the choices, such as “{name}”, are named like stations; name the columns of the candidates and their votes with --column"
         )));
+    }
+}
+
+/// Asks where yes and no would be elected, by their sums over the people whom they are about.
+pub(super) fn check_people_as_places(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let taken = paper.places[0].taken;
+    let (table, choices) = (taken.table, &request.choices);
+    let has_people = |column: &&Column| {
+        let is_person = |place: &PlaceResult| is_personal_name(column.text(place.row));
+        let is_headed = has(&column.name, "candidates") || has(&column.name, "person");
+        is_headed && paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken)).all(is_person)
+    };
+    let is_yes = |column: &&Column| answer(&column.name) == Some(true);
+    if choices.decides()
+        && !choices.answers()
+        && !choices.describe_votes()
+        && taken.is_wide()
+        && let Some(yes) = table.at(&taken.reading.roles.choices).into_iter().find(is_yes)
+        && let Some(people) = table.at(&taken.reading.roles.places).into_iter().find(has_people)
+    {
+        let columns = [("choice", people), ("votes", yes)];
+        let unused = (0..table.columns.len()).filter(|at| columns.iter().all(|(_, column)| column.at != *at));
+        let unused = Argument::column("none", range(&unused.collect::<Vec<_>>()));
+        let options = columns.map(|(role, column)| Argument::column(role, column_word(taken.open, column.at)));
+        let each = [
+            Argument::column("contest", column_word(taken.open, people.at)),
+            Argument::column("option", range(&taken.reading.roles.choices)),
+        ];
+        ledger.ask(
+            &paper.file(),
+            sanitized(&say!(
+                "Each row has the votes for and against somebody under “{}”. How are they elected?",
+                people.name
+            )),
+            [
+                Answer::new(options.into_iter().chain([unused]), say!("only “{}” counts", yes.name)),
+                Answer::new(each, say!("each by a vote of their own")),
+            ],
+        );
     }
 }
 
@@ -130,39 +193,42 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
             && words::account(label).is_none()
             && !["how-many", "of-which", "way", "summary"].iter().any(|meaning| has(label, meaning))
     };
-    // Each label with its figure, and if candidates stand on both sides of it, the option that leaves it out.
-    let mut figures = BTreeMap::<&str, (u64, Option<Argument>)>::new();
+    // Each label with its figure in the first place, its sum, the option that leaves it out, and its position.
+    let mut labels = BTreeMap::<&str, (u64, u64, Argument, usize)>::new();
     let place = &paper.places[0];
-    let is_between = |at: usize, all: &[usize]| all.iter().any(|one| one + 1 == at) && all.contains(&(at + 1));
+    let mut candidates = roles.choices.clone();
     if taken.is_wide() {
-        for column in table
-            .columns
-            .iter()
-            .filter(|column| role_of(&taken.open.given, column.at).is_none() && may_be_name(&column.name))
-        {
-            let option = is_between(column.at, &roles.choices)
-                .then(|| Argument::column("none", column_word(taken.open, column.at)));
-            figures.insert(&column.name, (column.number(place.row), option));
+        let is_open = |column: &&Column| role_of(&taken.open.given, column.at).is_none() && may_be_name(&column.name);
+        for column in table.columns.iter().filter(is_open) {
+            let own = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
+            let all = sum(own.map(|place| column.number(place.row)));
+            let unused = Argument::column("none", column_word(taken.open, column.at));
+            labels.insert(&column.name, (column.number(place.row), all, unused, column.at));
         }
-    } else if let (&[labels], &[votes, ..]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) {
-        let all: Vec<usize> = place.figures.iter().map(|one| one.row).collect();
-        let beside = all.iter().flat_map(|row| [row.saturating_sub(1), row + 1]);
-        for row in beside.filter(|row| *row < table.rows() && may_be_name(labels.name_of(*row))) {
-            let skip = || RowFilter::skip(&column_word(taken.open, labels.at), labels.text(row)).option();
-            figures.insert(labels.name_of(row), (votes.number(row), is_between(row, &all).then(skip)));
+    } else if let (&[names], &[votes, ..]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) {
+        candidates = place.figures.iter().map(|one| one.row).collect();
+        let beside = candidates.iter().flat_map(|row| [row.saturating_sub(1), row + 1]);
+        for row in beside.filter(|row| *row < table.rows() && may_be_name(names.name_of(*row))) {
+            let own = (0..table.rows()).filter(|other| names.cells[*other] == names.cells[row]);
+            let skip = RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option();
+            labels.insert(names.name_of(row), (votes.number(row), sum(own.map(|row| votes.number(row))), skip, row));
         }
     }
     let fewest_voters = place.votes() / request.choices.votes_each.unwrap_or(1).max(1);
-    for (label, (_, unused)) in figures.into_iter().filter(|(_, (figure, _))| (1..fewest_voters).contains(figure)) {
-        match unused {
-            Some(unused) => ledger.ask(
+    for (label, (_, all, unused, at)) in
+        labels.into_iter().filter(|(_, (first, ..))| (1..fewest_voters).contains(first))
+    {
+        let is_between = candidates.iter().any(|one| one + 1 == at) && candidates.contains(&(at + 1));
+        if is_between || paper.depends_on_rival(label, all) {
+            ledger.ask(
                 &paper.file(),
                 sanitized(&say!("“{label}” stands among the candidates, and speaks of voters. What is it?")),
                 [is_on_the_paper(), Answer::new([unused], say!("no votes of its own"))],
-            ),
-            None => ledger.remark(sanitized(&say!(
+            );
+        } else {
+            ledger.remark(sanitized(&say!(
                 "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
-            ))),
+            )));
         }
     }
 }

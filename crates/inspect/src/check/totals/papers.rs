@@ -127,6 +127,11 @@ impl<'p> Paper<'p> {
         all
     }
 
+    /// Those of `all` papers that have figures from this table.
+    pub(crate) fn of_table<'a>(all: &'a [Self], taken: &'a TableReading) -> impl Iterator<Item = &'a Self> {
+        all.iter().filter(move |paper| paper.places.iter().any(|place| std::ptr::eq(place.taken, taken)))
+    }
+
     fn add(&mut self, name: &'p str) -> usize {
         self.names.push(name);
         self.votes.push(0);
@@ -149,8 +154,25 @@ impl<'p> Paper<'p> {
             && self.law.differs(&self.names, (votes, invalid), (&self.votes, self.invalid()))
     }
 
+    /// Whether so many more `ballots` would change the outcome, as invalid ones or as votes for one name.
+    pub(super) fn depends_on_missing(&self, ballots: u64) -> bool {
+        let goes_to = |name: usize| {
+            let mut votes = self.votes.clone();
+            votes[name] = votes[name].saturating_add(ballots);
+            self.changes_outcome(&votes, self.invalid())
+        };
+        self.changes_outcome(&self.votes, sum([self.invalid(), ballots])) || (0..self.votes.len()).any(goes_to)
+    }
+
+    /// Whether a further `name` with these `votes` would change the outcome.
+    pub(super) fn depends_on_rival(&self, name: &str, votes: u64) -> bool {
+        let [without, with] = [0, votes].map(|own| [&self.votes[..], &[own]].concat());
+        let names = [&self.names[..], &[name]].concat();
+        self.law.differs(&names, (&without, self.invalid()), (&with, self.invalid()))
+    }
+
     /// Whether the outcome would change without the figures that `is_meant` selects. False if no votes would remain.
-    pub(super) fn depends_on(&self, is_meant: impl Fn(&PlaceResult, &Figure) -> bool) -> bool {
+    pub(crate) fn depends_on(&self, is_meant: impl Fn(&PlaceResult, &Figure) -> bool) -> bool {
         let (mut votes, mut invalid) = (vec![0_u64; self.votes.len()], 0_u64);
         for place in self.places.iter().filter(|_| self.law.request.choices.decides()) {
             let mut left = place.figures.iter().filter(|figure| !is_meant(place, figure)).peekable();

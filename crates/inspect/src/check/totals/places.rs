@@ -22,8 +22,8 @@ use crate::propose::totals::stations::station_in_title;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
-use crate::words::place_key;
 use crate::words::wording::{joined, sanitized};
+use crate::words::{has, place_key};
 
 /// Two stations hardly have identical figures by chance if at least two of the figures are this large.
 const MIN_DISTINCTIVE_VOTES: u64 = 50;
@@ -52,7 +52,9 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
         check_duplicates(paper, request, ledger);
         check_shared_stations(paper, ledger);
-        check_unnumbered(paper, request, ledger);
+        if !ask_about_attributes(paper, request, ledger) {
+            check_unnumbered(paper, request, ledger);
+        }
         check_missing_rows(paper, ledger);
     }
 }
@@ -172,6 +174,39 @@ impl Report for (&Paper<'_>, &PlaceResult<'_>) {
     fn as_its_own(&self) -> Option<Argument> {
         self.1.station().pop().map(|cell| Argument::same(cell, cell))
     }
+}
+
+/// In a table with a column for each place, asks about those that alone have neither voters nor ballots: they may hold
+/// each candidate's age or class. Returns whether there are any.
+fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -> bool {
+    let is_bare = |PlaceResult { taken, row, .. }: &&PlaceResult| {
+        taken.table.turned && taken.accounts.values().flatten().all(|at| taken.table.columns[*at].text(*row).is_empty())
+    };
+    let (bare, others): (Vec<_>, Vec<_>) = paper.places.iter().filter(|place| place.votes() > 0).partition(is_bare);
+    let numbering = Numbering::of(others.iter().filter_map(|place| place.station().pop()));
+    let is_place = |label: &str| {
+        numbering.has(label) || words::is_way(label) || has(label, "way") || request.hints.explains(label)
+    };
+    let is_in_total = |place: &PlaceResult| {
+        let reading = &place.taken.reading;
+        reading.misfit.is_none() && reading.classes.iter().any(|(_, class)| *class == Class::Total)
+    };
+    let mut has_asked = false;
+    for place in bare.iter().filter(|place| bare.len() < others.len() && !is_in_total(place)) {
+        let Some((label, skip)) = place.station().pop().filter(|label| !is_place(label)).zip(skip_option(paper, place))
+        else {
+            continue;
+        };
+        ledger.ask(
+            &paper.file(),
+            sanitized(&say!(
+                "“{label}” has figures beside the candidates, and none of voters or ballots. Are they votes?"
+            )),
+            [Answer::new([skip], say!("no, leave it out")), Answer::new([Argument::same(label, label)], say!("yes"))],
+        );
+        has_asked = true;
+    }
+    has_asked
 }
 
 /// Asks about the only place without a number if it outvotes all stations together, as their total does when one of

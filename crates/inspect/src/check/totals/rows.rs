@@ -15,10 +15,13 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 use saylau_tally::titles::seats_in;
 
+use super::papers::Paper;
 use crate::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
+use crate::check::law::sum;
 use crate::propose::totals::reading::{TableReading, standing};
+use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
 use crate::state::rows::values;
@@ -27,7 +30,7 @@ use crate::words::heads_weight;
 use crate::words::is_second;
 use crate::words::wording::sanitized;
 use crate::words::wording::value_counts;
-use crate::words::{has, is_address};
+use crate::words::{Spoilt, has, is_address};
 
 /// The most rows for which options are suggested.
 const MAX_OFFERED: usize = 6;
@@ -214,18 +217,28 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
     }
 }
 
-/// Warns of invalid ballots that only a title or a note gives, inside its text.
-pub(super) fn check_notes(taken: &TableReading, ledger: &mut Ledger) {
-    if taken.accounts.keys().chain(taken.account_rows.values()).any(|account| *account == Account::Invalid) {
+/// Doubts invalid ballots that only a title or a note gives.
+pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let mut accounts = taken.accounts.keys().chain(taken.account_rows.values()).chain(taken.accounts_elsewhere.keys());
+    if accounts.any(|account| *account == Account::Invalid) {
         return;
     }
-    let notes = taken.table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
-    let mut texts = taken.open.rows(notes).into_values().map(|row| row.cells.join(" "));
-    if let Some(note) = texts.find(|note| has(note, "spoilt") && note.contains(|sign| ('1'..='9').contains(&sign))) {
-        ledger.remark(say!(
-            "the invalid ballots in “{}” are not counted; give their number a cell of its own, beside the votes",
-            visible(&note)
-        ));
+    let ballots = |cells: Vec<String>| {
+        let note = cells.join(" ");
+        let is_spoilt = |cell: &String| cell.contains(char::is_alphabetic) && Spoilt::from_cell(cell).is_some();
+        let numbers = note.split(|sign: char| !sign.is_ascii_digit()).filter_map(|digits| digits.parse::<u64>().ok());
+        let ballots = numbers.filter(|number| *number > 0).min();
+        ballots.filter(|_| has(&note, "spoilt") || cells.iter().any(is_spoilt)).map(|ballots| (note, ballots))
+    };
+    if let Some((note, ballots)) = taken.open.notes().into_iter().find_map(ballots) {
+        let doubt = say!("the invalid ballots in “{}” are not counted", visible(&note));
+        let advice = say!("give their number a row of its own below the votes, or a column beside them");
+        let decides = |paper: &Paper| paper.changes_outcome(&paper.votes, sum([paper.invalid(), ballots]));
+        if request.is_unreconciled() && Paper::of_table(papers, taken).any(decides) {
+            ledger.doubt(&taken.open.called(), doubt, true, [Answer::advice(advice)]);
+        } else {
+            ledger.remark(say!("{doubt}; {advice}"));
+        }
     }
 }
 

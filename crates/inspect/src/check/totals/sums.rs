@@ -6,7 +6,7 @@ use saylau_reading::grid::Class;
 use saylau_reading::words::{self, is_name, is_way, norm};
 use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
@@ -21,8 +21,8 @@ use crate::words::has_digit;
 use crate::words::wording::sanitized;
 
 /// Asks about a total that is below the votes of its place: it may stand where a candidate's name should. One
-/// above them may include other ballots, and gets a warning.
-pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
+/// above them may include other ballots, and is only doubted.
+pub(super) fn check_totals(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, facts) = (taken.table, &taken.reading.facts);
     let Some(statement) = &taken.open.statement else { return };
     let is_total = |name: &str| statement.meaning(name) == Some(Meaning::Total);
@@ -52,19 +52,22 @@ pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
     let is_used = taken.accounts.values().flatten().any(|at| column.is_some_and(|column| column.at == *at));
     let invalid = taken.accounts.get(&Account::Invalid).map(|columns| table.at(columns)).unwrap_or_default();
     let exceeds = |&(row, total, votes): &(usize, u64, u64)| total > votes && total - votes != invalid.sum_in(row);
-    if let Some((_, total, votes)) =
-        all.clone().filter(exceeds).min().filter(|_| column.is_some() && !is_used && 2 * agree > totals.len())
+    let unused = column.map(|column| Argument::column("none", column_word(taken.open, column.at)));
+    if let Some(((_, total, votes), unused)) =
+        all.clone().filter(exceeds).min().zip(unused.clone()).filter(|_| !is_used && 2 * agree > totals.len())
     {
-        ledger.remark(say!(
-            "a total says {total}, but the votes of its place make {votes}; in most places the two agree"
-        ));
+        let missing = sum(all.clone().filter(exceeds).map(|(_, total, votes)| total - votes));
+        ledger.doubt(
+            &taken.open.called(),
+            say!("a total says {total}, but the votes of its place make {votes}; in most places the two agree"),
+            lacks_deciding(missing, taken, papers, request),
+            [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
+        );
     }
     let Some((row, total, votes)) = all.filter(|(_, total, votes)| total < votes).min() else { return };
     let names = &table.columns[taken.reading.roles.choices[0]];
-    let unused = match column {
-        Some(column) => Argument::column("none", column_word(taken.open, column.at)),
-        None => RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option(),
-    };
+    let unused =
+        unused.unwrap_or_else(|| RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option());
     let (file, line) = table.place(table.lines[row]);
     ledger.ask(
         &format!("{}:{line}", taken.open.files[file].path.display()),
@@ -73,16 +76,32 @@ pub(super) fn check_totals(taken: &TableReading, ledger: &mut Ledger) {
     );
 }
 
-/// The warning about a total that neither the votes nor the ballots reach. Beside invalid ballots it may be either, so
-/// the engine is not given it.
-pub(crate) fn excessive_total(taken: &TableReading) -> Option<Message> {
+/// A total that neither the votes nor the ballots reach, with the votes and the invalid ballots. Beside invalid ballots
+/// it may be either, so the engine is not given it.
+pub(crate) fn excessive_total(taken: &TableReading) -> Option<(u64, u64, u64)> {
     taken.contests().find_map(|contest| {
         let of = |wanted| contest.accounts.iter().filter(move |(line, _)| *line == wanted).map(|(_, figure)| *figure);
         let (votes, invalid) =
             (sum(contest.options.iter().map(|(.., votes)| *votes)), sum(of(words::Account::Invalid)));
         let total = of(words::Account::Total).min().filter(|total| invalid > 0 && *total > sum([votes, invalid]))?;
-        Some(say!("a total says {total}, but the votes make {votes} and the invalid ballots {invalid}"))
+        Some((total, votes, invalid))
     })
+}
+
+pub(super) fn check_excess(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    if let Some((total, votes, invalid)) = excessive_total(taken) {
+        ledger.doubt(
+            &taken.open.called(),
+            say!("a total says {total}, but the votes make {votes} and the invalid ballots {invalid}"),
+            lacks_deciding(total - votes - invalid, taken, papers, request),
+            [Answer::advice(say!("Correct the file."))],
+        );
+    }
+}
+
+/// Whether an outcome may depend on the ballots that are `missing` from a table.
+fn lacks_deciding(missing: u64, taken: &TableReading, papers: &[Paper], request: &Request) -> bool {
+    request.is_unreconciled() && Paper::of_table(papers, taken).any(|paper| paper.depends_on_missing(missing))
 }
 
 /// Asks before a quorum rests on a column `voters` that equals the ballots everywhere: it may count those who came.
@@ -130,6 +149,36 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
         let text =
             say!("“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}");
         ledger.remark(Remark::new(&text, [option]));
+    }
+}
+
+/// Asks about a counted row that is labelled as a total in a column which the reading does not use.
+pub(super) fn check_counted_totals(paper: &Paper, ledger: &mut Ledger) {
+    let taken = paper.places[0].taken;
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let is_unused = |at: &usize| [&roles.places, &roles.contests].iter().all(|used| !used.contains(at));
+    let Some(labels) = table.columns.iter().find(|column| column.kind == Kind::Text && is_unused(&column.at)) else {
+        return;
+    };
+    if !taken.is_wide() || !labels.texts.iter().any(|label| says_total(label)) {
+        return;
+    }
+    let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
+    let figures = places.flat_map(|place| &place.figures).map(|figure| (labels.text(figure.row), figure.votes));
+    let (totals, others): (Vec<_>, Vec<_>) = figures.partition(|(label, _)| says_total(label));
+    let [in_totals, in_others] = [&totals, &others].map(|figures| sum(figures.iter().map(|(_, votes)| *votes)));
+    if let Some((label, _)) =
+        totals.first().filter(|(label, _)| in_totals == in_others && !taken.open.applied.confirms(label))
+    {
+        let skip = RowFilter::skip(&column_word(taken.open, labels.at), label).option();
+        ledger.ask(
+            &paper.file(),
+            sanitized(&say!("“{label}” has as many votes as all others together. Is it their total?")),
+            [
+                Answer::new([skip], say!("leave it out")),
+                Answer::new([Argument::same(label, label)], say!("count all rows")),
+            ],
+        );
     }
 }
 

@@ -181,6 +181,14 @@ impl BallotSet {
                     source.marks.entry(if is_marked { "marked" } else { "unmarked" }).or_default().insert(cell.clone());
                 }
             }
+            // Tellers write why a ballot is spoilt across its empty fields.
+            for column in columns.iter().map(|at| &table.columns[*at]) {
+                let mut reasons: Vec<bool> = column.spoilt.iter().map(Option::is_some).collect();
+                let with_vote = table.groups().filter(|group| choice.spoilt[choice.code(*group)].is_none());
+                with_vote.for_each(|group| reasons[column.code(group)] = false);
+                let reasons = column.values.iter().zip(reasons).filter(|(_, is_reason)| *is_reason);
+                source.marks.entry("unmarked").or_default().extend(reasons.map(|(cell, _)| cell.clone()));
+            }
             return source;
         }
         for (value, meaning) in &contest.meanings {

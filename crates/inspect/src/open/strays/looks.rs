@@ -3,11 +3,9 @@
 use saylau_columns::cell::says_when;
 use saylau_columns::words::{Word, is_signature};
 
+use crate::words::choices::is_sentence;
 use crate::words::figures::labelled_figure;
 use crate::words::{Spoilt, has, has_digit, is_address, is_all};
-
-/// A text with so many words is a sentence, and not what a clerk writes for a missing number.
-const SENTENCE_WORDS: usize = 4;
 
 pub(super) fn filled(row: &[String]) -> impl Iterator<Item = (usize, &String)> {
     row.iter().enumerate().filter(|(_, cell)| !cell.is_empty())
@@ -38,10 +36,7 @@ pub(crate) fn is_numbered(row: &[String]) -> bool {
 
 /// Whether a row begins with an office, or says who counted or wrote.
 pub(super) fn signs(row: &[String]) -> bool {
-    let attests = |label: &str| {
-        label.trim_end_matches(':').to_lowercase().ends_with("ed by")
-            || label.split(' ').take(1).chain([label]).any(|start| is_all(start, "teller"))
-    };
+    let attests = |label: &str| label.split(' ').take(1).chain([label]).any(|start| is_all(start, "teller"));
     filled(row).next().is_some_and(|(_, label)| is_signature(label) || attests(label))
 }
 
@@ -77,11 +72,4 @@ pub(super) fn is_formal(row: &[String]) -> bool {
 /// Whether a row is a line that is drawn with dashes.
 pub(super) fn is_rule(row: &[String]) -> bool {
     filled(row).next().is_some_and(|(_, cell)| cell.starts_with("-----"))
-}
-
-pub(super) fn is_sentence(text: &str) -> bool {
-    let words = || text.split(' ');
-    // A long name has more capitals.
-    let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
-    words().count() >= SENTENCE_WORDS && words().filter(|word| !is_name(word)).count() >= SENTENCE_WORDS - 1
 }

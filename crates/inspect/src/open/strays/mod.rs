@@ -5,6 +5,7 @@ pub(super) mod above;
 pub(super) mod looks;
 mod pattern;
 pub(crate) mod search;
+mod unused;
 
 use std::collections::BTreeSet;
 
@@ -20,9 +21,6 @@ use self::pattern::Pattern;
 use crate::request::hints::Hints;
 use crate::words::choices::is_personal_name;
 use crate::words::{has, has_digit, is_all, whole_number};
-
-/// More blank ballots than this seldom come last by chance.
-const MAX_LAST_BLANKS: usize = 3;
 
 /// The fewest rows that show what ballots look like.
 const MIN_BALLOTS: usize = 8;
@@ -92,6 +90,18 @@ impl Stated<'_> {
 
 /// The strays among the `rows` below these `headers`. An empty line is an empty row.
 fn find(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray> {
+    let unused = unused::lines(headers, rows);
+    if unused.is_empty() {
+        return unlike_ballots(headers, rows, stated);
+    }
+    let lines = rows[unused.clone()].iter().filter_map(|row| {
+        let (column, label) = filled(row).next()?;
+        Some(Stray { column, label: label.clone(), kind: Kind::Doubtful, row: row.clone() })
+    });
+    lines.chain(unlike_ballots(headers, &[&rows[..unused.start], &rows[unused.end..]].concat(), stated)).collect()
+}
+
+fn unlike_ballots(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray> {
     let is_data = |row: &&Row| !is_empty(row) && *row != headers;
     let pattern = Pattern::of(&rows.iter().filter(is_data).collect::<Vec<_>>(), headers);
     let sheet = Sheet::new(headers, rows, pattern);
@@ -138,7 +148,10 @@ impl<'s> Sheet<'s> {
             let is_labelled =
                 || (signs(row) || names_winner(row) || is_field(row)) && !sheet.pattern.begins_like_others(row);
             let may_be = || sheet.pattern.key.is_none() && !is_labelled();
-            (sheet.pattern.has_key(row) || may_be()) && sheet.pattern.sums(row) == 0 && sheet.pattern.has_vote(row)
+            (sheet.pattern.has_key(row) || may_be())
+                && sheet.pattern.sums(row) == 0
+                && sheet.pattern.has_vote(row)
+                && !sheet.is_total(row)
         };
         let end = rows.iter().rposition(is_ballot).map_or(rows.len(), |last| last + 1);
         (sheet.end, sheet.gap) = (end, end + rows[end..].iter().take_while(|row| !is_empty(row)).count());
@@ -195,10 +208,10 @@ impl<'s> Sheet<'s> {
     /// What the row at this index is; `None` for a ballot.
     fn kind(&self, at: usize) -> Option<Kind> {
         let row = &self.rows[at];
-        if at == 0 && self.numbers_columns() {
+        if (at == 0 && self.numbers_columns()) || (at >= self.end && self.is_total(row)) {
             Some(Kind::Remark)
         } else if self.pattern.has_key(row) && (at < self.end || !self.is_numbered_remark(at)) {
-            self.may_be_unused(at).then_some(Kind::Doubtful)
+            None
         } else if self.is_sum(at) {
             // A candidate's sum looks like a ballot from a numbered place.
             let has_name = self.pattern.has_name(row) && (self.pattern.key.is_none() || at < self.gap);
@@ -220,6 +233,12 @@ impl<'s> Sheet<'s> {
         if is_text || is_total || is_heading || names_winner(row) { Kind::Remark } else { Kind::Unlikely }
     }
 
+    /// Whether a row says that it is a total before any column of choices, and names nobody.
+    fn is_total(&self, row: &Row) -> bool {
+        filled(row).take(1).any(|(at, label)| says_total(label) && !self.pattern.may_have_choices_in(at))
+            && !self.pattern.has_name(row)
+    }
+
     /// Whether a row has words where ballots have their key. Among voters, words with a vote beside them are one more.
     fn replaces_key(&self, row: &Row) -> bool {
         let first = filled(row).next().map(|(column, _)| column);
@@ -230,12 +249,6 @@ impl<'s> Sheet<'s> {
     fn is_out_of_place(&self, row: &Row) -> bool {
         let has_line = |row: &Row| row.iter().any(|cell| cell.contains("___")) || is_rule(row);
         self.replaces_key(row) || (has_line(row) && !has_line(&self.rows[self.end - 1]))
-    }
-
-    /// Whether a row is one of several bare numbers above the remarks: lines may be numbered in advance.
-    fn may_be_unused(&self, at: usize) -> bool {
-        let mut bare = self.rows[self.end..].iter().take_while(|row| is_alone(row) && self.pattern.has_key(row));
-        at >= self.end && !self.evident.is_empty() && is_alone(&self.rows[at]) && bare.nth(MAX_LAST_BLANKS).is_some()
     }
 
     /// Whether a row has figures in place of votes, and shows in some other way that no voter wrote them.

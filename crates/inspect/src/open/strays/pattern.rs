@@ -4,9 +4,9 @@ use rustc_hash::FxHashMap;
 use saylau_columns::words::is_signature;
 
 use super::Row;
-use super::looks::{filled, is_key, is_sentence, is_spoilt, punctuation};
+use super::looks::{filled, is_key, is_spoilt, punctuation};
 use crate::Role;
-use crate::words::choices::is_personal_name;
+use crate::words::choices::{is_personal_name, is_sentence};
 use crate::words::{is_marked, suggested_role, whole_number};
 
 /// Numbers that begin anew, or that the marks of one ballot share, still stand in fewer rows each than this.

@@ -86,6 +86,11 @@ impl BallotSet {
         Ok(Self::from_survey(files, Survey { export, members: None, grouped }, request))
     }
 
+    /// Whether the reader of hand-typed lists made the groups.
+    pub(crate) fn is_typed_list(&self) -> bool {
+        self.is_export() && self.survey.as_ref().is_some_and(|survey| survey.export.system == System::List)
+    }
+
     /// Groups the ballots of a voting system's export, or of a hand-typed list.
     pub(crate) fn from_export(
         mut export: Export,

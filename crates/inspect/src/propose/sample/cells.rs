@@ -29,7 +29,7 @@ pub(crate) fn takes_no_side(cell: &str) -> bool {
 }
 
 /// Whether a cell is an answer to a motion: yes, no, or taking no side.
-pub(super) fn is_answer(cell: &str) -> bool {
+pub(crate) fn is_answer(cell: &str) -> bool {
     answer(cell).or_else(|| words::answer(cell)).is_some() || takes_no_side(cell)
 }
 

@@ -236,6 +236,14 @@ impl Column<'_> {
         is_all(&self.heading.text, "teller") && !self.may_be_candidate_column()
     }
 
+    /// Whether the column is headed or counted as the candidates, and has each of them once, as their totals do.
+    pub(super) fn lists_candidates(&self) -> bool {
+        self.filled > 1
+            && self.values.len() == self.filled
+            && (has(&self.heading.text, "candidates")
+                || (self.kind == Kind::Counted && (self.is_told || self.filled > 2)))
+    }
+
     pub(super) fn has_recurring_names(&self) -> bool {
         self.kind == Kind::Open && 2 * self.count_cells(|cell| is_full_name(cell) && !has_digit(cell)) > self.filled
     }

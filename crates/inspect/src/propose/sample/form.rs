@@ -14,16 +14,16 @@ use super::cells::{is_answer, takes_no_side};
 use super::columns::{Column, Kind, Sample, Voter};
 use super::grids::{self, Grid};
 use super::header::Numbered;
-use super::questions::{self, RanksOrScores, is_voted_on};
+use super::questions::{self, RanksOrScores, UNTITLED, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::role;
 use crate::words::wording::{quoted_names, range};
-use crate::words::{counts, has, is_all, suggested_role};
+use crate::words::{counts, has, has_digit, is_all, suggested_role};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
@@ -47,8 +47,6 @@ pub(super) const ONE_ROW_EACH_PERCENT: usize = 60;
 pub(crate) struct FormGuess {
     pub form: Form,
     pub assumed: Vec<Message>,
-    /// The warnings about questions that may be no votes.
-    pub doubts: Vec<Remark>,
     /// Whether a voter's several rows could together be one ballot.
     pub may_join: bool,
     /// The votes per voter in each question, if its columns reveal that.
@@ -128,9 +126,23 @@ impl FormEvidence {
     fn are_ballots(&self, sample: &Sample, questions: &[Question], figures: usize, asked: &FormContext) -> bool {
         let (is_voted, is_ranked) =
             (questions.iter().any(|question| is_voted_on(sample, question)), questions.iter().any(Question::is_ranked));
+        // Only the reader of forms tells contests apart by the first row of a header.
+        let titled = questions.iter().filter(|question| {
+            asked.choices.decides()
+                && question.holds == Holds::Marks
+                && !question.title.is_empty()
+                && question.title != UNTITLED
+        });
+        let repeats_names = |question: &Question| {
+            let mut columns = question.positions().map(|at| &sample.columns[at]);
+            question.holds == Holds::Marks
+                && columns.all(|column| column.is_told && column.values.keys().all(|cell| *cell == column.candidate()))
+        };
         if asked.insists
+            || questions.iter().any(repeats_names)
             || (figures == 0 && ballots_of_marks(sample, questions, asked).is_some())
             || sample.header.is_survey
+            || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)
             || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))
         {
             return true;
@@ -205,7 +217,9 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     let (voters, rows) = columns.as_ref().map_or((0, 0), |columns| sample.voters(columns));
     // A column of members whose names keep repeating may hold candidates.
     let is_long = matches!(&questions[..], [only] if only.contest.is_some() || is_voted_on(sample, only));
-    if !around.are_ballots(sample, &questions, figures.len(), asked)
+    let are_totals = !around.is_form && !figures.is_empty() && sample.columns.iter().any(Column::lists_candidates);
+    if are_totals
+        || !around.are_ballots(sample, &questions, figures.len(), asked)
         || (100 * voters < ONE_ROW_EACH_PERCENT * rows && voter < Some(Voter::Headed) && !is_long)
     {
         return Ok(None);
@@ -348,9 +362,10 @@ fn check_count_columns(
     let votes: Vec<usize> =
         figures(sample).filter(|at| counts(heading(*at)) || is_all(heading(*at), "alike")).collect();
     let is_weightless = sample.first(Kind::Is(Role::Weight)).is_none();
+    let are_listed = sample.columns.iter().any(Column::lists_candidates);
     match votes[..] {
         _ if sample.told.iter().any(|told| told.role == Role::Votes) => {
-            Ok(asked.insists || (around.named.is_some() && around.places.is_empty()))
+            Ok(asked.insists || (around.named.is_some() && around.places.is_empty() && !are_listed))
         }
         [times] if is_weightless && around.named.is_none() && questions.iter().any(Question::is_ranked) => {
             sample.columns[times].kind = Kind::Is(Role::Weight);
@@ -360,6 +375,7 @@ fn check_count_columns(
             && around.named >= Some(Voter::Member)
             && around.places.is_empty()
             && figures(sample).count() == 1
+            && !are_listed
             && questions.iter().any(|question| is_voted_on(sample, question)) =>
         {
             let (question, at) = (say!("Are the ballots weighted by “{}”?", visible(heading(at))), at + 1);
@@ -414,17 +430,10 @@ fn build_form(
             say!("rows with “{}” are no ballots, and are not counted", equals)
         }
     }));
-    let has_evident_vote = asked.choices.decides() && questions.iter().any(|question| is_voted_on(sample, question));
-    let mut doubts = Vec::new();
     for question in &questions {
         let title = visible(&question.title);
         let is_told = sample.columns[question.columns[0].0].is_told;
         let columns = range(&question.positions().collect::<Vec<_>>());
-        if has_evident_vote && asked.hints.candidates.is_none() && !is_voted_on(sample, question) {
-            ensure_enough_names(sample, question, asked)?;
-            let text = say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}");
-            doubts.push(Remark::new(&text, [Argument::column("none", &columns)]));
-        }
         if question.from_zero {
             assumed.push(say!("every ballot has one rank 0, which is taken for the first preference; if it means no rank, say --same 0=0"));
         }
@@ -451,23 +460,7 @@ fn build_form(
     let (skip_rows, header_rows) = (sample.header.skip, sample.header.rows);
     let votes_each = questions.iter().map(|question| votes_each(sample, question)).collect();
     let form = Form { delimiter: asked.delimiter, skip_rows, header_rows, voter, keep, weight, not_ballots, questions };
-    Ok(FormGuess { form, assumed, doubts, may_join, votes_each })
-}
-
-/// Asks about a doubtful vote whose rivals would all be elected: the column may say who counted each ballot.
-fn ensure_enough_names(sample: &Sample, question: &Question, asked: &FormContext) -> Result<(), DraftError> {
-    let at = question.columns[0].0;
-    let is_uncontested = (2..asked.choices.seats.unwrap_or(0)).contains(&(sample.columns[at].values.len() as u64));
-    if !is_uncontested || question.separator.is_some() {
-        return Ok(());
-    }
-    Err(asked.ask(
-        say!("“{}” has fewer names than there are seats. Is it a vote?", visible(&question.title)),
-        [
-            Answer::new([Argument::column("none", at + 1)], say!("no, leave it out")),
-            Answer::new([Argument::column("choice", at + 1)], say!("count this one")),
-        ],
-    ))
+    Ok(FormGuess { form, assumed, may_join, votes_each })
 }
 
 /// The column of ballot numbers, if a voter has several votes and each has its own row. The rows of a ballot stand
@@ -523,7 +516,12 @@ fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
 /// Builds the question whether the numbers in `columns` are candidates, ranks, points or vote totals.
 fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: &FormContext) -> DraftError {
     let are_numbered = questions::are_numbered(sample, columns);
-    let (names, columns) = (quoted_names(columns.iter().map(|at| sample.columns[*at].candidate())), range(columns));
+    let headings = || columns.iter().map(|at| sample.columns[*at].candidate());
+    let codes = headings().find(|heading| has(heading, "candidates") && !has_digit(heading)).map(|heading| {
+        let meaning = say!("each row is a ballot, with its choice under “{}”", visible(heading));
+        Answer::new([Argument::column("choice", heading)], meaning)
+    });
+    let (names, columns) = (quoted_names(headings()), range(columns));
     let ways = [
         are_numbered.then(|| {
             Answer::new(
@@ -535,6 +533,7 @@ fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: 
         Some(Answer::new([Argument::column("score", &columns)], say!("points, which are added up"))),
         (!has_voters)
             .then(|| Answer::new([Argument::column("option", &columns)], say!("votes: each row is a polling station"))),
+        codes,
     ];
     asked.ask(say!("What are the numbers under {names}?"), ways.into_iter().flatten())
 }

@@ -3,7 +3,9 @@
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
+use std::ops::RangeBounds;
 
+use saylau_cvr::boxes::is_slip;
 use saylau_sheets::form::{Holds, Position, Question, Weight};
 
 use super::columns::{Column, Sample};
@@ -22,6 +24,9 @@ const SPARSE_ROWS: usize = 50;
 
 /// If fewer than one in this many rows has a mark, the columns are flags rather than votes.
 const SPARSE_ONE_IN: usize = 4;
+
+/// Fewer ballots may say yes to one motion and no to the others by chance.
+const MIN_RIVAL_MARKS: usize = 4;
 
 /// The share of ballots that must look like rankings for a grid to be read as ranks.
 const RANKED_PERCENT: usize = 80;
@@ -149,8 +154,7 @@ impl Grid {
 
     /// Whether a large sample has so few marked rows that the marks are probably not votes.
     pub(super) fn is_sparse(&self) -> bool {
-        self.rows.len() > SPARSE_ROWS
-            && SPARSE_ONE_IN * self.rows.iter().filter(|row| row.iter().any(|mark| *mark > 0)).count() < self.rows.len()
+        self.rows.len() > SPARSE_ROWS && SPARSE_ONE_IN * self.with_marks(1..) < self.rows.len()
     }
 
     /// The index of a first or last column that says how many marks each row has in the others.
@@ -165,14 +169,31 @@ impl Grid {
 
     /// Whether no ballot has more than one mark, but for slips, and the marks are not all in one column.
     pub(super) fn has_one_mark_each(&self) -> bool {
-        let several = self.rows.iter().filter(|row| row.iter().sum::<u64>() > 1).count();
-        let marked: BTreeSet<_> = self.rows.iter().filter_map(|row| row.iter().position(|mark| *mark > 0)).collect();
-        marked.len() > 1 && saylau_cvr::boxes::is_slip(several, self.rows.len())
+        self.columns_with_marks(1) > 1 && is_slip(self.with_marks(2..), self.rows.len())
+    }
+
+    /// Whether every ballot has exactly one mark, but for slips. Answers to separate motions hardly fall so, unless one
+    /// is carried and the other lost by nearly all.
+    pub(super) fn is_contested(&self) -> bool {
+        self.columns_with_marks(MIN_RIVAL_MARKS) > 1
+            && is_slip(self.rows.len() - self.with_marks(1..=1), self.rows.len())
+    }
+
+    /// The number of ballots with so many `marks`.
+    fn with_marks(&self, marks: impl RangeBounds<u64>) -> usize {
+        self.rows.iter().filter(|row| marks.contains(&row.iter().sum())).count()
+    }
+
+    /// The number of columns that have the first mark of at least so many `ballots`.
+    fn columns_with_marks(&self, ballots: usize) -> usize {
+        let mut firsts: Vec<_> = self.rows.iter().filter_map(|row| row.iter().position(|mark| *mark > 0)).collect();
+        firsts.sort_unstable();
+        firsts.chunk_by(PartialEq::eq).filter(|same| same.len() >= ballots).count()
     }
 
     /// Whether most ballots have more than one mark.
     pub(super) fn has_several(&self) -> bool {
-        2 * self.rows.iter().filter(|row| row.iter().sum::<u64>() > 1).count() > self.rows.len()
+        2 * self.with_marks(2..) > self.rows.len()
     }
 
     /// The percentage of non-blank ballots that are valid rankings: they start at 1 and skip ranks only after ties. The

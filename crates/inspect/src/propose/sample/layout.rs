@@ -1,15 +1,17 @@
 //! Asks about sheets whose rows are not one ballot each, and finds the tally that a teller keeps beside the ballots.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use saylau_tally::message::say;
 
 use super::columns::{Column, Kind, Sample};
 use super::form::FormContext;
+use super::questions::names_the_choice;
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
-use crate::words::{has, suggested_role, whole_number};
+use crate::words::{has, repeated, suggested_role, whole_number};
 
 impl Sample<'_> {
     pub(super) fn ensure_ballot_in_each_row(&self, asked: &FormContext) -> Result<(), DraftError> {
@@ -26,10 +28,18 @@ impl Sample<'_> {
         Err(asked.ask(question, [Answer::advice(advice), unused]))
     }
 
+    /// Whether names recur under one header in several columns.
+    pub(super) fn has_blocks_of_choices(&self) -> bool {
+        let choices = self.columns.iter().filter(|column| {
+            names_the_choice(&column.heading.text) && !column.has_figures() && 2 * column.values.len() < column.filled
+        });
+        !repeated(choices.map(|column| column.heading.text.as_str())).is_empty()
+    }
+
     /// A column whose numbers go on where those of an earlier one with the same header end.
     fn continued_numbers(&self) -> Option<usize> {
         let first = self.columns.iter().position(|column| column.filled > 0).filter(|at| self.counts_up(*at))?;
-        let next = whole_number(&self.rows.last()?[first])?.checked_add(1);
+        let next = self.rows.iter().rev().find_map(|row| whole_number(&row[first]))?.checked_add(1);
         (first + 1..self.columns.len()).find(|at| {
             let column = &self.columns[*at];
             !column.is_told
@@ -52,14 +62,21 @@ impl Sample<'_> {
         (continued > 2 && 2 * continued > self.columns[at].filled).then_some(at)
     }
 
-    /// The column in which most members of a roll call have a constituency of their own. It elected them, and is not
-    /// where they vote.
+    /// The column in which most members of a roll call have a constituency of their own, and choose among the same
+    /// names. It elected them, and is not where they vote.
     pub(super) fn own_constituency(&self) -> Option<usize> {
-        self.first(Kind::Is(Role::Constituency)).filter(|at| {
-            let constituencies = &self.columns[*at].values;
-            let own = constituencies.values().filter(|ballots| **ballots == 1).count();
-            own > 2 && 2 * own > constituencies.len()
-        })
+        let at = self.first(Kind::Is(Role::Constituency))?;
+        let constituencies = &self.columns[at].values;
+        let own = constituencies.values().filter(|ballots| **ballots == 1).count();
+        let crosses = |choices: usize| {
+            let pairs: BTreeSet<_> = self.rows.iter().map(|row| (&row[choices], &row[at])).collect();
+            !repeated(pairs.into_iter().map(|(name, _)| name.as_str()).filter(|name| !name.is_empty())).is_empty()
+        };
+        (own > 2
+            && 2 * own > constituencies.len()
+            && 2 * constituencies.len() > self.rows.len()
+            && self.all(Kind::Open).chain(self.all(Kind::Counted)).any(crosses))
+        .then_some(at)
     }
 
     /// The columns of a short table with figures that an empty column keeps apart from the ballots.

@@ -101,7 +101,7 @@ pub(crate) struct FileSet {
 }
 
 /// For each `--column` option, whether any files have its columns, or else the error; `None` before any were checked.
-pub(super) type ColumnMatches = Vec<Option<Result<(), DraftError>>>;
+pub(crate) type ColumnMatches = Vec<Option<Result<(), DraftError>>>;
 
 impl FileSet {
     /// Describes files with the same header. Returns `None` if their rows are not ballots, or are in a voting system's
@@ -192,6 +192,9 @@ impl FileSet {
                 is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < LARGE_SAMPLE_ROWS,
                 ..Self::from_form(&answers, guess)
             },
+            (None, None) if choices.decides() && sample.has_blocks_of_choices() => {
+                return Ok(sample.ensure_ballot_in_each_row(&asked).map(|()| None)?);
+            }
             (None, None) => return Ok(None),
         };
         files.leave_out(strays::search::of_files(heads)?);
@@ -256,6 +259,9 @@ impl FileSet {
 
     fn leave_out(&mut self, strays: BTreeSet<Stray>) {
         (self.strays, self.doubtful) = strays.into_iter().partition(Stray::is_left_out);
+        // The scanner has to see a label to leave its row out, even in a column that is not used.
+        let has_label = |at: &usize| self.strays.iter().any(|stray| stray.column == *at);
+        self.serial.left_out.retain(|at| self.told[*at] != Some(Role::Beside) || !has_label(at));
         if let Some(guess) = &mut self.form {
             let marker = |stray: &Stray| Marker { column: Position(stray.column), equals: stray.label.clone() };
             guess.form.not_ballots.extend(self.strays.iter().map(marker));
@@ -269,9 +275,10 @@ impl FileSet {
             .any(|stray| stray.kind == strays::Kind::Confirmed && stray.row.iter().any(|own| own == cell))
     }
 
-    /// The note on the remarks in a form. The source of plain ballots names its own, and signatures need none.
+    /// The note on the remarks in a form. The source of plain ballots names its own, signatures need none, and a row
+    /// that could be a ballot may name its voter.
     pub(crate) fn remarks_note(&self) -> Option<Message> {
-        let remarks = self.strays.iter().filter(|stray| stray.kind != strays::Kind::Signature);
+        let remarks = self.strays.iter().filter(|stray| stray.kind == strays::Kind::Remark);
         let remarks: Vec<_> = remarks.map(|stray| visible(&stray.label)).collect();
         (!remarks.is_empty() && self.form.is_some())
             .then(|| say!("rows with “{}” are no ballots, and are not counted", remarks.join("”, “")))

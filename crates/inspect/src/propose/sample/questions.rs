@@ -102,21 +102,19 @@ pub(super) fn find(
 }
 
 /// Whether a heading is generic, like `Choice`: it marks the choice column without naming a contest.
-pub(super) fn names_the_choice(heading: &str) -> bool {
+pub(crate) fn names_the_choice(heading: &str) -> bool {
     is(heading, "chosen") || is_all(heading, "the-choice")
+}
+
+/// Whether a heading asks a question, or names a choice or an office.
+pub(crate) fn heads_vote(heading: &str) -> bool {
+    names_the_choice(heading) || heading.ends_with('?') || has(heading, "elects") || Word::Office.is_in(heading)
 }
 
 /// Whether the heading or cells of `question` show that it is a vote, rather than some other survey question.
 pub(super) fn is_voted_on(sample: &Sample, question: &Question) -> bool {
     let column = &sample.columns[question.columns[0].0];
-    let text = &column.heading.text;
-    question.columns.len() > 1
-        || column.is_told
-        || column.mostly(is_answer)
-        || names_the_choice(text)
-        || text.ends_with('?')
-        || has(text, "elects")
-        || Word::Office.is_in(text)
+    question.columns.len() > 1 || column.is_told || column.mostly(is_answer) || heads_vote(&column.heading.text)
 }
 
 /// Whether `columns` are headed `Choice 1`, `Choice 2` and so on, so that their numbers may be candidates, not ranks.
@@ -246,9 +244,12 @@ impl QuestionFinder<'_, '_> {
             let first = &self.sample.columns[columns[0]];
             let counts_up = numbered.len() > 1
                 && (numbered[0].0.min(1)..).zip(&numbered).all(|(place, (number, _))| place == *number);
-            let is_ranking = has(&title, "ranking") && self.are_one_vote(&columns);
+            // A voter who has a vote for each column ranks nobody.
+            let are_votes =
+                several && self.choices.votes_each >= Some(columns.len() as u64) && !self.choices.counts_rounds();
+            let is_ranking = !are_votes && has(&title, "ranking") && self.are_one_vote(&columns);
             // In a ranked count, `Chair[2]` and `Vote 2` can only be ranks.
-            let is_rank = is_rank.filter(|is_rank| *is_rank || !self.choices.counts_rounds());
+            let is_rank = is_rank.filter(|is_rank| !are_votes && (*is_rank || !self.choices.counts_rounds()));
             let is_rank = || is_rank.unwrap_or_else(|| !several && self.are_one_vote(&columns));
             if is_ranking || (counts_up && first.filled > 0 && !first.mostly(is_answer) && is_rank()) {
                 self.add_names(title, &columns, Holds::Preferences);
@@ -416,19 +417,22 @@ impl QuestionFinder<'_, '_> {
         }
     }
 
-    /// The columns of yes and no that the ballot paper lists. If they are the whole form, it is enough that they have
-    /// several seats to fill, or that they are people to only one of whom a voter says yes.
+    /// The columns of yes and no that the ballot paper lists. Without it, they need several seats to fill, or a voter has to
+    /// say yes to only one of them; beside further questions they need full names too.
     fn rivals(&self) -> Vec<usize> {
         let sample = &*self.sample;
         let single = self.found.iter().filter(|question| question.columns.len() == 1).flat_map(Question::positions);
         let mut columns: Vec<_> = single.filter(|at| sample.columns[*at].mostly(is_answer)).collect();
-        let mut names = columns.iter().map(|at| sample.columns[*at].candidate());
-        let are_all = columns.len() == self.found.len()
-            && if self.choices.has_one_vote() {
-                names.all(is_personal_name) && Grid::new(sample, &columns).has_one_mark_each()
-            } else {
-                names.all(|name| has_capitals(name) && !name.ends_with('?'))
-            };
+        let names = || columns.iter().map(|at| sample.columns[*at].candidate());
+        let are_people = names().all(is_personal_name);
+        let may_be_names =
+            columns.len() == self.found.len() && names().all(|name| has_capitals(name) && !name.ends_with('?'));
+        let are_all = if self.choices.has_one_vote() {
+            let grid = Grid::new(sample, &columns);
+            (are_people && grid.has_one_mark_each()) || (may_be_names && grid.is_contested())
+        } else {
+            are_people || may_be_names
+        };
         columns.retain(|at| are_all || self.paper.has(sample.columns[*at].candidate()));
         columns
     }

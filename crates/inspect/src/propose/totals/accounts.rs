@@ -97,6 +97,7 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
     if roles.votes.is_empty() {
         SumFinder { table, votes: &roles.choices }.infer_accounts(&mut accounts, &free);
     }
+    leave_out_replaced(table, &roles.choices, &mut accounts, &told);
     let sum = |account| accounts.get(&account).map(|columns| table.at(columns).whole());
     let parts = [Account::Blank, Account::Overvoted].into_iter().filter_map(|part| accounts.get(&part)).flatten();
     let parts: Vec<usize> = parts.copied().collect();
@@ -113,6 +114,26 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
         }
     }
     accounts
+}
+
+/// Of several columns of invalid ballots, keeps the one that fills the boxes together with the valid ones. The others
+/// count ballots that a voter spoiled and gave back.
+fn leave_out_replaced(table: &Table, votes: &[usize], accounts: &mut Accounts, told: &Accounts) {
+    let (Some(invalid @ [_, _, ..]), Some(boxes)) =
+        (accounts.get(&Account::Invalid).map(Vec::as_slice), accounts.get(&Account::InBoxes))
+    else {
+        return;
+    };
+    let (valid, boxes) = (table.at(accounts.get(&Account::Valid).map_or(votes, Vec::as_slice)), table.at(boxes));
+    let fills = |column: &&Column| {
+        (0..table.rows()).all(|row| valid.sum_in(row).checked_add(column.number(row)) == Some(boxes.sum_in(row)))
+    };
+    let columns = table.at(invalid);
+    if let Some(own) = columns.iter().copied().find(fills).filter(|own| own.whole() < columns.whole())
+        && !told.contains_key(&Account::Invalid)
+    {
+        accounts.insert(Account::Invalid, vec![own.at]);
+    }
 }
 
 /// Finds account columns by their headers, in a table with one row per station.

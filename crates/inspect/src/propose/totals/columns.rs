@@ -87,6 +87,8 @@ impl<'t> Stated<'t> {
                 || named.whole() + self.table.at(&self.statement.columns(Role::Option)).whole() - column.whole();
             match (column.numbering, column.time) {
                 (false, _) => column.coded(),
+                // Each row is named by something, and a table begins with that.
+                (true, _) if column.at == 0 && self.table.rows() > 2 => true,
                 (true, true) => column.distinct == 1,
                 (true, false) => column.text(0).len() >= MIN_CODE_DIGITS && column.whole() > CODE_FACTOR * others(),
             }

@@ -14,11 +14,15 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::stations::station_in_title;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
-use crate::state::protocol::lines_alone;
+use crate::state::protocol::{lines_alone, lines_among};
+use crate::words::choices::{is_personal_name, role};
 use crate::words::figures::first_number;
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
 use crate::words::{has, is_second};
+
+/// In any of the votes at one meeting, at least this share of the largest number of votes is cast.
+const SAME_VOTERS_PERCENT: u128 = 90;
 
 /// The vote totals of a table, by normalised option name.
 fn votes(taken: &TableReading) -> BTreeMap<String, u64> {
@@ -63,6 +67,16 @@ pub(crate) fn are_alike(one: &OpenTable, other: &OpenTable) -> bool {
 
 pub(crate) fn are_sheets(results: &[TableReading]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
+}
+
+/// Whether the candidates of these sheets are people, and their votes differ too much in number to be cast by the same
+/// voters, as those for several offices are.
+pub(crate) fn have_own_voters(results: &[TableReading]) -> bool {
+    let sums = || results.iter().map(|taken| votes(taken).into_values().map(u128::from).sum::<u128>());
+    let options = results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options);
+    let mut names = options.map(|(_, name, _)| name).filter(|name| role(name).is_none());
+    names.all(|name| is_personal_name(name) && !has(name, "party"))
+        && sums().min().zip(sums().max()).is_some_and(|(least, most)| 100 * least < SAME_VOTERS_PERCENT * most)
 }
 
 /// Whether each sheet is a station by its name, or another station by its title. In a referendum, so are numbered
@@ -125,16 +139,32 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
 }
 
 /// Completes a sheet that has only the votes of one place with an `other` that has only the lines of its protocol.
-/// Returns the note about it. Without invalid ballots the votes are whole, and are counted where they are.
+/// Returns the note about it.
 pub(crate) fn join_lines(taken: &mut TableReading, other: &OpenTable) -> Option<Message> {
-    let (sheet, facts) = (other.files[0].sheet()?, &taken.reading.facts);
-    let is_bare = taken.accounts.is_empty() && taken.account_rows.is_empty() && taken.accounts_elsewhere.is_empty();
-    if !is_bare || facts.ballots || facts.places.count() > 1 || facts.contests.len() > 1 {
-        return None;
-    }
-    let lines = lines_alone(&other.table)?;
-    taken.accounts_elsewhere = (lines.get(&count::Account::Invalid) > Some(&0)).then_some(lines)?;
+    let sheet = other.files[0].sheet()?;
+    taken.complete(|| lines_alone(&other.table))?;
     Some(sanitized(&say!("the numbers of voters and ballots are taken from the sheet “{sheet}”")))
+}
+
+impl TableReading<'_> {
+    /// Completes the votes of one place with the lines of its protocol that stand above or below their table.
+    pub(crate) fn join_notes(&mut self) {
+        let open = self.open;
+        self.complete(|| lines_among(&open.notes()));
+    }
+
+    /// Gives the bare votes of one place these `lines`. Without invalid ballots the votes are whole, and are counted where
+    /// they are.
+    fn complete(&mut self, lines: impl FnOnce() -> Option<BTreeMap<count::Account, u64>>) -> Option<()> {
+        let facts = &self.reading.facts;
+        let is_bare = self.accounts.is_empty() && self.account_rows.is_empty() && self.accounts_elsewhere.is_empty();
+        if !is_bare || facts.ballots || facts.places.count() > 1 || facts.contests.len() > 1 {
+            return None;
+        }
+        let mut lines = lines()?;
+        let blank = lines.get(&count::Account::Blank).copied().unwrap_or(0);
+        (*lines.entry(count::Account::Invalid).or_insert(blank) > 0).then(|| self.accounts_elsewhere = lines)
+    }
 }
 
 /// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use saylau_reading::Grid;
-use saylau_reading::column::{Column, Figure, Kind};
+use saylau_reading::column::{Column, Figure, Groups, Kind};
 use saylau_reading::table::Table;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::Vote;
@@ -19,9 +19,9 @@ use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
 use crate::words::choices::{account_named_by, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role};
-use crate::words::figures::is_figure;
+use crate::words::figures::{is_figure, labelled_figure};
 use crate::words::header_role;
-use crate::words::{answer, has};
+use crate::words::{answer, has, repeated, whole_number};
 
 /// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
 /// `None` if an option says that the sheet is something else.
@@ -64,15 +64,14 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
         |column: &&Column| column.kind == Kind::Text && column.header.is_none() && statement.role(column.at).is_none();
     let is_free = matches!(statement.role(labels.at), None | Some(Role::Choice | Role::Party))
         && statement.role(figures.at).is_none_or(|role| role == Role::Votes);
-    if !is_free
-        || !remarks.iter().all(is_remark)
-        || labels.kind != Kind::Text
-        || figures.kind != Kind::Figure
-        || labels.distinct * table.files.len() != table.rows()
-    {
+    if !is_free || !remarks.iter().all(is_remark) || labels.kind != Kind::Text || figures.kind != Kind::Figure {
         return None;
     }
     let lines = lines(statement, labels);
+    let are_apart = have_own_candidates(statement, table, labels, &lines);
+    if labels.distinct * table.files.len() != table.rows() && !are_apart {
+        return None;
+    }
     let listed = names(labels).filter(|name| statement.meaning(name) == Some(Meaning::Listed)).count();
     let has_sentences = lines.iter().any(|line| words::account(line).is_none() && !is_no_vote(line))
         || (statement.vote() == Vote::Question
@@ -84,6 +83,17 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
         return None;
     }
     propose(statement, table, [labels.at, figures.at])
+}
+
+/// Whether the law elects by constituencies, and each of several files has its own candidates.
+fn have_own_candidates(statement: &Statement, table: &Table, labels: &Column, lines: &[&str]) -> bool {
+    let Some(files) = table.file_column() else { return false };
+    let all = || (0..table.rows()).map(|row| labels.name_of(row));
+    let is_candidate = |name: &&str| !lines.contains(name) && role(name).is_none();
+    matches!(statement.vote(), Vote::Constituencies | Vote::Regions)
+        && statement.constituency().is_empty()
+        && Groups::by(&[labels, files], table.rows()).count() == table.rows()
+        && repeated(all().filter(is_candidate)).is_empty()
 }
 
 /// The labels, in the order of their first rows.
@@ -155,6 +165,9 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
     let all = accounts(&lines)?.into_iter().chain(headings).collect();
+    if let Some(files) = table.file_column().filter(|_| have_own_candidates(statement, table, labels, &lines)) {
+        statement.propose(files.at, Role::Constituency);
+    }
     statement.propose_protocol(all);
     statement.propose(labels.at, Role::Choice);
     statement.propose(figures.at, Role::Votes);
@@ -173,9 +186,27 @@ pub(crate) fn lines_alone(table: &Table) -> Option<BTreeMap<Account, u64>> {
     if lines.len() < table.rows() || !lines.iter().all(|line| is_protocol_line(line) || sounds_like_line(line)) {
         return None;
     }
-    let (known, mut all) = (accounts(&lines)?, BTreeMap::<Account, u64>::new());
-    for (row, line) in lines.iter().enumerate() {
-        let Figure::Whole(figure) = figures.figure(row) else { return None };
+    let figure = |row: usize| if let Figure::Whole(figure) = figures.figure(row) { Some(figure) } else { None };
+    add_up(&lines, (0..lines.len()).map(figure).collect::<Option<_>>()?)
+}
+
+/// The accounts of those `notes` around a table that are a line of a protocol with its figure.
+pub(crate) fn lines_among(notes: &[Vec<String>]) -> Option<BTreeMap<Account, u64>> {
+    let lines = notes.iter().filter_map(|note| match &note[..] {
+        [text] => labelled_figure(text),
+        [label, figure] => Some((label.as_str(), figure.as_str())),
+        _ => None,
+    });
+    let lines = lines.filter(|(label, _)| is_protocol_line(label));
+    let (labels, figures): (Vec<_>, _) =
+        lines.filter_map(|(label, figure)| Some((label, whole_number(figure)?))).unzip();
+    repeated(labels.iter().copied()).is_empty().then(|| add_up(&labels, figures))?
+}
+
+/// The sum of each account that these `lines` name.
+fn add_up(lines: &[&str], figures: Vec<u64>) -> Option<BTreeMap<Account, u64>> {
+    let (known, mut all) = (accounts(lines)?, BTreeMap::<Account, u64>::new());
+    for (line, figure) in lines.iter().zip(figures) {
         // Only the votes would show whether `Total votes` counts them or their ballots.
         if let Some(account) = known[*line].filter(|account| *account == Account::Invalid || !may_count_votes(line)) {
             let sum = all.entry(account).or_default();

@@ -17,10 +17,10 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_ROWS;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
-use crate::words::choices::{abstains, has_capitals, is_full_name, is_protocol_line, role};
+use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::figures::first_number;
 use crate::words::figures::{is_figure, labelled_figure, without_words};
-use crate::words::{has, has_digit, header_role, is_all, whole_number};
+use crate::words::{Spoilt, has, has_digit, header_role, is_all, whole_number};
 
 /// A protocol has fewer lines and candidates.
 const MAX_ENTRIES: usize = 200;
@@ -51,11 +51,12 @@ struct Head<'g> {
     cells: Vec<&'g str>,
     /// The columns of the names and of the votes.
     at: [usize; 2],
+    /// The columns that `--column none` names.
+    unused: Vec<usize>,
 }
 
-#[derive(Default)]
 struct Sheet<'g> {
-    is_by_law: bool,
+    choices: &'g DraftChoices,
     head: Option<Head<'g>>,
     blocks: Vec<Block<'g>>,
     notes: Vec<(u64, Class)>,
@@ -67,8 +68,14 @@ struct Sheet<'g> {
 
 /// The table of such a protocol, with the columns of its labels and figures; `None` for any other sheet.
 pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usize; 2])> {
-    let is_by_law = choices.kind != DraftKind::Custom;
-    let mut sheet = Sheet { is_by_law, blocks: vec![Block::default()], ..Sheet::default() };
+    let mut sheet = Sheet {
+        choices,
+        head: None,
+        blocks: vec![Block::default()],
+        notes: Vec::new(),
+        contests: BTreeSet::new(),
+        has_other_figures: false,
+    };
     let lines = grid.lines();
     if lines.len() > MAX_ROWS {
         return None;
@@ -81,8 +88,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
         }
     }
     let at = sheet.columns()?;
-    (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against(choices))
-        .then(|| (sheet.table(at), at))
+    (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against()).then(|| (sheet.table(at), at))
 }
 
 fn is_name(label: &str) -> bool {
@@ -94,7 +100,7 @@ fn is_line(label: &str) -> bool {
 }
 
 impl<'g> Head<'g> {
-    fn find(line: u64, cells: &[&'g str]) -> Option<Self> {
+    fn find(line: u64, cells: &[&'g str], choices: &DraftChoices) -> Option<Self> {
         let names = |cell: &&str| {
             words::names_choice(cell)
                 || is_all(cell, "full-name")
@@ -103,11 +109,16 @@ impl<'g> Head<'g> {
                 || matches!(words::header(cell), Some(Header::Choice | Header::Party | Header::List))
         };
         let label = cells.iter().position(names).filter(|_| !cells.iter().any(|cell| is_figure(cell)))?;
+        let headers: Vec<[&str; 2]> = cells.iter().map(|cell| [*cell; 2]).collect();
+        let told = |role: Role| -> Vec<usize> {
+            choices.told().filter(|told| told.role == role).flat_map(|told| told.find(&headers)).flatten().collect()
+        };
         let are_votes = |cell: &str| {
             role(cell).map_or_else(|| words::speaks_of_votes(cell) || heads_figures(cell), |role| role == "yes")
         };
-        let votes = (label + 1..cells.len()).find(|at| are_votes(cells[*at]) && !cells[*at].contains('%'))?;
-        Some(Self { line, cells: cells.to_vec(), at: [label, votes] })
+        let votes = (label + 1..cells.len()).find(|at| are_votes(cells[*at]) && !cells[*at].contains('%'));
+        let votes = told(Role::Votes).pop().filter(|at| *at > label).or(votes)?;
+        Some(Self { line, cells: cells.to_vec(), at: [label, votes], unused: told(Role::Beside) })
     }
 
     /// The column of the votes against each candidate.
@@ -127,8 +138,9 @@ impl<'g> Head<'g> {
         let header = self.cells[at];
         let is_office = words::header(header) == Some(Header::Contest) || Word::Office.is(cell);
         match header_role(header) {
-            _ if self.at.contains(&at) || cell.is_empty() || has(header, "other-day") => true,
-            _ if self.against().is_some_and(|against| at == against || abstains(header)) => true,
+            _ if self.at.contains(&at) || self.unused.contains(&at) => true,
+            _ if cell.is_empty() || has(header, "other-day") => true,
+            _ if self.against().is_some_and(|against| at == against || Spoilt::from_cell(header).is_some()) => true,
             // `Decision`: elected or not.
             Some(Role::Choice) => at > self.at[1] && !is_figure(cell) && !words::names_choice(header),
             Some(role) => matches!(role, Role::RowNumber | Role::Beside | Role::Party),
@@ -148,7 +160,7 @@ impl<'g> Sheet<'g> {
             // It may number the columns.
             return figures.all(|(cell, number)| whole_number(cell) == Some(number)).then_some(());
         };
-        if let Some(head) = Head::find(line, &cells) {
+        if let Some(head) = Head::find(line, &cells, self.choices) {
             // What stands above the table is no candidate, unless it is another table of people.
             let block = self.blocks.last_mut()?;
             let is_second = self.head.as_ref().is_some_and(|first| {
@@ -190,7 +202,10 @@ impl<'g> Sheet<'g> {
                 let [label, figure] = head.at.map(|at| cells[at]);
                 let fits = !label.is_empty()
                     && !figure.is_empty()
-                    && cells.iter().enumerate().all(|(at, cell)| head.only_describes(at, cell, self.is_by_law));
+                    && cells
+                        .iter()
+                        .enumerate()
+                        .all(|(at, cell)| head.only_describes(at, cell, self.choices.kind != DraftKind::Custom));
                 fits.then_some(Entry { line, label, figure, at: head.at, cells })?
             }
             (_, &[figure], _) => Entry { line, label, figure: cells[figure], at: [at, figure], cells: Vec::new() },
@@ -289,7 +304,8 @@ impl<'g> Sheet<'g> {
 
     /// Whether votes against decide nothing: the user names the column that counts, or the most votes win and those who
     /// have them are not rejected by as many.
-    fn may_ignore_votes_against(&self, choices: &DraftChoices) -> bool {
+    fn may_ignore_votes_against(&self) -> bool {
+        let choices = self.choices;
         let Some(against) = self.head.as_ref().and_then(Head::against) else { return true };
         let both =
             |entry: &Entry| Some((whole_number(entry.figure), whole_number(entry.cells.get(against)?).unwrap_or(0)));

@@ -1,0 +1,114 @@
+//! Checks whether each counted column of a form or a typed list is a vote. It may describe the voter, name the teller
+//! or hold comments.
+
+use std::collections::BTreeMap;
+
+use saylau_cvr::ballot::folded;
+use saylau_statement::compile::visible;
+use saylau_tally::message::say;
+
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
+use crate::check::law::sum;
+use crate::propose::BallotContext;
+use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::contests::{Contest, Election};
+use crate::propose::sample::cells::is_answer;
+use crate::propose::sample::questions::{heads_vote, names_the_choice};
+use crate::words::choices::is_personal_name;
+use crate::words::wording::range;
+use crate::words::{has_digit, is_all};
+
+/// A column that fewer than one voter in this many fills may hold comments.
+const SPARSE_ONE_IN: u64 = 3;
+
+/// A contest as it stands in its file.
+struct Vote<'v> {
+    header: &'v str,
+    columns: Vec<usize>,
+    names: BTreeMap<&'v str, u64>,
+    votes_each: u64,
+    is_told: bool,
+}
+
+impl<'v> Vote<'v> {
+    fn of(contest: &'v Contest, BallotSet { files, .. }: &'v BallotSet) -> Option<Self> {
+        let in_file = contest.in_file.as_ref()?;
+        let is_it = |title: &str| folded(title) == in_file.name;
+        let columns: Vec<usize> = match &files.form {
+            Some(guess) => guess.form.questions.iter().find(|one| is_it(&one.title))?.positions().collect(),
+            None => vec![files.headers.iter().position(|header| is_it(header))?],
+        };
+        let mut names = BTreeMap::new();
+        for (name, votes) in contest.names.votes.iter().flat_map(|(names, _)| names) {
+            *names.entry(name.as_str()).or_default() += votes;
+        }
+        let (header, is_told) = (&files.headers[columns[0]], files.told[columns[0]].is_some());
+        Some(Self { header, columns, names, votes_each: in_file.votes_each.max(1), is_told })
+    }
+
+    fn votes(&self) -> u64 {
+        sum(self.names.values().copied())
+    }
+
+    fn mostly(&self, fits: fn(&str) -> bool) -> bool {
+        sum(self.names.iter().filter(|(name, _)| fits(name)).map(|(_, votes)| *votes)) > self.votes() / 2
+    }
+
+    fn is_stated(&self) -> bool {
+        self.is_told || self.columns.len() > 1 || self.mostly(is_answer)
+    }
+
+    /// Whether, beside a vote for `people`, this names nobody and is left empty by most voters.
+    fn may_be_comments(&self, people: &Self) -> bool {
+        !self.mostly(is_personal_name)
+            && people.mostly(is_personal_name)
+            && self.votes().saturating_mul(SPARSE_ONE_IN) < people.votes() / people.votes_each
+    }
+
+    /// Whether there is a sign that this is no vote like the `evident` ones: one of those is headed as the only choice,
+    /// all of its own names would be elected, or it names nobody and precedes the votes for people.
+    fn is_suspect(&self, evident: &[&Self], seats: u64) -> bool {
+        let are_people = evident.iter().all(|vote| vote.mostly(is_personal_name));
+        let is_first = evident.iter().all(|vote| self.columns < vote.columns);
+        matches!(evident, [only] if names_the_choice(only.header))
+            || is_all(self.header, "teller")
+            || (2..seats).contains(&(self.names.len() as u64))
+            || (!self.mostly(is_personal_name)
+                && ((are_people && (is_first || self.names.len() == 1)) || (is_first && self.mostly(has_digit))))
+    }
+}
+
+/// Asks about a doubtful vote if there is a sign that it is none, and else warns of it. A ballot paper says which count.
+pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotContext, ledger: &mut Ledger) {
+    if !asking.choices.decides() || asking.hints.candidates.is_some() {
+        return;
+    }
+    for (table, read) in all.iter().enumerate().filter(|(_, read)| read.files.form.is_some() || read.is_typed_list()) {
+        let contests = election.contests.iter().filter(|contest| contest.parts.iter().any(|part| part.table == table));
+        let votes: Vec<Vote> = contests.filter_map(|contest| Vote::of(contest, read)).collect();
+        let is_headed = |vote: &Vote| vote.is_stated() || heads_vote(vote.header);
+        let has_headed = votes.iter().any(is_headed);
+        let (evident, doubtful): (Vec<&Vote>, Vec<&Vote>) = votes.iter().partition(|vote| {
+            let is_vote = if has_headed { is_headed(vote) } else { vote.mostly(is_personal_name) };
+            is_vote && (vote.is_stated() || !votes.iter().any(|other| vote.may_be_comments(other)))
+        });
+        for vote in doubtful.into_iter().filter(|_| !evident.is_empty()) {
+            let (title, columns) = (visible(vote.header), range(&vote.columns));
+            let unused = Argument::column("none", &columns);
+            if vote.is_suspect(&evident, asking.choices.seats.unwrap_or(0))
+                || evident.iter().any(|people| vote.may_be_comments(people))
+            {
+                let counted = Argument::column("choice", &columns);
+                ledger.ask(
+                    &read.files.display_name,
+                    say!("Is “{title}” voted on? It may only describe the voter or the ballot."),
+                    [Answer::new([unused], say!("no, leave it out")), Answer::new([counted], say!("count this one"))],
+                );
+            } else if has_headed {
+                let text = say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}");
+                ledger.remark(Remark::new(&text, [unused]));
+            }
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! A question about a layout offers the true reading among its answers.
+
+use super::surroundings::padded;
+use super::tellers::sheet;
+use super::{CLUB, DEPUTIES, Election, MAJORITY, PRESIDENT, TWO_VOTES};
+
+const VOTES: &str = "Ann Ash 16, Bo Elm 8";
+
+/// The votes after the answer that gives these `columns` their roles.
+#[track_caller]
+fn after(rule: &[&str], table: &str, columns: &[&str]) -> String {
+    let answer: Vec<&str> = columns.iter().flat_map(|column| ["--column", column]).collect();
+    Election::of(rule, table).answered("", &answer)
+}
+
+/// The ballots of `sheet` with an age that varies in place of `@`.
+fn with_ages(layout: (&'static str, &'static str)) -> String {
+    (0..24).fold(sheet(layout), |table, row| table.replacen('@', &(20 + row * 7 % 11).to_string(), 1))
+}
+
+#[test]
+fn rows_with_an_age_may_be_ballots() {
+    assert_eq!(after(&MAJORITY, &with_ages(("ID;Age;Elect the chair", "7#3;@;?")), &["choice=3", "none=1-2"]), VOTES);
+}
+
+#[test]
+fn a_form_may_mark_a_candidate_by_the_name() {
+    let table =
+        with_ages(("Age;Whom? / Ann Ash;Whom? / Bo Elm", "@;!")).replace(";x;", ";Ann Ash;").replace(";x", ";Bo Elm");
+    assert_eq!(after(&TWO_VOTES, &table, &["option=2-3", "none=1"]), VOTES);
+}
+
+#[test]
+fn rows_under_unknown_headers_may_be_candidates() {
+    let table = "Who;Tally;How many\nGwen;||||;4\nRosa;||||| ||;7\nImran;||||| ||||| |||;13\n";
+    assert_eq!(after(&CLUB, table, &["choice=Who", "votes=3"]), "Gwen 4, Imran 13, Rosa 7");
+    let table =
+        ";North;South;West;Sum\nAsh;222;199;213;634\nElm;909;891;740;2540\nOak;68;41;41;150\nYew;49;32;37;118\n";
+    assert_eq!(after(&PRESIDENT, table, &["choice=1", "votes=Sum"]), "Ash 634, Elm 2540, Oak 150, Yew 118");
+}
+
+#[test]
+fn one_column_of_a_turned_table_may_count_alone() {
+    let table = "Name;2025 votes;2026 votes;Change\nAnn Ash;10;6;-4\nBo Elm;n/a;44;new\nCy Oak;52;54;2\nDi Yew;45;36;-9\n;;;\nSpoiled ballots;1;3;\nBallots returned;108;143;\n";
+    assert_eq!(after(&CLUB, table, &["choice=1", "votes=3-3"]), "Ann Ash 6, Bo Elm 44, Cy Oak 54, Di Yew 36");
+}
+
+#[test]
+fn a_column_that_is_left_out_loses_no_line_of_the_protocol() {
+    let table = "Обнаружено в урне;;143\nПризнано недействительными;;4\n\nФИО;Должность;Подано голосов\nAnn Ash;технолог;44\nBo Elm;мастер;118\nCy Oak;юрист;56\n";
+    let said = Election::of(&TWO_VOTES, table).certify(&["--column=none=2"]).run.said();
+    assert!(said.contains("Spoilt") && !said.contains("warning"), "{said}");
+}
+
+#[test]
+fn a_table_of_candidates_may_give_their_flats() {
+    let table = "Кандидат;Квартира;Голосов;Решение\nAnn Ash;149;71;избран(а)\nBo Elm;54;44;\nCy Oak;35;83;избран(а)\nDi Yew;72;29;\n";
+    let said = Election::of(&TWO_VOTES, table).certify(&[]).run.said();
+    assert!(said.contains("Cy Oak and Ann Ash are elected"), "{said}");
+}
+
+#[test]
+fn whoever_counted_a_table_has_no_votes() {
+    let table = "Name;Votes\nAnn Ash;16\nBo Elm;8\n\nCounted by;P. Moss\n";
+    assert_eq!(Election::of(&CLUB, &padded(table)).votes(&[]), VOTES);
+}
+
+#[test]
+fn a_figure_may_have_its_share_in_brackets() {
+    let table = "Кандидат;Голосов\nAnn Ash;16 (66,7%)\nBo Elm;8 (33,3%)\nНедействительно;3\nВсего бюллетеней;27\n";
+    assert_eq!(Election::of(&CLUB, table).votes(&[]), VOTES);
+}
+
+#[test]
+fn the_numbers_of_bundles_are_no_votes() {
+    let rows = ["1;JM;7;3;1", "2;AP;5;2;0", "3;AP;1;2;0", "4;JM;3;1;2"].join("\n");
+    assert_eq!(
+        Election::of(&CLUB, &format!("Bundle;Teller;Ann Ash;Bo Elm;Invalid\n{rows}\n")).certify(&[]).votes,
+        VOTES
+    );
+}
+
+#[test]
+fn sheets_with_their_own_candidates_are_offered_one_by_one() {
+    let north = sheet(("Ballot,Station,Choice", "#,1,?"));
+    let south = sheet(("Ballot,Station,Choice", "#,2,?")).replace("Ann Ash", "Cy Oak").replace("Bo Elm", "Di Yew");
+    let both = [north + &sheet(("", "#,3,?"))[1..], south + &sheet(("", "#,4,Cy Oak"))[1..]];
+    let election = Election::of_sheets(&DEPUTIES, &[("North", &both[0]), ("South", &both[1])]);
+    assert!(!election.asks(&[], "--sheet South").contains("constituency=file"));
+    assert_eq!(election.answered("", &["--sheet", "North"]), "Ann Ash 32, Bo Elm 16");
+}

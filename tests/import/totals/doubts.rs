@@ -1,0 +1,242 @@
+//! What may be read in two ways is a question if an outcome depends on it, and is never counted in silence.
+
+use super::layouts::shows;
+use super::surroundings::padded;
+use super::tellers::{COUNT, NUMBERED, ROLL_CALL, sheet};
+use super::{CLUB, DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT, SENATE, TWO_VOTES};
+
+const DEPENDS: &str = "The outcome depends on it";
+
+const BOXES: &str =
+    "Ann Ash;9;40;31;22;93\nBo Elm;10;35;44;30;109\nCy Oak;11;12;15;19;46\nInvalid;;2;1;3;6\nBallots;;89;91;74;254\n";
+
+/// The lines with these numbers, and nothing else.
+fn unused(numbers: std::ops::RangeInclusive<u32>) -> String {
+    numbers.map(|number| number.to_string() + ";\n").collect()
+}
+
+#[test]
+fn lines_that_were_numbered_in_advance_deny_no_majority_unasked() {
+    for last in [32, 60] {
+        let table = sheet(NUMBERED) + &unused(25..=last);
+        let election = Election::of(&PRESIDENT, &table);
+        let asked = election.asks(&[], DEPENDS);
+        let skips: Vec<String> = (25..=last).map(|number| format!("--skip=Ballot no={number}")).collect();
+        assert!(asked.contains(&format!("--skip 'Ballot no={last}'")), "{asked}");
+        shows(&[&PRESIDENT[..], &skips.iter().map(String::as_str).collect::<Vec<_>>()].concat(), &table, &COUNT);
+        election.finds(&[&format!("--expect=ballots={last}")], "unused lines");
+        Election::of(&CLUB, &table).finds(&[], "unused lines");
+    }
+}
+
+#[test]
+fn blank_ballots_may_come_last_in_piles_or_under_documented_headers() {
+    let piles: String =
+        (1..=24).map(|at| [at.to_string(), ["Ann Ash\n", "Bo Elm\n"][at / 17].to_owned()].join(";")).collect();
+    for table in [format!("Ballot no;Choice\n{piles}"), sheet(("ballot;choice", "#;?"))] {
+        assert_eq!(Election::of(&PRESIDENT, &(table + &unused(25..=40))).votes(&[]), "Ann Ash 16, Bo Elm 8");
+    }
+}
+
+#[test]
+fn a_row_that_may_be_a_signature_decides_nothing_unasked() {
+    let close = sheet(ROLL_CALL).replacen("Ann Ash", "Cy Oak", 3).replacen("Bo Elm", "Cy Oak", 1) + "Z. Kim;Bo Elm\n";
+    let election = Election::of(&MAJORITY, &(close + ";\nChair;Di Yew\n"));
+    assert_eq!(election.answered(DEPENDS, &["--skip", "Member=Chair"]), "Ann Ash 13, Bo Elm 8, Cy Oak 4");
+    assert!(election.answered(DEPENDS, &["--same", "Chair=Chair"]).ends_with("Di Yew 1"));
+}
+
+#[test]
+fn a_total_is_no_ballot_although_its_column_is_not_used() {
+    let table = sheet(("Box;No.;Mark", "1;#;?")) + ";;\nTotal ballots:;24;\n";
+    shows(&[&MAJORITY[..], &["--column=choice=3", "--column=none=1-2"]].concat(), &table, &COUNT);
+}
+
+#[test]
+fn constituencies_of_one_ballot_elect_their_own() {
+    let table = sheet(("voter;constituency;choice", "~;North;?"))
+        + "X. Kim;South;Cy Oak\nY. Kim;East;Di Yew\nZ. Kim;West;Ed Fir\n";
+    shows(&CLUB, &table, &["All 4 constituencies are decided."]);
+}
+
+#[test]
+fn a_column_that_describes_the_voter_is_not_elected() {
+    for (header, at) in [("Voter;Campus;Choice", "2"), ("Voter;Workplace;Shop steward", "2")] {
+        let table = sheet((header, "~;North;?")) + "Y. Kim;South;Bo Elm\nZ. Kim;South;Bo Elm\n";
+        let votes = Election::of(&CLUB, &table).answered("voted on?", &["--column", &format!("none={at}")]);
+        assert_eq!(votes, "Ann Ash 16, Bo Elm 10");
+    }
+}
+
+#[test]
+fn comments_are_not_elected() {
+    let table =
+        sheet(("Voter;Who should chair?;Anything else?", "~;?;")) + "Y. Kim;Bo Elm;Thanks\nZ. Kim;Bo Elm;Thanks\n";
+    assert_eq!(Election::of(&CLUB, &table).answered("voted on?", &["--column", "none=3"]), "Ann Ash 16, Bo Elm 10");
+}
+
+#[test]
+fn a_poll_after_the_election_is_still_counted() {
+    let table = sheet(("Voter;Who should chair?;Dinner venue", "~;?;Hall")) + "Z. Kim;Bo Elm;Park\n";
+    assert_eq!(Election::of(&CLUB, &table).certify(&[]).votes, "Ann Ash 16, Bo Elm 9, Hall 24, Park 1");
+}
+
+#[test]
+fn a_remark_that_calls_a_ballot_invalid_is_heard_in_a_form() {
+    let table = sheet(("Owner;Area;Voted for;Notes", "~;40.5;?;")) + "Z. Kim;30;Bo Elm;invalid: unsigned\n";
+    Election::of(&MAJORITY, &table).finds(&[], "calls invalid (1)");
+}
+
+#[test]
+fn the_same_people_before_different_voters_are_not_elected_on_each_sheet() {
+    let of = |one, two| Election::of_sheets(&CLUB, &[("Days", one), ("Nights", two)]);
+    let days = "Candidate,Votes\nAnn Ash,30\nBo Elm,11\n";
+    let votes =
+        of(days, "Candidate,Votes\nAnn Ash,9\nBo Elm,20\n").answered("one vote?", &["--column", "station=file"]);
+    assert_eq!(votes, "Ann Ash 39, Bo Elm 31");
+    of(days, "Candidate,Votes\nAnn Ash,9\nBo Elm,31\n").finds(&[], "a result of its own");
+}
+
+#[test]
+fn a_figure_that_describes_the_candidates_is_no_place() {
+    let votes = "Ann Ash 93, Bo Elm 109, Cy Oak 46";
+    let table = format!("Line;Class;Box 1;Box 2;Box 3;Total\n{BOXES}");
+    assert_eq!(Election::of(&CLUB, &table).certify(&[]).votes, votes);
+    let bare: String = table.lines().filter_map(|line| Some(line.rsplit_once(';')?.0.to_owned() + "\n")).collect();
+    assert_eq!(Election::of(&CLUB, &bare).answered("Are they votes?", &["--skip", "Line=Class"]), votes);
+}
+
+#[test]
+fn a_total_is_not_added_whatever_its_column_is_called() {
+    let turned = "Result;Box 1;Box 2;Box 3;All\nAnn Ash;40;31;22;93\nBo Elm;35;44;30;109\nInvalid;2;1;3;6\nBallots;77;76;55;208\n";
+    assert_eq!(Election::of(&CLUB, turned).certify(&[]).votes, "Ann Ash 93, Bo Elm 109");
+    for header in ["Line", "Note", "Date", "Result", "Item"] {
+        let table = format!(
+            "{header};Ash;Elm;Invalid;Ballots\nBox 1;40;35;2;77\nBox 2;31;44;1;76\nBox 3;22;30;3;55\nTotal;93;109;6;208\n"
+        );
+        let election = Election::of(&CLUB, &table);
+        let first = election.certify(&[]);
+        let skip = format!("{header}=Total");
+        let votes =
+            if first.votes.is_empty() { election.answered("their total?", &["--skip", &skip]) } else { first.votes };
+        assert_eq!(votes, "Ash 93, Elm 109", "{header}");
+    }
+}
+
+#[test]
+fn a_word_before_the_full_names_is_doubted() {
+    let of = |columns, figures| {
+        Election::of(
+            &CLUB,
+            &format!(
+                "Station;Tellers;{columns}Ann Ash;Bo Elm;Cy Oak\n1;4;{figures}143;58;47\n2;3;{figures}87;168;60\n"
+            ),
+        )
+    };
+    of("", "").finds(&[], "“Tellers” is counted as a candidate");
+    let votes = of("Registered;", "500;").answered("What is it?", &["--column", "none=Tellers"]);
+    assert_eq!(votes, "Ann Ash 230, Bo Elm 226, Cy Oak 107");
+}
+
+#[test]
+fn a_part_of_the_votes_is_not_counted_for_the_whole() {
+    let table = "Партия;Бумажные бюллетени;Электронное голосование;Всего\nAsh;313;81;394\nElm;614;131;745\nOak;262;69;331\nYew;1251;318;1569\nНедействительные;31;0;31\nИтого;2471;599;3070\n";
+    let answer = ["--column", "choice=Партия", "--column", "votes=Всего", "--column", "none=2"];
+    assert_eq!(
+        Election::of(&LISTS, table).answered("holds the votes?", &answer),
+        "Ash 394, Elm 745, Oak 331, Yew 1569"
+    );
+}
+
+#[test]
+fn the_votes_stand_where_the_lines_of_the_protocol_have_their_figures() {
+    let table = "Аты-жөні;Пәтер;Нәтиже\nAnn Ash;63;25 дауыс\nBo Elm;90;15 дауыс\nCy Oak;102;51 дауыс\nЖарамсыз бюллетень;;3 дана\nБарлық бюллетень;;94 дана\n";
+    let answer = ["--column", "choice=1", "--column", "votes=Нәтиже", "--column", "none=Пәтер"];
+    assert_eq!(
+        Election::of(&MAJORITY, table).answered("holds the votes?", &answer),
+        "Ann Ash 25, Bo Elm 15, Cy Oak 51"
+    );
+}
+
+#[test]
+fn for_and_against_are_not_elected_over_the_people_whom_they_are_about() {
+    let table = "Ф.И.О.;Степень;Результаты голосования;;\n;;«за»;«против»;недейств.\nAnn Ash;к.х.н.;27;6;1\nBo Elm;к.х.н.;30;3;1\nCy Oak;к.т.н.;29;4;1\nDi Yew;д.т.н.;20;13;1\n";
+    let answer = ["--column", "choice=1", "--column", "votes=3", "--column", "none=2,4-5"];
+    let rule = ["--rule=plurality", "--seats=2", "--votes-each=4", "--date=2025-05-01"];
+    assert_eq!(
+        Election::of(&rule, table).answered("How are they elected?", &answer),
+        "Ann Ash 27, Bo Elm 30, Cy Oak 29, Di Yew 20"
+    );
+}
+
+#[test]
+fn no_word_for_ballots_is_a_candidate() {
+    for label in ["н/д бюллетени", "н/д", "Бұзылған бюллетень"] {
+        let table = format!("station;Ash;Elm;{label}\n1;110;20;1\n2;95;36;2\n");
+        assert_eq!(Election::of(&PRESIDENT, &table).answered("What is", &["--invalid", label]), "Ash 205, Elm 56");
+    }
+    let poll = "Option;Votes\nOnline voting;41\nPaper ballots;30\nShow of hands;4\n";
+    assert!(Election::of(&CLUB, poll).certify(&[]).votes.contains("Paper ballots 30"));
+}
+
+#[test]
+fn a_sentence_among_people_gets_a_warning() {
+    let table = "Candidate;Votes\nAnn Ash;156\nBo Elm;37\nCy Oak;54\nB Writing by which somebody could be known;4\n";
+    Election::of(&CLUB, table).finds(&[], "is counted as a candidate");
+}
+
+#[test]
+fn invalid_ballots_in_another_file_deny_no_majority_unseen() {
+    let of = |invalid| {
+        let turnout = format!(
+            "Участок;Избирателей;Проголосовало;Недействительных\n1;200;{};{invalid}\n2;200;101;1\n",
+            100 + invalid
+        );
+        Election::of(&PRESIDENT, "Участок;Ann Ash;Bo Elm\n1;53;47\n2;52;48\n").and("b.csv", &turnout)
+    };
+    of(2).finds(&[], "has figures, and is not counted");
+    of(20).asks(&[], DEPENDS);
+}
+
+#[test]
+fn the_lines_above_a_table_of_several_figures_count() {
+    let table = "Ballots cast;102\nBlank ballots;12\n\nOption;Online;Paper;Total\nAnn Ash;20;26;46\nBo Elm;21;9;30\nCy Oak;5;9;14\n";
+    shows(&PRESIDENT, &padded(table), &["go to a runoff.", "Spoilt 12", "Ballots 102"]);
+}
+
+#[test]
+fn ballots_that_were_spoiled_and_replaced_are_not_in_the_box() {
+    let table = "УИК;Испорчено;Обнаружено в урнах;Действительных;Недействительных;Ann Ash;Bo Elm\n1;2;702;685;17;400;285\n2;3;895;870;25;500;370\n";
+    shows(&PRESIDENT, table, &["Spoilt 42", "Ballots 1,597"]);
+}
+
+#[test]
+fn a_header_in_kazakh_and_russian_is_known_by_either() {
+    let table = "Учаске;Алынған бюллетень Получено бюллетеней;Өтелген Погашено;Жарамсыз;Ann Ash;Bo Elm\n1;777;269;2;400;106\n2;1179;427;13;520;219\n3;1111;298;24;535;254\n";
+    shows(&PRESIDENT, table, &["Ann Ash 1,455", "Ballots 2,073"]);
+}
+
+#[test]
+fn protocols_with_their_own_candidates_are_regions() {
+    let protocol =
+        |votes| format!("Число выборщиков по списку;170\nОбнаружено в урне;151\nИз них недействительных;5\n{votes}");
+    let election =
+        Election::of(&SENATE, &protocol("Ann Ash;109\nBo Elm;37\n")).and("b.csv", &protocol("Cy Oak;46\nDi Yew;100\n"));
+    let said = election.certify(&[]).run.said();
+    assert!(said.contains("Ann Ash is elected") && said.contains("Di Yew is elected"), "{said}");
+}
+
+#[test]
+fn ballots_that_are_found_as_a_table_keep_their_constituencies() {
+    let rows = |row| sheet(("", row)).replace("Ann Ash", "Ann Ash;Союз").replace("Bo Elm", "Bo Elm;Лига");
+    let second = rows("44;502;#;?").replace("Ann Ash", "Cy Oak").replace("Bo Elm", "Di Yew");
+    let table =
+        format!("Округ;Участок;№ в пачке;За кого подан голос;Субъект выдвижения{}{}", rows("43;499;#;?"), &second[1..]);
+    shows(&[&DEPUTIES[..], &["--reading=1"]].concat(), &table, &["2 deputies are elected."]);
+}
+
+#[test]
+fn a_voter_with_a_vote_for_each_column_ranks_nobody() {
+    let table = sheet(("Slip;First name ticked;Second name ticked", "#;?;Cy Oak")) + "25;Cy Oak;Ann Ash\n";
+    assert_eq!(Election::of(&TWO_VOTES, &table).certify(&[]).votes, "Ann Ash 17, Bo Elm 8, Cy Oak 25");
+}
