@@ -71,13 +71,17 @@ fn signed_protocols_are_no_ballots() {
 }
 
 #[test]
-fn a_last_column_that_is_no_person_is_known_or_warned_of() {
+fn a_last_column_that_is_no_person_is_known_or_asked_about() {
     let of = |label| shapes(&[("Ким А.Б.", 77), ("Цой В.Г.", 20), ("Пак Д.Е.", 12), ("Испорчено", 6), (label, 3)]);
     for table in of("Не заполнено") {
         shows(&CLUB, &table, &["Spoilt 9", "Ballots 118"]);
     }
-    for table in [of("Мятые"), of("Чужого образца")].concat() {
-        Election::of(&CLUB, &table).finds(&[], "if it is a line of the protocol");
+    for label in ["Мятые", "Чужого образца"] {
+        for table in of(label) {
+            let option = format!("--invalid={label}");
+            Election::of(&CLUB, &table).asks(&[], "is unlike the candidates");
+            shows(&[&CLUB[..], &[option.as_str()]].concat(), &table, &["Spoilt 9", "Ballots 118"]);
+        }
     }
 }
 

@@ -175,7 +175,7 @@ fn no_word_for_ballots_is_a_candidate() {
         let table = format!("station;Ash;Elm;{label}\n1;110;20;1\n2;95;36;2\n");
         assert_eq!(Election::of(&PRESIDENT, &table).answered("What is", &["--invalid", label]), "Ash 205, Elm 56");
     }
-    let poll = "Option;Votes\nOnline voting;41\nPaper ballots;30\nShow of hands;4\n";
+    let poll = "Option;Votes\nShow of hands;41\nPaper ballots;30\nRoll call;4\n";
     assert!(Election::of(&CLUB, poll).certify(&[]).votes.contains("Paper ballots 30"));
 }
 

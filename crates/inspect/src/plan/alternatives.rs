@@ -107,7 +107,7 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
 }
 
 /// The answers that leave out one of the columns that every `offered` reading takes for a choice, if it is no name among
-/// names, or has more votes than there are ballots.
+/// names, or alone has more votes than there are ballots.
 fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftChoices) -> Vec<Answer> {
     let is_choice = |column: &&Column| {
         let has_it = |Reading { roles, facts, .. }: &&Reading| {
@@ -124,7 +124,11 @@ fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftCho
     };
     let has_names = all().filter(|column| is_name(column)).count() > 1;
     let ballots = open.table.counting(Account::Ballots).map(Column::whole).max().unwrap_or(u128::MAX);
-    let odd = all().filter(|column| (has_names && !is_name(column)) || column.whole() > ballots).take(MAX_OFFERED);
+    let is_excessive = |column: &Column| column.whole() > ballots;
+    // If several exceed the ballots, it is those that are misread.
+    let has_one_excess = all().filter(|column| is_excessive(column)).count() == 1;
+    let is_odd = |column: &&Column| (has_names && !is_name(column)) || (has_one_excess && is_excessive(column));
+    let odd = all().filter(is_odd).take(MAX_OFFERED);
     let unused = |column: &Column| say!("“{header}” is not used", header = visible(&open.headers[column.at]));
     odd.map(|column| Answer::new(none(&[column.at]), unused(column))).collect()
 }
