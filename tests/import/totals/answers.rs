@@ -81,6 +81,12 @@ fn the_numbers_of_bundles_are_no_votes() {
 }
 
 #[test]
+fn votes_that_rise_by_one_in_the_first_column_are_counted() {
+    let table = "Ash,Elm,Oak,station\n101,90,40,1\n102,95,30,2\n103,80,45,3\n104,70,20,4\n";
+    assert_eq!(Election::of(&CLUB, table).certify(&[]).votes, "Ash 410, Elm 335, Oak 135");
+}
+
+#[test]
 fn sheets_with_their_own_candidates_are_offered_one_by_one() {
     let north = sheet(("Ballot,Station,Choice", "#,1,?"));
     let south = sheet(("Ballot,Station,Choice", "#,2,?")).replace("Ann Ash", "Cy Oak").replace("Bo Elm", "Di Yew");

@@ -82,13 +82,14 @@ impl<'t> Stated<'t> {
         let fits =
             |column: &&Column| Some(column.at) > place && is_name(column) && is_once(column) && holds_counts(column);
         let named: Vec<&Column> = self.open_columns().filter(fits).collect();
+        let is_second_text = self.table.columns.get(1).is_some_and(|column| column.kind == Kind::Text);
         let is_code = |column: &Column| {
             let others =
                 || named.whole() + self.table.at(&self.statement.columns(Role::Option)).whole() - column.whole();
             match (column.numbering, column.time) {
                 (false, _) => column.coded(),
-                // Each row is named by something, and a table begins with that.
-                (true, _) if column.at == 0 && self.table.rows() > 2 => true,
+                // Votes stand side by side, so a running number that words part from them names the row.
+                (true, _) if column.at == 0 && self.table.rows() > 2 && is_second_text => true,
                 (true, true) => column.distinct == 1,
                 (true, false) => column.text(0).len() >= MIN_CODE_DIGITS && column.whole() > CODE_FACTOR * others(),
             }
