@@ -1,5 +1,6 @@
 //! Which bytes stand for which letters: the encodings that are read, and how a text shows its own.
 
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
@@ -257,7 +258,10 @@ pub(super) fn instead_of_cyrillic(head: &[u8]) -> Option<Encoding> {
     if is_greek {
         return Encoding::from_name(seems.name());
     }
-    if seems == encoding_rs::KOI8_U && 5 * mixed > all { Some(Encoding::Koi8R) } else { kazakh(head) }
+    // Ballots repeat a few words in lower case, which would drown the capital of their header.
+    let distinct: BTreeSet<&[u8]> = words().collect();
+    let has_mixed = 5 * mixed > all || 5 * distinct.iter().copied().filter(is_mixed).count() > distinct.len();
+    if seems == encoding_rs::KOI8_U && has_mixed { Some(Encoding::Koi8R) } else { kazakh(head) }
 }
 
 /// How many letters beyond ASCII make a text one that somebody wrote in another encoding; fewer may be broken.
@@ -384,6 +388,13 @@ mod tests {
     #[test]
     fn a_curled_apostrophe_shows_a_text_of_windows() {
         assert_eq!(guess(b"name,votes\nO\x92Brien,4\n", true).map(Encoding::name), Some("windows-1252"));
+    }
+
+    #[test]
+    fn koi8_is_known_by_the_header_above_ballots() {
+        let text = format!("N,Ответ\n{}", "1,да\n2,нет\n3,испорчен\n".repeat(30));
+        assert_eq!(instead_of_cyrillic(&written(&text, Encoding::Koi8R)), Some(Encoding::Koi8R));
+        assert_eq!(instead_of_cyrillic(&written(&text.to_uppercase(), Encoding::Windows1251)), None);
     }
 
     #[test]
