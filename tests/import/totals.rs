@@ -6,6 +6,7 @@ mod controls;
 mod damage;
 mod documents;
 mod doubts;
+mod elsewhere;
 mod law;
 mod layouts;
 mod literal;

@@ -482,7 +482,14 @@ const SIGNATURE_WORDS: usize = 3;
 /// `Counted by` does.
 pub fn is_signature(cell: &str) -> bool {
     let said = norm(cell);
-    said.split(' ').take(SIGNATURE_WORDS).any(|word| Word::Signer.has(word)) || said.ends_with("ed by")
+    // In Kazakh the title follows the body whose officer signs.
+    let ends_in_title = || {
+        let (body, title) = cell.trim_end_matches(':').rsplit_once(' ')?;
+        Some(["ның", "нің"].iter().any(|ending| body.ends_with(ending)) && Word::Signer.is(title))
+    };
+    said.split(' ').take(SIGNATURE_WORDS).any(|word| Word::Signer.has(word))
+        || said.ends_with("ed by")
+        || ends_in_title() == Some(true)
 }
 
 /// Whether a header contains a word for men or women.

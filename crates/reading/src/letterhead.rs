@@ -87,7 +87,7 @@ impl<'g> Row<'g> {
     fn may_be_field(&self) -> bool {
         let [label, value] = self.cells[..] else { return false };
         let says = headers::read(label);
-        if label.contains(char::is_numeric) || is_account(label) {
+        if label.contains(char::is_numeric) || is_account(label) || (self.columns[0] > 0 && heads_figures(label)) {
             false
         } else if looks_like_number(value) && value.matches('.').count() < 2 {
             // In English a single word may be a surname, such as Ward.

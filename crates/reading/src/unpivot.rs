@@ -147,7 +147,7 @@ fn name_trailing_columns(columns: &mut [Column]) {
             && group.iter().any(|column| column.kind == Kind::Text)
             && group.iter().any(|column| column.header == Some(Header::Votes))
     };
-    if all - named < 2 {
+    if all - named < 2 || columns[named..].iter().all(|column| column.kind == Kind::Empty) {
         return;
     }
     if let Some(size) = (2..=named).find(alike) {

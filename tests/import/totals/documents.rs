@@ -218,3 +218,73 @@ fn abstentions_are_no_candidate_in_a_guessed_table() {
     let sheet = "Подъезд;Ash;Elm;Oak;Воздержались;Итого\n1;20;9;6;1;36\n2;12;11;4;3;30\n3;20;10;8;2;40\n";
     Election::of(&MAJORITY, sheet).ends_in(&["--reading=1"], "Ash is elected", "Ash 52, Elm 30, Oak 18");
 }
+
+#[test]
+fn votes_against_that_are_those_of_the_rivals_are_passed_over() {
+    let table = "Оказалось в урне;57;\nНедействительных;2;\n;;\nКандидат;За;Против\nAnn Ash;38;17\nBo Elm;17;38\n";
+    Election::of(&MAJORITY, table).ends_in(&[], "Ann Ash is elected", "Ann Ash 38, Bo Elm 17");
+    Election::of(&MAJORITY, &table.replace("38;17", "20;35")).stops(&[], "");
+}
+
+#[test]
+fn for_and_against_may_stand_below_the_header_of_the_votes() {
+    let table = "Оказалось в урне;38;\nНедействительных;1;\n;;\nФ.И.О.;Результаты голосования;\n;«за»;«против»\nAnn Ash;24;13\nBo Elm;5;32\n";
+    Election::of(&super::TWO_VOTES, &format!("{table}Cy Oak;23;14\n")).ends_in(
+        &[],
+        "Ann Ash and Cy Oak",
+        "Ann Ash 24, Bo Elm 5, Cy Oak 23",
+    );
+}
+
+#[test]
+fn invalid_ballots_may_be_repeated_beside_each_candidate() {
+    let table =
+        "Оказалось в урне: 34;;;\nКандидат;За;Против;Недействительных\nAnn Ash;27;6;1\nBo Elm;30;3;1\nCy Oak;9;24;1\n";
+    super::layouts::shows(&super::TWO_VOTES, table, &["Bo Elm 30", "Spoilt 1"]);
+}
+
+#[test]
+fn a_protocol_may_be_lines_of_text() {
+    let table = "Выписка из протокола\nОказалось в урне: 106\nРезультаты голосования:\n1. Ann Ash — 52 голоса\n2. Bo Elm — 30 голосов\n3. Cy Oak — 18 голосов\nНедействительных бюллетеней: 6\n";
+    Election::of(&PRESIDENT, table).ends_in(&[], "go to a runoff", "Ann Ash 52, Bo Elm 30, Cy Oak 18");
+}
+
+#[test]
+fn shares_may_follow_the_votes_of_each_place() {
+    let table =
+        "Region;Ash;Elm;Oak;Invalid\nNorth;30 (48,4%);20 (32,3%);8 (12,9%);4\nSouth;22 (50%);10 (22,7%);10 (22,7%);2\n";
+    is_runoff(table, &[]);
+}
+
+#[test]
+fn a_header_without_its_first_cell_is_no_field() {
+    is_runoff(
+        ";Голоса;Квартира\nПриняли участие;106;\nAsh;52;57\nElm;30;17\nOak;18;137\nНедействительные бюллетени;6;\n",
+        &[],
+    );
+}
+
+#[test]
+fn a_subheading_of_the_votes_needs_no_colon() {
+    let table = "Показатель;Цифрами\nЧисло избирателей;180\nЧисло недействительных бюллетеней;6\nГолоса, поданные за кандидатов;\nAsh;52\nElm;30\nOak;18\n";
+    is_runoff(table, &[]);
+    is_runoff(&table.replace("Число избирателей", "Citizens on the list"), &[]);
+    Election::of(&PRESIDENT, &table.replace("за кандидатов", "против всех")).stops(&[], "");
+}
+
+#[test]
+fn a_dated_title_about_stations_is_no_station() {
+    is_runoff(&format!("Выборы 10.01.1999. Данные протоколов участковых комиссий;\n{STACKED}"), &[]);
+}
+
+#[test]
+fn a_kazakh_signature_ends_in_its_office() {
+    let table = "Учаске;Ash;Elm;Oak;Жарамсыз\n1;30;20;8;4\n2;22;10;10;2\n;;;;\nАумақтық сайлау комиссиясының төрағасы;;С. Беков;;\n";
+    is_runoff(table, &[]);
+}
+
+#[test]
+fn an_electoral_bloc_is_no_line_of_the_protocol() {
+    let table = "Общее число избирателей;1990\nЧисло бюллетеней, признанных недействительными;20\nПартия «Арна»;700\nИзбирательный блок «Нива»;480\n";
+    Election::of(&LISTS, table).ends_in(&[], "seats", "Избирательный блок «Нива» 480, Партия «Арна» 700");
+}

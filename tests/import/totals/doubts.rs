@@ -84,7 +84,7 @@ fn a_poll_after_the_election_is_still_counted() {
 #[test]
 fn a_remark_that_calls_a_ballot_invalid_is_heard_in_a_form() {
     let table = sheet(("Owner;Area;Voted for;Notes", "~;40.5;?;")) + "Z. Kim;30;Bo Elm;invalid: unsigned\n";
-    Election::of(&MAJORITY, &table).finds(&[], "calls invalid (1)");
+    Election::of(&MAJORITY, &table).asks(&[], "calls ballots with a choice invalid (1)");
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn a_sentence_among_people_gets_a_warning() {
 fn invalid_ballots_in_another_file_deny_no_majority_unseen() {
     let of = |invalid| {
         let turnout = format!(
-            "Участок;Избирателей;Проголосовало;Недействительных\n1;200;{};{invalid}\n2;200;101;1\n",
+            "Участок;Избирателей;Проголосовало;Недействительных\n1;200;{};{invalid}\n2;200;101;1\n3;90;0;0\n",
             100 + invalid
         );
         Election::of(&PRESIDENT, "Участок;Ann Ash;Bo Elm\n1;53;47\n2;52;48\n").and("b.csv", &turnout)
@@ -239,4 +239,64 @@ fn ballots_that_are_found_as_a_table_keep_their_constituencies() {
 fn a_voter_with_a_vote_for_each_column_ranks_nobody() {
     let table = sheet(("Slip;First name ticked;Second name ticked", "#;?;Cy Oak")) + "25;Cy Oak;Ann Ash\n";
     assert_eq!(Election::of(&TWO_VOTES, &table).certify(&[]).votes, "Ann Ash 17, Bo Elm 8, Cy Oak 25");
+}
+
+#[test]
+fn a_bare_word_among_full_names_denies_no_majority_unasked() {
+    let table = "Station;Tellers;Ann Ash;Bo Elm\n1;5;31;25\n2;6;24;22\n";
+    assert_eq!(
+        Election::of(&PRESIDENT, table).answered("“Tellers”", &["--column", "none=Tellers"]),
+        "Ann Ash 55, Bo Elm 47"
+    );
+    Election::of(&MAJORITY, table).asks(&[], "“Tellers”");
+    Election::of(&PRESIDENT, &table.replace("31", "71")).asks(&[], "“Tellers”");
+    Election::of(&CLUB, table).finds(&[], "“Tellers” is counted as a candidate");
+}
+
+#[test]
+fn a_total_with_an_empty_cell_is_not_added_unasked() {
+    let table = "Ward;Floor;Ann Ash;Bo Elm;Void papers\nNorth;8;54;42;8\nSouth;8;91;84;1\nEast;5;72;88;1\nTogether;;217;214;10\n";
+    let votes = Election::of(&CLUB, table).answered("Is it their total?", &["--skip", "Ward=Together"]);
+    assert_eq!(votes, "Ann Ash 217, Bo Elm 214, Floor 21");
+    let votes = Election::of(&CLUB, table).answered("Is it their total?", &["--column", "none=Floor"]);
+    assert_eq!(votes, "Ann Ash 217, Bo Elm 214");
+}
+
+#[test]
+fn an_area_weighs_no_ballot_in_silence() {
+    let table = sheet(("Owner;Area;Choice", "~;40;?")).replace("40;Bo", "95;Bo");
+    Election::of(&CLUB, &table).finds(&[], "the outcome depends on it; if each ballot is one vote");
+    assert_eq!(Election::of(&CLUB, &table.replace("95", "55")).votes(&[]), "Ann Ash 640, Bo Elm 440");
+    let titled = Election::of(&CLUB, &format!("One flat, one vote;;\n{}", table.replace("95", "55")));
+    assert_eq!(titled.answered("weighted by “Area”", &["--column", "none=2"]), "Ann Ash 16, Bo Elm 8");
+}
+
+#[test]
+fn a_question_about_the_voter_is_not_elected_in_silence() {
+    let table = sheet(("Voter;Who should chair?;Which wing do you live in?", "~;?;East")) + "Y. Kim;Bo Elm;West\n";
+    Election::of(&CLUB, &table).finds(&[], "“Which wing do you live in?” is counted as a vote");
+}
+
+#[test]
+fn candidates_who_live_in_flats_are_no_ballots() {
+    let table = "Candidate;Flat;Score\nAnn Ash;72;232\nBo Elm;197;584\nCy Oak;166;82\n";
+    assert_eq!(Election::of(&CLUB, table).votes(&[]), "Ann Ash 232, Bo Elm 584, Cy Oak 82");
+}
+
+#[test]
+fn the_grounds_for_rejecting_ballots_are_no_candidates() {
+    let table = "Candidate;Votes\nAnn Ash;156\nBo Elm;37\nCy Oak;54\n;\nPapers were rejected as follows:;\nWriting by which the voter could be identified;4\n";
+    let ground = "Writing by which the voter could be identified";
+    assert_eq!(
+        Election::of(&CLUB, table).answered(ground, &["--invalid", ground]),
+        "Ann Ash 156, Bo Elm 37, Cy Oak 54"
+    );
+}
+
+#[test]
+fn a_ballot_that_a_remark_rules_invalid_is_not_counted_unasked() {
+    let table = |remark| sheet(("Ballot no;Choice;Remark", "#;?;")) + "25;Bo Elm;" + remark;
+    let ruled = Election::of(&CLUB, &table("invalid: not signed\n"));
+    assert_eq!(ruled.answered("Are they?", &["--column", "status=3"]), "Ann Ash 16, Bo Elm 8");
+    Election::of(&CLUB, &table("replaces a spoilt paper\n")).finds(&[], "are counted as votes");
 }

@@ -1,6 +1,6 @@
 //! The law or the rule that is named holds on any day.
 
-use super::{DEPUTIES, Election, MAJORITY, PRESIDENT};
+use super::{DEPUTIES, Election, MAJORITY, PRESIDENT, SENATE};
 
 const PARTIES: &str = "party,votes\nRiver,5130\nHill,3020\nLake,1250\nMarsh,600\n";
 const SITTING: &str = "candidate,votes\nAsh,35\nElm,14\ninvalid,2\n";
@@ -111,4 +111,30 @@ fn the_table_of_a_runoff_is_held_to_its_own_day() {
         .and("--second-round=b.csv", "station,date,Ash,Elm\n1,1999-01-24,44,55\n2,1999-01-24,42,51\n");
     assert_eq!(election.votes(&["--second-date=1999-01-24"]), "Ash 167, Elm 174, Oak 45");
     election.asks(&["--second-date=1999-01-17"], "The day of voting is 1999-01-17");
+}
+
+#[test]
+fn each_oblast_elects_its_senator_beside_an_unknown_column() {
+    let table = "Oblast,Electors,Candidate,Occupation,Votes\nAkmola,164,Ann Ash,lawyer,114\nAkmola,164,Bo Elm,farmer,25\nAktobe,166,Cy Oak,lawyer,12\nAktobe,166,Di Yew,retired,135\n";
+    Election::of(&SENATE, table).ends_in(&[], "in 2 of 2 regions", "Ann Ash 114, Bo Elm 25, Cy Oak 12, Di Yew 135");
+}
+
+#[test]
+fn under_the_law_an_office_beside_a_name_is_an_occupation() {
+    let table = "Фамилия, имя, отчество;Должность;Подано голосов\nAnn Ash;директор;49\nBo Elm;главный врач;38\nCy Oak;секретарь маслихата;126\nНедействительные бюллетени;;3\n";
+    Election::of(&SENATE, table).ends_in(&["--voters=240"], "Cy Oak is elected", "Ann Ash 49, Bo Elm 38, Cy Oak 126");
+}
+
+#[test]
+fn abstentions_on_a_motion_are_blank_ballots_in_every_shape() {
+    let marks = ["x;;", ";x;", ";;x"].iter().zip([9, 8, 3]).flat_map(|(marks, times)| [marks].repeat(times));
+    let marks: String =
+        marks.zip('A'..).map(|(marks, initial)| [&initial.to_string(), ". Lee;", marks, "\n"].concat()).collect();
+    for table in [
+        "Station;For;Against;Abstained;Valid\n1;5;4;1;10\n2;4;4;2;10\n".to_owned(),
+        "Answer;Votes\nFor;9\nAgainst;8\nAbstained;3\n".to_owned(),
+        format!("Councillor;For;Against;Abstain\n{marks}"),
+    ] {
+        super::layouts::shows(&MAJORITY, &table, &["“For”.", "For 9", "Spoilt 3 Ballots 20"]);
+    }
 }

@@ -179,8 +179,9 @@ fn a_header_may_number_a_name_or_give_its_unit() {
 #[test]
 fn invalid_ballots_inside_a_note_are_not_passed_over() {
     let of = |note: &str| Election::of(&PRESIDENT, &format!("candidate,votes\nAsh,70\nElm,30\n\n{note}\n"));
-    of("5 ballots were invalid").finds(&[], "“5 ballots were invalid” are not counted");
-    of("45 ballots were invalid").asks(&[], "“45 ballots were invalid” are not counted");
+    of("45 ballots were invalid").ends_in(&[], "go to a runoff", "Ash 70, Elm 30");
+    of("We put 5 aside as invalid").finds(&[], "“We put 5 aside as invalid” are not counted");
+    of("We put 45 aside as invalid").asks(&[], "“We put 45 aside as invalid” are not counted");
 }
 
 #[test]

@@ -280,3 +280,8 @@ fn what_a_form_asks_about_the_voter_is_no_vote() {
         assert_eq!(Election::of(&CLUB, &table).certify(&[]).votes, "Ann Ash 16, Bo Elm 9");
     }
 }
+
+#[test]
+fn an_office_before_a_colon_signs() {
+    shows(&CLUB, &(sheet(ROLL_CALL) + ";\nClerk: F. Moss;\n"), &COUNT);
+}

@@ -31,6 +31,15 @@ pub(crate) fn how_many_votes(several: u64, all: u64, likely: u64) -> (Message, [
     (question, ways)
 }
 
+/// Asks whether the numbers under a `header`, at this 1-based position, are weights.
+pub(crate) fn are_weights(header: &str, position: usize) -> (Message, [Answer; 2]) {
+    let ways = [
+        Answer::new([Argument::column("weight", position)], say!("yes")),
+        Answer::new([Argument::column("none", position)], say!("no, each is one vote")),
+    ];
+    (say!("Are the ballots weighted by “{}”?", header), ways)
+}
+
 /// The answer that leaves out the `sheet` or `file` of this name.
 pub(crate) fn leave_out(what: &str, name: &str) -> Answer {
     Answer::new([Argument::new("skip", format_args!("{what}={name}"))], say!("leave it out"))

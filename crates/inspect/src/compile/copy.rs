@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 
-use super::figures::Figures;
+use super::figures::{Figures, abstentions};
 use super::totals::contests::{Contest, lack_an_answer, state_contests};
 use super::{Stated, election};
 use crate::compile::beginning::to_csv;
@@ -18,7 +18,6 @@ use crate::compile::originals::Originals;
 use crate::open::folder::name_paths;
 use crate::propose::totals::stations::Copied;
 use crate::request::choices::DraftChoices;
-use crate::words::choices::abstains;
 
 /// States the election of copied figures, and writes their CSV file.
 pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices) -> Stated {
@@ -31,7 +30,7 @@ pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices) -> Stated {
     let (mut contests, mut rows) = (Vec::new(), Vec::new());
     for copied in &copy.contests {
         let mut options = from_names(copied.names.iter().map(String::as_str));
-        let blank = options.iter().position(|option| choices.answers() && abstains(&option.name));
+        let blank = abstentions(options.iter().map(|option| option.name.as_str()), choices);
         rows.extend(figures(copied, &options, blank));
         rows.extend(misfits.iter().filter_map(|misfit| total(copied, &options, blank, misfit)));
         if let Some(name) = blank.map(|at| options.remove(at).name) {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::invariants::Misfit;
 use saylau_reading::words;
+use saylau_statement::DraftRule;
 use saylau_tally::count::Count;
 use saylau_tally::text::Id;
 
@@ -12,6 +13,8 @@ use crate::open::File;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::stations::{Copied, identifier};
+use crate::request::choices::DraftChoices;
+use crate::words::answer;
 use crate::words::choices::abstains;
 
 /// The figures extracted from the tables for the copy, with what is known of their origin.
@@ -27,12 +30,19 @@ pub(crate) struct Figures<'f> {
     pub files: Vec<&'f File>,
 }
 
-pub(crate) fn has_abstentions(results: &[TableReading]) -> bool {
-    results
-        .iter()
-        .flat_map(TableReading::contests)
-        .flat_map(|contest| &contest.options)
-        .any(|(_, name, _)| abstains(name))
+/// The index of the abstentions among these `names`, if they answer a question or a motion that needs a majority.
+pub(super) fn abstentions<'n>(
+    mut names: impl Iterator<Item = &'n str> + Clone,
+    choices: &DraftChoices,
+) -> Option<usize> {
+    let at = names.clone().position(abstains)?;
+    let is_motion = choices.rule == Some(DraftRule::Majority) && names.any(|name| answer(name) == Some(true));
+    (choices.answers() || is_motion).then_some(at)
+}
+
+pub(crate) fn has_abstentions(results: &[TableReading], choices: &DraftChoices) -> bool {
+    let mut contests = results.iter().flat_map(TableReading::contests);
+    contests.any(|contest| abstentions(contest.options.iter().map(|(_, name, _)| name.as_str()), choices).is_some())
 }
 
 impl<'f> Figures<'f> {
@@ -48,6 +58,7 @@ impl<'f> Figures<'f> {
                 contests.push(Copied { id, ..contest });
             }
         }
+        let tables = results.iter().flat_map(|taken| [taken.open].into_iter().chain(taken.elsewhere.table));
         Self {
             contests,
             regions: BTreeMap::new(),
@@ -55,7 +66,7 @@ impl<'f> Figures<'f> {
             originals: Originals::from_tables(results),
             remarks: results.iter().map(Remarks::from_table).collect(),
 
-            files: results.iter().flat_map(|taken| &taken.open.files).collect(),
+            files: tables.flat_map(|open| &open.files).collect(),
         }
     }
 

@@ -87,8 +87,8 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
     if has_places_in_rows && !figures.iter().any(is_station) {
         return None;
     }
-    let parts: Vec<usize> =
-        figures.iter().take_while(|column| column.account.is_none()).map(|column| column.at).collect();
+    let parts = figures.iter().skip_while(|column| column.account == Some(Account::Other));
+    let parts: Vec<usize> = parts.take_while(|column| column.account.is_none()).map(|column| column.at).collect();
     let alone = figures.iter().rev().filter(|column| !is_station(column)).take(MAX_OFFERED);
     // The first figure may describe the candidate.
     let sums = [parts.get(1..).unwrap_or_default(), &parts].into_iter().filter(|parts| parts.len() > 1);

@@ -209,7 +209,7 @@ impl DescribedFiles {
         };
         let file = head.path.file_name().unwrap_or_default().to_string_lossy();
         let place = visible(&[&*file].into_iter().chain(head.dialect.sheet.as_deref()).collect::<Vec<_>>().join(", "));
-        self.assumed.push(say!("as was asked, {place} is left out").into());
+        self.assumed.extend(filter.is_said().then(|| say!("as was asked, {place} is left out").into()));
         self.skips.push(filter.option());
         true
     }

@@ -6,6 +6,7 @@
 
 mod alternatives;
 mod ballots;
+mod codes;
 mod files;
 mod parts;
 mod reading;

@@ -62,8 +62,8 @@ struct ClassifiedTables<'t> {
     left_out: Vec<Message>,
     /// Those of these notes that rest on few figures.
     doubtful: Vec<Message>,
-    /// The tables that have no reading.
-    unread: Vec<&'t OpenTable>,
+    /// The tables that have no reading, each with its note.
+    unread: Vec<(&'t OpenTable, Option<Message>)>,
 }
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
@@ -198,19 +198,16 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
         refuse_unusable(request.hints)?;
         return Ok(Plan::new(from_blank_form(open, choices).compile(), Err(no_votes_yet(open))));
     }
-    let mut taken = choose_reading(open, Checked { verdict, check }, choices)
+    let taken = choose_reading(open, Checked { verdict, check }, choices)
         .map_err(|error| error.offering(&alternatives::other_sheets(&opened.tables[1..])))?;
     if let Some(plan) = plan_as_ballots(&taken, request)? {
         return Ok(plan);
-    }
-    if choices.decides() {
-        taken.join_notes();
     }
     let left_out = opened.markup.iter().map(|file| not_counted(file, &say!("it is no table")));
     let sorted = ClassifiedTables {
         results: vec![taken],
         left_out: left_out.collect(),
-        unread: opened.tables[1..].iter().collect(),
+        unread: opened.tables[1..].iter().map(|open| (open, None)).collect(),
         ..ClassifiedTables::default()
     };
     plan_classified(sorted, &[], request)
@@ -338,7 +335,7 @@ fn classify_sheets<'t>(
         let is_meant = || at == 0 || is_like(&opened.tables[0]) || has_twin();
         let has_reading = checked.verdict.first().is_some();
         if choices.reading.is_some() && !(has_reading && is_meant()) {
-            sorted.unread.push(open);
+            sorted.unread.push((open, None));
             continue;
         }
         if let Verdict::Ask(question) = &checked.verdict
@@ -362,17 +359,9 @@ fn classify_sheets<'t>(
         }
     }
     for (open, question) in unclear {
-        if let [only] = &mut sorted.results[..]
-            && choices.decides()
-            && let Some(note) = sheets::join_lines(only, open)
-        {
-            sorted.left_out.push(note);
-            continue;
-        }
         asked += usize::from(!question.readings.is_empty());
         let (sheet, why) = (open.files[0].sheet().unwrap_or_default(), question.text);
-        sorted.unread.push(open);
-        sorted.left_out.push(sanitized(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
+        sorted.leave_out(open, sanitized(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
     }
     Ok((sorted.results.len() >= asked.max(1)).then_some(sorted))
 }
@@ -405,8 +394,7 @@ fn classify<'t>(
                     && (question.readings.is_empty() || others)
                     && (question.readings.is_empty() || question.readings[0].facts.ballots) =>
             {
-                sorted.left_out.push(not_counted(&open.called(), &question.text));
-                sorted.unread.push(open);
+                sorted.leave_out(open, not_counted(&open.called(), &question.text));
                 first_without.get_or_insert((open, question, check));
             }
             verdict => match choose_reading(open, Checked { verdict, check }, &told) {
@@ -429,6 +417,28 @@ fn classify<'t>(
 }
 
 impl<'t> ClassifiedTables<'t> {
+    fn leave_out(&mut self, open: &'t OpenTable, note: Message) {
+        self.left_out.push(note.clone());
+        self.unread.push((open, Some(note)));
+    }
+
+    fn unread(&self) -> Vec<&'t OpenTable> {
+        self.unread.iter().map(|(open, _)| *open).collect()
+    }
+
+    /// Completes the only table of votes with the voters and ballots that stand elsewhere.
+    fn complete(&mut self) {
+        let unread = self.unread();
+        let [only] = &mut self.results[..] else { return };
+        only.complete(&unread);
+        let Some(other) = only.elsewhere.table else { return };
+        for (_, note) in self.unread.extract_if(.., |(open, _)| std::ptr::eq(*open, other)) {
+            self.left_out.retain(|other| Some(other) != note.as_ref());
+        }
+        let name = other.files[0].sheet().unwrap_or(&other.files[0].name);
+        self.left_out.push(sanitized(&say!("the numbers of voters and ballots are taken from “{name}”")));
+    }
+
     /// Adds a table, unless it may be a copy or a summary of another one with the same votes.
     fn add(&mut self, taken: TableReading<'t>) {
         let votes = |taken: &TableReading| expected_votes(std::slice::from_ref(taken), false);
@@ -451,6 +461,9 @@ impl<'t> ClassifiedTables<'t> {
 fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
     tell_stations_apart(&mut sorted.results);
     let summary = sheets::remove_summary(&mut sorted.results, &request.choices)?;
+    if request.choices.decides() && exports.is_empty() && sorted.registers.is_empty() {
+        sorted.complete();
+    }
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
         return count_classified(sorted, exports, &Caveats::default(), request);
     };
@@ -476,7 +489,7 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
             Err(error) => return Err(error),
         }
     }
-    check::totals::check(&sorted.results, &papers, together, &sorted.unread, request, &mut ledger);
+    check::totals::check(&sorted.results, &papers, together, &sorted.unread(), request, &mut ledger);
     // They hold every figure, and the count needs the room.
     drop(papers);
     check_separate_sheets(&sorted.results, &request.choices, &mut ledger);
@@ -557,10 +570,12 @@ fn count_classified(
         let direct = direct.or_else(|| are_several.then(|| described(false))?);
         // Only a copy can turn abstentions into blank ballots. It keeps a false total, which stops it too.
         let has_false_total = results.iter().any(|taken| taken.reading.misfit.is_some());
-        let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
+        let counts_them = |attempt: &Attempt| !choices.answers() || attempt.draft.open.contains(&Open::Answers);
         match direct {
             Some(direct)
-                if !asks(&direct) || (direct.has_objection() && !has_false_total) || !has_abstentions(&results) =>
+                if !has_abstentions(&results, choices)
+                    || !counts_them(&direct)
+                    || (direct.has_objection() && !has_false_total) =>
             {
                 Ok((direct, is_apart))
             }

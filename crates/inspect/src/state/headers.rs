@@ -112,12 +112,7 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
                 Is::Header(Header::Place)
             }
             _ if places == Some(column.at) => Is::Header(Header::Place),
-            // A remark must not distinguish two rows of one station. One such as `cancelled` or `total` is kept, to be
-            // asked about.
-            _ if column.kind == Kind::Text
-                && Word::Notes.is(&column.name)
-                && !column.texts.iter().any(|text| has(text, "void") || says_total(text)) =>
-            {
+            _ if holds_remarks(column) || names.is_some_and(|names| holds_occupations(column, names, choices)) => {
                 Is::Nothing
             }
             _ if is_long
@@ -145,6 +140,25 @@ fn names_of_places(table: &Table) -> Option<usize> {
     let are_people = 2 * labels.texts.iter().filter(|label| is_personal_name(label)).count() > labels.distinct;
     (!has_places && table.rows() > 2 && (table.turned || (labels.at == 0 && !are_people && has_people())))
         .then_some(labels.at)
+}
+
+/// Whether a column has remarks, which must not distinguish two rows of one station. One such as `cancelled` or `total` is
+/// kept, to be asked about.
+fn holds_remarks(column: &Column) -> bool {
+    column.kind == Kind::Text
+        && Word::Notes.is(&column.name)
+        && !column.texts.iter().any(|text| has(text, "void") || says_total(text))
+}
+
+/// Whether a column of offices follows the `names`, and they all differ or have no capitals. Where the law says what is
+/// elected, these are what the candidates do for a living.
+fn holds_occupations(column: &Column, names: &Column, choices: &DraftChoices) -> bool {
+    choices.kind != DraftKind::Custom
+        && column.header == Some(Header::Contest)
+        && column.at > names.at
+        && is_all(&column.name, "role")
+        && (column.distinct == column.filled || !column.texts.iter().any(|text| text.starts_with(char::is_uppercase)))
+        && column.distinct > 1
 }
 
 /// Whether a question has a column `Votes for`. That is an answer, and not the votes of whoever a row names.

@@ -1,5 +1,6 @@
 //! Joins files with the same columns into tables, and applies what headers, options and the ballot paper state.
 
+mod cells;
 pub(crate) mod columns;
 pub(crate) mod headers;
 pub(crate) mod protocol;
@@ -24,6 +25,7 @@ use saylau_sheets::opening::{Members, Opened, Wanted, explain, is_workbook};
 use saylau_sheets::width::refuse_wide;
 use saylau_statement::{Paper, Statement};
 
+use self::cells::{without_columns_from, without_shares};
 use self::columns::{AssignedRole, apply_roles, role_of, with_roles};
 use self::headers::{blank_ballots, join_contests, spelt_twice};
 use self::rows::{RowOptionEffects, RowOptions};
@@ -65,6 +67,8 @@ pub(crate) struct OpenTable {
     pub untidy: BTreeMap<String, BTreeSet<String>>,
     /// Whether each row of a file is wrapped in quotes as a whole.
     pub is_unwrapped: bool,
+    /// The column in which a small table of voters and ballots begins, beside the votes.
+    pub lines_beside: Option<usize>,
 }
 
 /// All input files, opened and sorted by type.
@@ -351,6 +355,13 @@ fn build_tables(
         let untold = names(&table);
         said.for_and_against(&mut table, &mut given, choices);
         let gathered = files.iter().find_map(|file| gathered.get(&file.name));
+        let is_unused = |at: usize| role_of(&given, at).is_none_or(|role| role == Role::Beside);
+        let lines_beside =
+            protocol::lines::beside(&table).filter(|at| choices.decides() && is_unused(*at) && is_unused(at + 1));
+        if let Some(at) = lines_beside {
+            table = without_columns_from(at, table);
+        }
+        let has_shares = choices.decides() && without_shares(&mut table);
         let statement = state(&table, &given, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));
@@ -369,6 +380,7 @@ fn build_tables(
         let statement = statement.filter(|_| !is_rearranged);
         let is_rearranged = is_rearranged
             || gathered.is_some()
+            || has_shares
             || statement.as_ref().is_some_and(|statement| name_lines_of_lists(statement, &mut table));
         said.rename(&mut table, choices, &mut applied);
         blank_ballots(&mut table, choices);
@@ -388,6 +400,7 @@ fn build_tables(
             applied,
             untidy: untidy.clone(),
             is_unwrapped,
+            lines_beside,
         })
     };
     joined.into_iter().enumerate().map(finished).collect()
@@ -413,11 +426,18 @@ impl OpenTable {
         self.files.iter().all(|file| file.digest.is_some())
     }
 
-    /// The filled cells of each title and note.
+    /// The filled cells of each title and note, and of each line that stands beside the table or across two notes.
     pub(crate) fn notes(&self) -> Vec<Vec<String>> {
         let lines = self.table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
-        let rows = self.rows(lines).into_values();
-        rows.map(|row| row.cells.into_iter().filter(|cell| !cell.is_empty()).collect()).collect()
+        let beside = self.lines_beside.into_iter().flat_map(|at| {
+            let rows = self.rows(self.table.head_line.iter().chain(&self.table.lines).copied()).into_values();
+            rows.map(move |row| row.cells.into_iter().skip(at).collect())
+        });
+        let rows = self.rows(lines).into_values().map(|row| row.cells).chain(beside);
+        let notes: Vec<Vec<String>> =
+            rows.map(|cells| cells.into_iter().filter(|cell| !cell.is_empty()).collect()).collect();
+        let pairs = notes.windows(2).filter_map(|rows| protocol::lines::in_two_rows(&rows[0], &rows[1])).flatten();
+        pairs.map(Vec::from).chain(notes.iter().cloned()).collect()
     }
 
     /// The raw rows at the given line numbers of the table. In a transposed table, they are columns of the file.

@@ -28,6 +28,9 @@ pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<St
             return Some((column.at, Is::Account(words::Account::Invalid)));
         }
         let role = statement.role(column.at).filter(|_| statement.basis(column.at) == Some(Basis::Header))?;
+        // Each region elects its own senator.
+        let is_contest = statement.vote() == Vote::Regions && statement.constituency() == [column.at];
+        let role = if is_contest { Role::Constituency } else { role };
         let is_misread = match hint(role) {
             Is::Account(account) => column.account != Some(account),
             Is::Header(Header::Votes) => statement.shape() == Some(Shape::Long) && column.header != Some(Header::Votes),

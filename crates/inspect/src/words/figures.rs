@@ -1,12 +1,15 @@
 //! Figures as a protocol writes them: after their label in one cell, or followed by the same in words.
 
 use saylau_columns::cell::is_spreadsheet_error;
-use saylau_columns::words::norm;
+use saylau_columns::words::{Word, norm};
 use saylau_tally::text::Language;
 use saylau_words::number_words::in_words;
 
-use super::{has_digit, is, is_all, whole_number};
+use super::{has, has_digit, is, is_all, whole_number};
 use crate::words::near::in_brackets;
+
+/// The most words in the name of a station or its commission, up to and with its number.
+const TITLE_WORDS: usize = 5;
 
 /// Whether a cell is meant as a figure, sound or mistyped, and not as a day, a time or a share.
 pub(crate) fn is_figure(cell: &str) -> bool {
@@ -53,7 +56,29 @@ pub(crate) fn labelled_figure(cell: &str) -> Option<(&str, &str)> {
     Some((label.trim(), figure.trim().trim_end_matches(['.', ';']))).filter(|(_, figure)| is_figure(figure))
 }
 
+/// The numbers of spoilt ballots in a sentence such as `118 voted, and 3 ballots were spoiled`. A number that follows
+/// a word for a ballot may be that ballot's own.
+pub(crate) fn spoilt_in_sentence(text: &str) -> impl Iterator<Item = u64> {
+    let clauses = text.split(';').flat_map(|part| part.split(", ")).flat_map(|part| part.split(". "));
+    clauses.filter(|clause| has(clause, "spoilt")).filter_map(|clause| {
+        let words: Vec<&str> = clause.trim_end_matches('.').split_whitespace().filter(|word| *word != "and").collect();
+        let at = words.iter().position(|word| has_digit(word))?;
+        let is_known = |word: &&str| ["of-lines", "spoilt", "unit"].iter().any(|meaning| has(word, meaning));
+        let are_known = words[..at].iter().chain(&words[at + 1..]).all(is_known);
+        whole_number(words[at]).filter(|_| are_known && (at == 0 || !has(words[at - 1], "papers")))
+    })
+}
+
 /// The number in a name such as `Station 12 (school 3)`.
 pub(crate) fn first_number(name: &str) -> Option<u64> {
     name.split(|sign: char| !sign.is_ascii_digit()).find_map(|digits| digits.parse().ok())
+}
+
+/// The number of the station that a title names, as in `Polling station no. 62`. A day elsewhere in it is none.
+pub(crate) fn station_number(title: &str) -> Option<u64> {
+    let title = norm(title);
+    let all: Vec<&str> = title.split(' ').collect();
+    let at = all.iter().position(|word| Word::Poll.has(word) || has(word, "station"))?;
+    // In Kazakh the number comes first.
+    all[at..].iter().take(TITLE_WORDS).chain(all[..at].iter().rev().take(2)).find_map(|word| first_number(word))
 }

@@ -10,6 +10,7 @@ use saylau_tally::message::say;
 
 use super::LooseEnds;
 use crate::Role;
+use crate::ask::common::are_weights;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::column::LooseColumn;
@@ -78,6 +79,7 @@ impl LooseEnds<'_> {
         let role = match used.first() {
             _ if filters.contains_key(&at) => Some(Role::Beside),
             Some(role) if role.is_place() || matches!(role, Role::Status | Role::Contest | Role::Round) => Some(*role),
+            Some(Role::Weight) => return self.check_portions(table, at, ledger),
             Some(_) => return,
             None if is_export && !words::is_flag(&column.header) && !words::is_all(&column.header, "state") => {
                 Some(Role::Beside)
@@ -87,15 +89,7 @@ impl LooseEnds<'_> {
             }),
         };
         if used.iter().all(|role| role.is_place()) && read.may_weigh(at) {
-            let (question, at) = (say!("Are the ballots weighted by “{}”?", column.display_name()), at + 1);
-            return ledger.ask(
-                &files.display_name,
-                question,
-                [
-                    Answer::new([Argument::column("weight", at)], say!("yes")),
-                    Answer::new([Argument::column("none", at)], say!("no, each is one vote")),
-                ],
-            );
+            return ask_about_weights(read, at, ledger);
         }
         let mut rows = vec![0; column.values.len()];
         column.codes.iter().zip(&read.table.rows).for_each(|(code, more)| rows[*code as usize] += more);
@@ -114,7 +108,8 @@ impl LooseEnds<'_> {
             .filter(|(code, _)| is_shown && !is_spoilt(*code));
         let values: Vec<(&str, u64)> = values.map(|(_, value)| value).collect();
         let mut without_choice = read.without_choice(column);
-        without_choice.retain(|value| values.iter().any(|(other, _)| other == value));
+        let says_why = !column.header.is_empty() && Spoilt::from_cell(&column.header).is_some();
+        without_choice.retain(|value| !says_why && values.iter().any(|(other, _)| other == value));
         if column.hint.is_none() && !is_export && read.looks_weighted(at, &values) {
             ledger.warn(may_be_weights(&column.display_name(), at + 1));
         }
@@ -127,6 +122,25 @@ impl LooseEnds<'_> {
         ledger.column(&loose, &decides, self.request);
         if used.is_empty() && column.hint == Some(Role::Choice) {
             self.check_namesakes(table, column, ledger);
+        }
+    }
+
+    /// Doubts weights that are only headed as an area or a share: owners may have one vote each all the same. It is a
+    /// question if a title says so, and else a warning if the outcome depends on it.
+    fn check_portions(&self, table: usize, at: usize, ledger: &mut Ledger) {
+        let read @ BallotSet { files, .. } = &self.all[table];
+        let column = &read.table.columns[at];
+        if !self.asking.choices.decides() || words::heads_weight(&column.header) {
+            return;
+        }
+        if files.titles.iter().any(|title| words::has(title, "one-vote") && !words::has(title, "portion")) {
+            ask_about_weights(read, at, ledger);
+        } else if self.differs_with(&|own, group| self.all[own].table.ballots[group]) {
+            let (name, unused) = (column.display_name(), Argument::column("none", at + 1));
+            let text = say!(
+                "the ballots are weighted by “{name}”, and the outcome depends on it; if each ballot is one vote, add {unused}"
+            );
+            ledger.remark(Remark::new(&text, [unused]));
         }
     }
 
@@ -152,10 +166,15 @@ impl LooseEnds<'_> {
         let rows: u64 =
             read.table.groups().filter(|group| is_disputed(*group)).map(|group| read.table.rows[group]).sum();
         let (header, at) = (column.display_name(), column.option());
-        if self.asking.choices.decides() && self.changes_outcome(table, &is_disputed) {
-            let question = say!(
-                "“{header}” calls ballots with a choice invalid ({rows}), and the outcome depends on it. Are they?"
-            );
+        // `Invalid: not signed` is a ruling, and `replaces a spoilt paper` is none.
+        let is_ruling = |group: usize| {
+            let first = column.values[column.code(group)].split(' ').next();
+            is_disputed(group) && first.is_some_and(|word| words::has(word, "spoilt"))
+        };
+        if self.asking.choices.decides()
+            && (read.table.groups().any(is_ruling) || self.changes_outcome(table, &is_disputed))
+        {
+            let question = say!("“{header}” calls ballots with a choice invalid ({rows}). Are they?");
             ledger.ask(
                 &read.files.display_name,
                 question,
@@ -174,9 +193,16 @@ impl LooseEnds<'_> {
 
     /// Whether the outcome of any contest would change without the groups that are `left_out`.
     fn changes_outcome(&self, table: usize, left_out: &dyn Fn(usize) -> bool) -> bool {
+        self.differs_with(&|own, group| {
+            if own == table && left_out(group) { 0 } else { self.all[own].table.votes[group] }
+        })
+    }
+
+    /// Whether any contest would have another outcome if each group of each table had these `other` votes.
+    fn differs_with(&self, other: &dyn Fn(usize, usize) -> u64) -> bool {
         self.election.contests.iter().any(|contest| {
             let law = contest.law(self.request, self.asking);
-            self.votes(contest, &|own, group| own == table && left_out(group)).into_values().any(|mut votes| {
+            self.votes(contest, other).into_values().any(|mut votes| {
                 let invalid = votes.remove(&None).unwrap_or_default();
                 let names: Vec<&str> = votes.keys().flatten().map(|name| name.as_str()).collect();
                 let [all, kept] = [0, 1].map(|at| votes.values().map(|votes| votes[at]).collect::<Vec<_>>());
@@ -185,12 +211,12 @@ impl LooseEnds<'_> {
         })
     }
 
-    /// Sums a contest's votes by constituency and name, as `[all, without the groups that are is_out]`. Spoilt ballots
-    /// have no name.
+    /// Sums a contest's votes by constituency and name, as they are and with the `other` votes of each group.
+    /// Spoilt ballots have no name.
     fn votes<'c>(
         &'c self,
         contest: &'c Contest,
-        is_out: &dyn Fn(usize, usize) -> bool,
+        other: &dyn Fn(usize, usize) -> u64,
     ) -> BTreeMap<&'c str, BTreeMap<Option<&'c String>, [u64; 2]>> {
         let mut papers: BTreeMap<&str, BTreeMap<Option<&String>, [u64; 2]>> = BTreeMap::new();
         for part in &contest.parts {
@@ -200,8 +226,7 @@ impl LooseEnds<'_> {
             for group in part.groups() {
                 let chosen = Some(choice.code(group)).filter(|_| !read.is_spoilt(group));
                 let sum = sums.entry((area.map(|area| area.code(group)), chosen)).or_default();
-                let kept = if is_out(part.table, group) { 0 } else { table.votes[group] };
-                *sum = [sum[0].saturating_add(table.votes[group]), sum[1].saturating_add(kept)];
+                *sum = [sum[0].saturating_add(table.votes[group]), sum[1].saturating_add(other(part.table, group))];
             }
             for ((place, chosen), more) in BTreeMap::from_iter(sums) {
                 let name = match chosen.and_then(|code| contest.meanings.get(&choice.values[code])) {
@@ -291,6 +316,11 @@ impl BallotSet {
             ledger.guess(Answer::advice(say!("Write the weight {cell} as {plain}, unless it is a decimal number.")));
         }
     }
+}
+
+fn ask_about_weights(read: &BallotSet, at: usize, ledger: &mut Ledger) {
+    let (question, ways) = are_weights(&read.table.columns[at].display_name(), at + 1);
+    ledger.ask(&read.files.display_name, question, ways);
 }
 
 /// The warning about the unused numbers in the column at this 1-based `position`.

@@ -17,7 +17,7 @@ use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::questions::{heads_vote, names_the_choice};
 use crate::words::choices::is_personal_name;
 use crate::words::wording::range;
-use crate::words::{has_digit, is_all};
+use crate::words::{has, has_digit, is_all};
 
 /// A column that fewer than one voter in this many fills may hold comments.
 const SPARSE_ONE_IN: u64 = 3;
@@ -66,6 +66,17 @@ impl<'v> Vote<'v> {
             && self.votes().saturating_mul(SPARSE_ONE_IN) < people.votes() / people.votes_each
     }
 
+    /// Whether it names nobody, and asks the voter about no choice: `Which wing do you live in?`.
+    fn is_about_voter(&self) -> bool {
+        !self.is_stated() && !self.mostly(is_personal_name) && has(self.header, "you") && !has(self.header, "elects")
+    }
+
+    fn warn(&self, ledger: &mut Ledger) {
+        let (title, columns) = (visible(self.header), range(&self.columns));
+        let text = say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}");
+        ledger.remark(Remark::new(&text, [Argument::column("none", &columns)]));
+    }
+
     /// Whether there is a sign that this is no vote like the `evident` ones: one of those is headed as the only choice,
     /// all of its own names would be elected, or it names nobody and precedes the votes for people.
     fn is_suspect(&self, evident: &[&Self], seats: u64) -> bool {
@@ -106,9 +117,11 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
                     [Answer::new([unused], say!("no, leave it out")), Answer::new([counted], say!("count this one"))],
                 );
             } else if has_headed {
-                let text = say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}");
-                ledger.remark(Remark::new(&text, [unused]));
+                vote.warn(ledger);
             }
+        }
+        if evident.iter().any(|vote| vote.mostly(is_personal_name)) {
+            evident.iter().filter(|vote| vote.is_about_voter()).for_each(|vote| vote.warn(ledger));
         }
     }
 }

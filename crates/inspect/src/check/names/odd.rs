@@ -86,7 +86,7 @@ impl Names<'_> {
             None if is_spreadsheet_error(name) => (say!("it is a spreadsheet's error"), is_ranked),
             None if is_asked
                 && (words::is(name, "doubtful")
-                    || (in_totals && !has_capital(name) && words::is_all(name, "doubtful"))
+                    || (!has_capital(name) && words::is_all(name, "doubtful"))
                     || (!in_totals && Word::Pending.is(name))) =>
             {
                 (say!("it sounds like a spoilt ballot"), is_ranked)
@@ -123,9 +123,10 @@ impl Names<'_> {
         Some(Doubt { name, why, meant: None, is_slight })
     }
 
-    /// Whether a label has words for voters or for a total, or is written unlike the names of people beside it.
+    /// Whether a label has words for voters or for a total, or is written unlike the names of people beside it. An
+    /// electoral bloc has its own name in quotation marks.
     fn may_be_line(&self, label: &str) -> bool {
-        hints_at_account(label)
+        (hints_at_account(label) && !(self.law.are_lists && label.ends_with(['»', '"', '”'])))
             || has_total(label)
             || account(label).is_some()
             || (!self.law.are_lists && !has_capitals(label) && self.people.iter().copied().any(has_capitals))

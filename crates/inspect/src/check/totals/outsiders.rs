@@ -11,7 +11,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::names::exclude_option;
-use super::papers::{Paper, PlaceResult};
+use super::papers::{Figure, Paper, PlaceResult};
 use super::places::has_ballots;
 use crate::ask::common::is_on_the_paper;
 use crate::ask::ledger::Ledger;
@@ -94,18 +94,26 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
             && (at + 1 == paper.names.len() || (at == 0 && !is_reconciled))
             && paper.votes[at] > 0
     };
+    // Under the law every candidate has a full name, but a society may vote on anything.
+    let is_asked = |at: usize| {
+        let is_first_and_least = at == 0 && paper.votes.iter().all(|votes| *votes >= paper.votes[at]);
+        !is_reconciled
+            && (stands_apart(paper, at)
+                || lacks_total(paper, at)
+                || (is_first_and_least && (request.choices.kind != DraftKind::Custom || is_odd_end(at))))
+    };
     for (at, name) in paper.names.iter().enumerate() {
         if (phrases.contains(name) || is_odd_word(at) || is_odd_end(at))
             && !request.hints.explains(name)
             && let Some(option) = exclude_option(paper, at)
         {
-            if is_odd_word(at) && !is_reconciled && (stands_apart(paper, at) || lacks_total(paper, at)) {
+            if (is_odd_word(at) && is_asked(at)) || follows_spoilt_heading(paper, at) {
                 let ways = [
                     Answer::new([option], say!("no votes of its own")),
                     Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
                     Answer::new([Argument::same(name, name)], say!("a candidate or list of this name")),
                 ];
-                let question = say!("“{name}” is unlike the candidates, and is kept apart from them. What is it?");
+                let question = say!("“{name}” is unlike the candidates. What is it?");
                 ledger.ask(&paper.file(), sanitized(&question), ways);
             } else {
                 let text = say!(
@@ -116,6 +124,17 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
             }
         }
     }
+}
+
+/// Whether a name stands below a heading such as `Rejected as follows:`, and no person's name does.
+fn follows_spoilt_heading(paper: &Paper, name: usize) -> bool {
+    let PlaceResult { taken, figures, .. } = &paper.places[0];
+    let line = |one: &Figure| taken.table.lines[one.row];
+    let Some(own) = figures.iter().find(|one| one.name == name).map(line) else { return false };
+    let people = figures.iter().filter(|one| has_capitals(paper.names[one.name])).map(line);
+    let Some(last) = people.max().filter(|last| *last < own && taken.table.files.len() == 1) else { return false };
+    let heads = |cell: &String| cell.ends_with(':') && has(cell, "spoilt");
+    taken.open.rows(last + 1..own).values().any(|row| row.cells.iter().any(heads))
 }
 
 /// Whether a row of totals leaves the column of a name empty.

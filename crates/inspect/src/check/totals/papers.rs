@@ -84,7 +84,7 @@ impl<'p> Paper<'p> {
                 let paper = &mut all[at];
                 let place = *places.entry((at, run[0].place)).or_insert_with(|| {
                     let figures = Vec::with_capacity(run.len().max(contest.options.len().min(USUAL_NAMES)));
-                    paper.places.push(PlaceResult { figures, ..PlaceResult::new(taken, row) });
+                    paper.places.push(PlaceResult { figures, ..PlaceResult::new(taken, row, run[0].place) });
                     paper.places.len() - 1
                 });
                 for fact in run {
@@ -184,8 +184,11 @@ impl<'p> Paper<'p> {
 }
 
 impl<'p> PlaceResult<'p> {
-    fn new(taken: &'p TableReading<'p>, row: usize) -> Self {
-        let account = |account| accounts::row_sum(taken.table, taken.accounts.get(&account)?, row);
+    fn new(taken: &'p TableReading<'p>, row: usize, place: u32) -> Self {
+        let account = |account| match taken.elsewhere.of(place) {
+            Some(lines) => lines.get(&account).copied(),
+            None => accounts::row_sum(taken.table, taken.accounts.get(&account)?, row),
+        };
         let columns = taken.accounts.get(&Account::Blank).zip(taken.accounts.get(&Account::Invalid));
         let is_among = columns.is_some_and(|(blank, invalid)| !blank.iter().any(|at| invalid.contains(at)));
         Self {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 use saylau_columns::numbering::Numbering;
+use saylau_reading::column::Columns;
 use saylau_reading::grid::Class;
 use saylau_reading::words;
 use saylau_tally::count::Account;
@@ -187,9 +188,10 @@ fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -
     let is_place = |label: &str| {
         numbering.has(label) || words::is_way(label) || has(label, "way") || request.hints.explains(label)
     };
-    let is_in_total = |place: &PlaceResult| {
-        let reading = &place.taken.reading;
-        reading.misfit.is_none() && reading.classes.iter().any(|(_, class)| *class == Class::Total)
+    let is_in_total = |PlaceResult { taken: TableReading { table, reading, .. }, .. }: &PlaceResult| {
+        let totals = reading.classes.iter().filter(|(_, class)| *class == Class::Total);
+        let mut rows = totals.filter_map(|(line, _)| table.lines.binary_search(line).ok());
+        rows.any(|row| table.at(&reading.roles.choices).sum_in(row) == sum(paper.votes.iter().copied()))
     };
     let mut has_asked = false;
     for place in bare.iter().filter(|place| bare.len() < others.len() && !is_in_total(place)) {
@@ -249,7 +251,7 @@ fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
 }
 
 /// The `--skip` option that excludes `place` and no other place, if there is one.
-fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<Argument> {
+pub(super) fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<Argument> {
     let PlaceResult { taken, row, .. } = place;
     let is_own = |at: &&usize| {
         let column = &taken.table.columns[**at];

@@ -219,8 +219,8 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
 
 /// Doubts invalid ballots that only a title or a note gives.
 pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    let mut accounts = taken.accounts.keys().chain(taken.account_rows.values()).chain(taken.accounts_elsewhere.keys());
-    if accounts.any(|account| *account == Account::Invalid) {
+    let mut accounts = taken.accounts.keys().chain(taken.account_rows.values());
+    if accounts.any(|account| *account == Account::Invalid) || !taken.elsewhere.is_empty() {
         return;
     }
     let ballots = |cells: Vec<String>| {
@@ -230,7 +230,7 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
         let ballots = numbers.filter(|number| *number > 0).min();
         ballots.filter(|_| has(&note, "spoilt") || cells.iter().any(is_spoilt)).map(|ballots| (note, ballots))
     };
-    if let Some((note, ballots)) = taken.open.notes().into_iter().find_map(ballots) {
+    if let Some((note, ballots)) = taken.notes().into_iter().find_map(ballots) {
         let doubt = say!("the invalid ballots in “{}” are not counted", visible(&note));
         let advice = say!("give their number a row of its own below the votes, or a column beside them");
         let decides = |paper: &Paper| paper.changes_outcome(&paper.votes, sum([paper.invalid(), ballots]));

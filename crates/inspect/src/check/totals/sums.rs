@@ -8,7 +8,9 @@ use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
+use super::names::exclude_option;
 use super::papers::{Paper, PlaceResult};
+use super::places::skip_option;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
@@ -171,15 +173,44 @@ pub(super) fn check_counted_totals(paper: &Paper, ledger: &mut Ledger) {
         totals.first().filter(|(label, _)| in_totals == in_others && !taken.open.applied.confirms(label))
     {
         let skip = RowFilter::skip(&column_word(taken.open, labels.at), label).option();
-        ledger.ask(
-            &paper.file(),
-            sanitized(&say!("“{label}” has as many votes as all others together. Is it their total?")),
-            [
-                Answer::new([skip], say!("leave it out")),
-                Answer::new([Argument::same(label, label)], say!("count all rows")),
-            ],
-        );
+        ask_if_total(label, skip, [], paper, ledger);
     }
+}
+
+/// Asks about a last place without a number whose figures are the sums of all others, but for one that it lacks.
+pub(super) fn check_last_place(paper: &Paper, ledger: &mut Ledger) {
+    let [_, _, .., last] = &paper.places[..] else { return };
+    let is_sum = |one: &super::papers::Figure| one.votes > 0 && one.votes == paper.votes[one.name] - one.votes;
+    let is_open = |label: &&str| !has_digit(label) && !last.taken.open.applied.confirms(label);
+    if (2..paper.names.len()).contains(&last.figures.len())
+        && last.figures.iter().all(is_sum)
+        && let Some(label) = last.station().pop().filter(is_open)
+        && let Some(skip) = skip_option(paper, last)
+    {
+        let lacking = (0..paper.names.len()).filter(|name| last.figures.iter().all(|one| one.name != *name));
+        let unused = lacking.filter_map(|name| {
+            Some(Answer::new(
+                [exclude_option(paper, name)?],
+                say!("“{header}” is not used", header = paper.names[name]),
+            ))
+        });
+        ask_if_total(label, skip, unused, paper, ledger);
+    }
+}
+
+fn ask_if_total(
+    label: &str,
+    skip: Argument,
+    more: impl IntoIterator<Item = Answer>,
+    paper: &Paper,
+    ledger: &mut Ledger,
+) {
+    let ways = [
+        Answer::new([skip], say!("leave it out")),
+        Answer::new([Argument::same(label, label)], say!("count all rows")),
+    ];
+    let question = say!("“{label}” has as many votes as all others together. Is it their total?");
+    ledger.ask(&paper.file(), sanitized(&question), ways.into_iter().chain(more));
 }
 
 /// Warns if the row that is taken for the numbers of the columns would change the outcome as station 1.

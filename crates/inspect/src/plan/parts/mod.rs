@@ -13,7 +13,7 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
 use self::sitting::Sitting;
-use super::{ballots, plan_files};
+use super::{ballots, codes, plan_files};
 use crate::amend::Election;
 use crate::amend::plan::Plan;
 use crate::ask::Argument;
@@ -181,7 +181,8 @@ impl PartReader<'_> {
 /// Plans one set of files that are read together, including the special case of a Senate sitting.
 fn plan_part(request: &Request) -> Result<Plan, TallyError> {
     let Some(Sitting { roll, filters, assumed, warning }) = Sitting::read(request.paths, request)? else {
-        return plan_files(request).map_err(|unplanned| unplanned.error);
+        let plan = |request: &Request| plan_files(request).map_err(|unplanned| unplanned.error);
+        return codes::with_names(plan(request)?, request, plan);
     };
     let request = &Request { filters: &[request.filters, &filters].concat(), ..request.clone() };
     let plan = ballots::plan(request, false)?.ok_or_else(|| {

@@ -175,6 +175,16 @@ impl<'s> Sample<'s> {
         self.all(kind).next()
     }
 
+    /// Whether each row is a candidate with figures. Beside the choice itself, they need not be among the `open` ones.
+    pub(super) fn has_figures_of_candidates(&self, open: &[usize]) -> bool {
+        let has_figures = |column: &Column| {
+            matches!(column.kind, Kind::Word | Kind::Is(Role::Beside)) && !column.is_told && column.has_figures()
+        };
+        let is_choice = |column: &Column| column.kind == Kind::Counted && !column.is_told && !column.mostly(is_answer);
+        let mut lists = self.columns.iter().filter(|column| column.lists_candidates());
+        lists.any(|column| !open.is_empty() || (is_choice(column) && self.columns.iter().any(has_figures)))
+    }
+
     /// Whether most numbers in a column are one more than the one above.
     pub(super) fn counts_up(&self, at: usize) -> bool {
         let numbers: Vec<u64> = self.rows.iter().filter_map(|row| row[at].parse().ok()).collect();
@@ -369,7 +379,7 @@ pub(super) fn is_figure(cell: &str) -> bool {
 
 /// A header without the word or the ending with which a form addresses the voter: `Your class`, `Курсыңыз`.
 fn without_your(header: &str) -> &str {
-    let rest = header.split_once(' ').filter(|(first, _)| is_all(first, "your")).map_or(header, |(_, rest)| rest);
+    let rest = header.split_once(' ').filter(|(first, _)| is_all(first, "you")).map_or(header, |(_, rest)| rest);
     ["ыңыз", "іңіз", "ңыз", "ңіз"].iter().find_map(|ending| rest.strip_suffix(ending)).unwrap_or(rest)
 }
 

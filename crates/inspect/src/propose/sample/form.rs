@@ -17,6 +17,7 @@ use super::header::Numbered;
 use super::questions::{self, RanksOrScores, UNTITLED, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
+use crate::ask::common::are_weights;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::DraftChoices;
@@ -217,7 +218,7 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     let (voters, rows) = columns.as_ref().map_or((0, 0), |columns| sample.voters(columns));
     // A column of members whose names keep repeating may hold candidates.
     let is_long = matches!(&questions[..], [only] if only.contest.is_some() || is_voted_on(sample, only));
-    let are_totals = !around.is_form && !figures.is_empty() && sample.columns.iter().any(Column::lists_candidates);
+    let are_totals = !around.is_form && sample.has_figures_of_candidates(&figures);
     if are_totals
         || !around.are_ballots(sample, &questions, figures.len(), asked)
         || (100 * voters < ONE_ROW_EACH_PERCENT * rows && voter < Some(Voter::Headed) && !is_long)
@@ -378,14 +379,8 @@ fn check_count_columns(
             && !are_listed
             && questions.iter().any(|question| is_voted_on(sample, question)) =>
         {
-            let (question, at) = (say!("Are the ballots weighted by “{}”?", visible(heading(at))), at + 1);
-            Err(asked.ask(
-                question,
-                [
-                    Answer::new([Argument::column("weight", at)], say!("yes")),
-                    Answer::new([Argument::column("none", at)], say!("no, each is one vote")),
-                ],
-            ))
+            let (question, ways) = are_weights(&visible(heading(at)), at + 1);
+            Err(asked.ask(question, ways))
         }
         _ => Ok(votes.is_empty() || asked.insists),
     }

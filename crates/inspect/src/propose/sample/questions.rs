@@ -19,7 +19,7 @@ use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name};
-use crate::words::{counts, has, is, is_all, is_marked, is_unanswered, suggested_role};
+use crate::words::{Spoilt, counts, has, is, is_all, is_marked, is_unanswered, suggested_role};
 
 /// The title used for a contest that has no heading.
 pub(crate) const UNTITLED: &str = "contest";
@@ -73,6 +73,7 @@ pub(super) fn find(
     if finder.found.is_empty() {
         finder.add_numbered_series();
         finder.add_grids()?;
+        finder.pass_over_spoilt_marks();
         finder.add_single_columns();
         finder.drop_constants();
         finder.join_single_votes();
@@ -351,6 +352,21 @@ impl QuestionFinder<'_, '_> {
         of_candidates(
             &run.iter().filter(|at| Grid::new(self.sample, &[**at]).highest() < 2).map(marked).collect::<Vec<_>>(),
         )
+    }
+
+    /// Leaves aside a column such as `Abstain` that is marked only where no choice is. Those ballots are blank anyway.
+    fn pass_over_spoilt_marks(&mut self) {
+        let [question @ Question { holds: Holds::Marks, .. }] = &self.found[..] else { return };
+        let is_unmarked = |row: &[String], at: usize| is_marked(&row[at]) == Some(false);
+        for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
+            let (column, rows) = (&self.sample.columns[at], self.sample.rows);
+            if Spoilt::from_cell(&column.heading.text).is_some()
+                && column.values.keys().all(|cell| is_marked(cell).is_some())
+                && rows.iter().all(|row| is_unmarked(row, at) || question.positions().all(|at| is_unmarked(row, at)))
+            {
+                self.sample.columns[at].kind = Kind::Is(Role::Beside);
+            }
+        }
     }
 
     /// Adds a question for each remaining column in which a few names recur.

@@ -4,6 +4,7 @@
 pub(crate) mod accounts;
 mod boxes;
 mod columns;
+mod elsewhere;
 mod figures;
 pub(crate) mod reading;
 pub(crate) mod remarks;

@@ -18,6 +18,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::accounts::{self, Accounts};
+use super::elsewhere::Elsewhere;
 use super::stations::Copied;
 use crate::Role;
 use crate::open::register::Register;
@@ -41,8 +42,7 @@ pub(crate) struct TableReading<'t> {
     pub accounts: Accounts,
     /// The names in the column of choices that are accounts.
     pub account_rows: BTreeMap<String, Account>,
-    /// The accounts of its only place that stand on another sheet.
-    pub accounts_elsewhere: BTreeMap<Account, u64>,
+    pub elsewhere: Elsewhere<'t>,
     /// The guessed accounts that are not used, because they contradict the votes nearly everywhere.
     pub mistaken: Vec<Account>,
     /// The indices of the columns that together identify a station.
@@ -81,7 +81,7 @@ impl<'t> TableReading<'t> {
             reading,
             accounts,
             account_rows,
-            accounts_elsewhere: BTreeMap::new(),
+            elsewhere: Elsewhere::default(),
             mistaken: Vec::new(),
             station,
             is_chosen,

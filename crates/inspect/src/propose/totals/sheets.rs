@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::{Account, Word, begins_total, ends_in_total, key};
 use saylau_reading::column::{Column, Kind};
-use saylau_tally::count;
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
@@ -14,7 +13,6 @@ use crate::ask::{Answer, Argument};
 use crate::propose::totals::stations::station_in_title;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
-use crate::state::protocol::{lines_alone, lines_among};
 use crate::words::choices::{is_personal_name, role};
 use crate::words::figures::first_number;
 use crate::words::has_digit;
@@ -136,35 +134,6 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
                 && results.iter().all(is_place)
                 && papers.iter().all(is_alike)
         }
-}
-
-/// Completes a sheet that has only the votes of one place with an `other` that has only the lines of its protocol.
-/// Returns the note about it.
-pub(crate) fn join_lines(taken: &mut TableReading, other: &OpenTable) -> Option<Message> {
-    let sheet = other.files[0].sheet()?;
-    taken.complete(|| lines_alone(&other.table))?;
-    Some(sanitized(&say!("the numbers of voters and ballots are taken from the sheet “{sheet}”")))
-}
-
-impl TableReading<'_> {
-    /// Completes the votes of one place with the lines of its protocol that stand above or below their table.
-    pub(crate) fn join_notes(&mut self) {
-        let open = self.open;
-        self.complete(|| lines_among(&open.notes()));
-    }
-
-    /// Gives the bare votes of one place these `lines`. Without invalid ballots the votes are whole, and are counted where
-    /// they are.
-    fn complete(&mut self, lines: impl FnOnce() -> Option<BTreeMap<count::Account, u64>>) -> Option<()> {
-        let facts = &self.reading.facts;
-        let is_bare = self.accounts.is_empty() && self.account_rows.is_empty() && self.accounts_elsewhere.is_empty();
-        if !is_bare || facts.ballots || facts.places.count() > 1 || facts.contests.len() > 1 {
-            return None;
-        }
-        let mut lines = lines()?;
-        let blank = lines.get(&count::Account::Blank).copied().unwrap_or(0);
-        (*lines.entry(count::Account::Invalid).or_insert(blank) > 0).then(|| self.accounts_elsewhere = lines)
-    }
 }
 
 /// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet

@@ -6,7 +6,6 @@ use rustc_hash::FxHashMap;
 use saylau_cvr::votes_in;
 use saylau_reading::facts::{Fact, Places};
 use saylau_reading::grid::Class;
-use saylau_reading::words;
 use saylau_reading::{Contest, Reading, Table};
 use saylau_statement::Role;
 use saylau_tally::count::{Account, Count};
@@ -14,8 +13,7 @@ use saylau_tally::text::{Id, is_control};
 
 use super::accounts;
 use super::reading::TableReading;
-use crate::words::figures::first_number;
-use crate::words::has;
+use crate::words::figures::station_number;
 use crate::words::place_key;
 
 /// A contest with the figures of each of its places.
@@ -91,7 +89,7 @@ fn station_counts(
                 firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
             accounts[*account as usize] = figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?)));
         }
-        for (account, figure) in &taken.accounts_elsewhere {
+        for (account, figure) in taken.elsewhere.of(facts[0].place).into_iter().flatten() {
             accounts[*account as usize] = Some(*figure);
         }
         for fact in facts {
@@ -155,9 +153,6 @@ pub(crate) fn tell_stations_apart(results: &mut [TableReading]) {
     }
 }
 
-/// The most words in the name of a station or its commission, up to and with its number.
-const TITLE_WORDS: usize = 5;
-
 /// The number of the station that the lines above a `row` name in its file, as in `Polling station no. 62`.
 pub(crate) fn station_in_title(taken: &TableReading, row: usize) -> Option<u64> {
     let (table, (file, first)) = (taken.table, taken.table.place(*taken.table.lines.get(row)?));
@@ -165,11 +160,5 @@ pub(crate) fn station_in_title(taken: &TableReading, row: usize) -> Option<u64> 
         .others
         .iter()
         .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
-    taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| {
-        let title = words::norm(&row.text);
-        let all: Vec<&str> = title.split(' ').collect();
-        let at = all.iter().position(|word| words::Word::Poll.has(word) || has(word, "station"))?;
-        // In Kazakh the number comes first.
-        all[at..].iter().take(TITLE_WORDS).chain(all[..at].iter().rev().take(2)).find_map(|word| first_number(word))
-    })
+    taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| station_number(&row.text))
 }

@@ -1,6 +1,7 @@
 //! Recognises a commission's protocol by its words: labels, each with one figure. Some are lines such as "voters on the
 //! list", and the others are candidates. The headers of such a table say little, and often it has none.
 
+pub(crate) mod lines;
 mod scattered;
 
 use std::collections::BTreeMap;
@@ -19,9 +20,9 @@ use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
 use crate::words::choices::{account_named_by, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role};
-use crate::words::figures::{is_figure, labelled_figure};
+use crate::words::figures::is_figure;
 use crate::words::header_role;
-use crate::words::{answer, has, repeated, whole_number};
+use crate::words::{answer, has, repeated};
 
 /// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
 /// `None` if an option says that the sheet is something else.
@@ -134,9 +135,11 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
         let is_sentence = label.split(' ').count() > 2
             && label.matches(char::is_uppercase).count() < 2
             && !words::names_choice(label);
+        let is_first = || is_sentence && (0..row).all(|above| lines.contains(&labels.name_of(above)));
         if label.ends_with(':') {
-            words::speaks_of_votes(label)
-                || (is_sentence && (0..row).all(|above| lines.contains(&labels.name_of(above))))
+            words::speaks_of_votes(label) || is_first()
+        } else if words::speaks_of_votes(label) && role(label).is_none() && is_first() {
+            true
         } else {
             let end = (0..labels.distinct).rfind(|row| !figures.text(*row).is_empty());
             is_sentence && end.is_some_and(|end| row > end && table.lines[end + 1] > table.lines[end] + 1)
@@ -176,46 +179,6 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
         statement.propose(column.at, Role::Beside);
     }
     Some(())
-}
-
-/// The accounts of a table that has lines of a protocol, each with one figure, and no other figures.
-pub(crate) fn lines_alone(table: &Table) -> Option<BTreeMap<Account, u64>> {
-    let is_used = |column: &&Column| column.kind != Kind::Empty && !numbers_lines(table, column);
-    let [labels, figures] = table.columns.iter().filter(is_used).collect::<Vec<_>>()[..] else { return None };
-    let lines: Vec<&str> = names(labels).collect();
-    if lines.len() < table.rows() || !lines.iter().all(|line| is_protocol_line(line) || sounds_like_line(line)) {
-        return None;
-    }
-    let figure = |row: usize| if let Figure::Whole(figure) = figures.figure(row) { Some(figure) } else { None };
-    add_up(&lines, (0..lines.len()).map(figure).collect::<Option<_>>()?)
-}
-
-/// The accounts of those `notes` around a table that are a line of a protocol with its figure.
-pub(crate) fn lines_among(notes: &[Vec<String>]) -> Option<BTreeMap<Account, u64>> {
-    let lines = notes.iter().filter_map(|note| match &note[..] {
-        [text] => labelled_figure(text),
-        [label, figure] => Some((label.as_str(), figure.as_str())),
-        _ => None,
-    });
-    let lines = lines.filter(|(label, _)| is_protocol_line(label));
-    let (labels, figures): (Vec<_>, _) =
-        lines.filter_map(|(label, figure)| Some((label, whole_number(figure)?))).unzip();
-    repeated(labels.iter().copied()).is_empty().then(|| add_up(&labels, figures))?
-}
-
-/// The sum of each account that these `lines` name.
-fn add_up(lines: &[&str], figures: Vec<u64>) -> Option<BTreeMap<Account, u64>> {
-    let (known, mut all) = (accounts(lines)?, BTreeMap::<Account, u64>::new());
-    for (line, figure) in lines.iter().zip(figures) {
-        // Only the votes would show whether `Total votes` counts them or their ballots.
-        if let Some(account) = known[*line].filter(|account| *account == Account::Invalid || !may_count_votes(line)) {
-            let sum = all.entry(account).or_default();
-            // Without the votes, the ballots in the boxes are taken to follow the voters who came.
-            let is_whole = header_role(line) != Some(Role::Part(account)) && account == Account::InBoxes;
-            *sum = if is_whole { figure } else { sum.checked_add(figure)? };
-        }
-    }
-    Some(all)
 }
 
 /// Whether a first column numbers the lines, or the candidates among them.

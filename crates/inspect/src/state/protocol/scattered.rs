@@ -10,17 +10,17 @@ use saylau_reading::column::Column;
 use saylau_reading::grid::Class;
 use saylau_reading::letterhead::heads_figures;
 use saylau_reading::{Grid, Table};
-use saylau_statement::{DraftRule, says_total};
+use saylau_statement::{DraftRule, Vote, says_total};
 
+use super::lines;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_ROWS;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
-use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
-use crate::words::figures::first_number;
-use crate::words::figures::{is_figure, labelled_figure, without_words};
-use crate::words::{Spoilt, has, has_digit, header_role, is_all, whole_number};
+use crate::words::choices::{bare_name, has_capitals, is_full_name, is_personal_name, is_protocol_line, role};
+use crate::words::figures::{is_figure, labelled_figure, station_number, without_words};
+use crate::words::{Spoilt, has, has_digit, header_role, is_all, repeated, whole_number};
 
 /// A protocol has fewer lines and candidates.
 const MAX_ENTRIES: usize = 200;
@@ -40,6 +40,8 @@ struct Entry<'g> {
 #[derive(Default)]
 struct Block<'g> {
     station: Option<String>,
+    /// The constituency or region that elects one of its candidates.
+    area: Option<&'g str>,
     entries: Vec<Entry<'g>>,
     /// The first cells of rows that follow an entry and have no figure. Each may be a candidate who has lost it.
     unexplained: BTreeSet<&'g str>,
@@ -64,6 +66,8 @@ struct Sheet<'g> {
     contests: BTreeSet<&'g str>,
     /// Whether figures above the table are neither votes nor known lines.
     has_other_figures: bool,
+    /// Whether the voters and ballots stand in a row of their own, each under its label.
+    has_row_of_lines: bool,
 }
 
 /// The table of such a protocol, with the columns of its labels and figures; `None` for any other sheet.
@@ -75,13 +79,23 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
         notes: Vec::new(),
         contests: BTreeSet::new(),
         has_other_figures: false,
+        has_row_of_lines: false,
     };
-    let lines = grid.lines();
-    if lines.len() > MAX_ROWS {
+    if grid.lines().len() > MAX_ROWS {
         return None;
     }
     let letterhead = grid.letterhead();
-    for (row, (line, cells)) in lines.enumerate() {
+    let mut rows = grid.lines().enumerate().peekable();
+    while let Some((row, (mut line, mut cells))) = rows.next() {
+        if let Some((_, (below, _))) = rows.next_if(|(_, (_, below))| lines::in_two_rows(&cells, below).is_some()) {
+            sheet.notes.extend([line, below].map(|line| (line, Class::Note)));
+            sheet.has_row_of_lines = true;
+            continue;
+        }
+        if let Some((_, (below, answers))) = rows.next_if(|(_, (_, below))| divides_votes(below, &cells)) {
+            sheet.notes.push((std::mem::replace(&mut line, below), Class::Header));
+            cells.iter_mut().zip(answers).filter(|(_, own)| !own.is_empty()).for_each(|(cell, own)| *cell = own);
+        }
         match cells.iter().filter(|cell| row < letterhead && !cell.is_empty()).collect::<Vec<_>>()[..] {
             [label, value] => sheet.add_text(line, label, value)?,
             _ => sheet.add(line, cells)?,
@@ -89,6 +103,15 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
     }
     let at = sheet.columns()?;
     (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against()).then(|| (sheet.table(at), at))
+}
+
+/// Whether a row has `For` and `Against` under one cell of the `header` above it.
+fn divides_votes(cells: &[&str], header: &[&str]) -> bool {
+    let at = cells.iter().take_while(|cell| cell.is_empty()).count();
+    at > 0
+        && matches!(cells[at..], [yes, no, ..] if (role(yes), role(no)) == (Some("yes"), Some("no")))
+        && header[at + 1].is_empty()
+        && !header.iter().any(|cell| is_figure(cell))
 }
 
 fn is_name(label: &str) -> bool {
@@ -188,7 +211,11 @@ impl<'g> Sheet<'g> {
                 .find(is_whole)
                 .filter(|_| figures.is_empty() && is_protocol_line(label) && !has(label, "turnout")),
         );
-        let in_text = labelled_figure(label).filter(|(label, _)| !is_name(label));
+        // In a text, only its place in a list tells a candidate with votes from a teller with a room.
+        let in_text = labelled_figure(label).and_then(|(label, figure)| match bare_name(label) {
+            _ if !is_name(label) => Some((label, figure)),
+            name => (cells.len() == 1 && name != label && is_personal_name(name)).then_some((name, figure)),
+        });
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
             (Some(head), [], None) if at == head.at[0] && head.may_lack_figure(&cells) => return None,
@@ -229,13 +256,30 @@ impl<'g> Sheet<'g> {
         if is_signed {
             return Some(());
         }
+        let is_area = match self.choices.vote() {
+            Vote::Regions => has(text, "region"),
+            Vote::Constituencies => has(text, "constituency") && has_digit(text),
+            _ => false,
+        } && !has(text, "station");
+        if is_area && block.entries.is_empty() {
+            block.area = Some(text);
+        } else if is_area && block.area.is_some_and(|area| area != text) {
+            self.blocks.push(Block { area: Some(text), ..Block::default() });
+            return Some(());
+        }
+        let block = self.blocks.last_mut()?;
         if (has(text, "station") && (has_digit(text) || has_digit(number)))
             || (block.station.is_some() && says_total(text))
         {
             let station = format!("{text} {number}").trim_end().to_owned();
             if block.entries.is_empty() {
                 // Another station before it would have no figures.
-                if first_number(block.station.as_deref().unwrap_or(&station)) != first_number(&station) {
+                if block
+                    .station
+                    .as_deref()
+                    .and_then(station_number)
+                    .is_some_and(|own| station_number(&station) != Some(own))
+                {
                     return None;
                 }
                 self.blocks.pop();
@@ -254,13 +298,19 @@ impl<'g> Sheet<'g> {
         self.blocks.iter().flat_map(|block| &block.entries)
     }
 
+    /// Whether there are several blocks, and each is a constituency or a region without stations.
+    fn has_areas(&self) -> bool {
+        self.blocks.len() > 1 && self.blocks.iter().all(|block| block.area.is_some() && block.station.is_none())
+    }
+
     /// The columns of the names and their votes, if all have the same.
     fn columns(&self) -> Option<[usize; 2]> {
         let choices =
             self.blocks[0].entries.iter().filter(|entry| entry.at[0] != entry.at[1] && !is_protocol_line(entry.label));
         let mut all: BTreeSet<[usize; 2]> =
             choices.map(|entry| entry.at).chain(self.head.as_ref().map(|head| head.at)).collect();
-        all.pop_first().filter(|_| all.is_empty())
+        let is_text = || self.entries().filter(|entry| is_name(entry.label)).count() > 1;
+        all.pop_first().or_else(|| is_text().then_some([0, 1])).filter(|_| all.is_empty())
     }
 
     /// Whether the sheet would lose a figure as a table. Voters inside a text are asked for if the law needs them.
@@ -285,6 +335,9 @@ impl<'g> Sheet<'g> {
             })
         });
         (self.blocks.len() > 1 && !begins_with_head)
+            || self.has_areas()
+            || self.has_row_of_lines
+            || self.entries().any(|entry| entry.at[0] == entry.at[1] && is_name(entry.label))
             || self.head.as_ref().is_some_and(hides_head)
             || self.entries().any(|entry| {
                 is_elsewhere(entry) || entry.figure.ends_with(')') || without_words(entry.figure) != entry.figure
@@ -298,12 +351,29 @@ impl<'g> Sheet<'g> {
         let is_alike = |block: &Block<'g>| {
             block.station.is_some() && labels(block) == all && block.unexplained == first.unexplained
         };
-        (1..all.len()).contains(&all.iter().filter(|label| is_protocol_line(label)).count())
-            && if self.blocks.len() == 1 { first.unexplained.is_empty() } else { self.blocks.iter().all(is_alike) }
+        let lines =
+            |block: &Block<'g>| labels(block).into_iter().filter(|label| is_protocol_line(label)).collect::<Vec<_>>();
+        let is_whole = |block: &Block<'g>| lines(block).len() < block.entries.len() && block.unexplained.is_empty();
+        // An unknown line would stand in every area, and no candidate does.
+        let names = self.entries().map(|entry| entry.label).filter(|label| !is_line(label));
+        // That row is read only for a single place with no other lines.
+        if self.has_row_of_lines {
+            return self.head.is_some() && self.blocks.len() == 1 && lines(first).is_empty() && is_whole(first);
+        }
+        !lines(first).is_empty()
+            && if self.has_areas() {
+                self.blocks.iter().all(|block| is_whole(block) && lines(block) == lines(first))
+                    && !self.has_other_figures
+                    && repeated(names.chain(self.blocks.iter().filter_map(|block| block.area))).is_empty()
+            } else if self.blocks.len() == 1 {
+                is_whole(first)
+            } else {
+                lines(first).len() < all.len() && self.blocks.iter().all(is_alike)
+            }
     }
 
-    /// Whether votes against decide nothing: the user names the column that counts, or the most votes win and those who
-    /// have them are not rejected by as many.
+    /// Whether votes against decide nothing: the user names the column that counts, they are just the votes for the
+    /// rivals, or the most votes win and those who have them are not rejected by as many.
     fn may_ignore_votes_against(&self) -> bool {
         let choices = self.choices;
         let Some(against) = self.head.as_ref().and_then(Head::against) else { return true };
@@ -312,13 +382,26 @@ impl<'g> Sheet<'g> {
         let mut all: Vec<_> = self.entries().filter(|entry| is_name(entry.label)).filter_map(both).collect();
         all.sort_unstable();
         let mut leaders = all.iter().rev().zip(0..choices.seats.unwrap_or(1));
+        let sum: u128 = all.iter().filter_map(|(votes, _)| votes.map(u128::from)).sum();
+        let is_of_rivals = |&(votes, against): &(Option<u64>, u64)| {
+            votes.is_some_and(|votes| u128::from(votes) + u128::from(against) == sum)
+        };
         choices.tells(&[Role::Votes])
+            || (all.len() > 1 && all.iter().all(is_of_rivals))
             || (choices.rule == Some(DraftRule::Plurality)
                 && all.len() > 1
                 && leaders.all(|((votes, against), _)| *votes > Some(*against)))
     }
 
-    /// The columns keep their positions in the file, and the titles of stations follow them.
+    /// The invalid ballots, if no line has them and this column repeats their number beside every candidate.
+    fn invalid_in(&self, at: usize) -> Option<&'g str> {
+        let is_invalid = |label: &str| Spoilt::from_cell(label) == Some(Spoilt::Invalid);
+        self.head.as_ref().filter(|head| is_invalid(head.cells[at]) && self.blocks.len() == 1)?;
+        let mut cells: BTreeSet<&str> = self.entries().filter_map(|entry| entry.cells.get(at).copied()).collect();
+        cells.pop_first().filter(|_| cells.is_empty() && !self.entries().any(|entry| is_invalid(entry.label)))
+    }
+
+    /// The columns keep their positions in the file, and the titles of the blocks follow them.
     fn table(mut self, [label, figure]: [usize; 2]) -> Table {
         let width = self.head.as_ref().map_or(figure + 1, |head| head.cells.len());
         let own = |at: usize| {
@@ -328,17 +411,20 @@ impl<'g> Sheet<'g> {
                 None if at == figure => "votes",
                 None => "",
             };
+            let invalid = self.invalid_in(at);
             let cell = |entry: &Entry<'g>| match at {
                 _ if at == label => entry.label,
                 _ if at == figure => without_words(entry.figure),
-                _ => entry.cells.get(at).copied().unwrap_or_default(),
+                _ => invalid.or(entry.cells.get(at).copied()).unwrap_or_default(),
             };
             column(at, header, self.entries().map(cell))
         };
-        let stations =
-            self.blocks.iter().flat_map(|block| block.entries.iter().filter_map(|_| block.station.as_deref()));
+        let title = |block: &'_ Block<'g>| block.station.clone().or(block.area.map(str::to_owned)).unwrap_or_default();
+        let titles: Vec<String> = self.blocks.iter().map(title).collect();
+        let places = self.blocks.iter().zip(&titles).flat_map(|(block, title)| block.entries.iter().map(|_| &**title));
+        let header = if self.has_areas() { "constituency" } else { "station" };
         let columns =
-            (0..width).map(own).chain((self.blocks.len() > 1).then(|| column(width, "station", stations))).collect();
+            (0..width).map(own).chain((self.blocks.len() > 1).then(|| column(width, header, places))).collect();
         self.notes.sort_by_key(|(line, _)| *line);
         Table {
             columns,

@@ -1,0 +1,92 @@
+//! Completes bare votes with the voters and ballots that stand elsewhere: around their table, or in another one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_tally::count::Account;
+
+use super::reading::TableReading;
+use crate::state::OpenTable;
+use crate::state::protocol::lines::{self, Lines};
+use crate::words::{has_digit, place_key};
+
+/// The accounts that a table lacks.
+#[derive(Default)]
+pub(crate) struct Elsewhere<'t> {
+    /// The lines of each place, by its index.
+    places: Vec<Lines>,
+    /// The other table that has them.
+    pub table: Option<&'t OpenTable>,
+}
+
+impl Elsewhere<'_> {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.places.is_empty()
+    }
+
+    pub(crate) fn of(&self, place: u32) -> Option<&Lines> {
+        self.places.get(place as usize)
+    }
+}
+
+impl<'t> TableReading<'t> {
+    /// Takes the lines from the titles and notes, or else from the first of the `others` that has those of just its
+    /// places.
+    pub(crate) fn complete(&mut self, others: &[&'t OpenTable]) {
+        let facts = &self.reading.facts;
+        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots || facts.contests.len() > 1 {
+            return;
+        }
+        let is_one_place = facts.places.count() < 2;
+        let in_notes = is_one_place.then(|| lines::among(&self.notes())).flatten().map(|own| (vec![own], None));
+        let in_tables = others.iter().filter(|other| other.is_whole()).filter_map(|other| {
+            let alone = is_one_place.then(|| lines::alone(&other.table)).flatten();
+            Some((alone.map(|own| vec![own]).or_else(|| self.of_same_places(other))?, Some(*other)))
+        });
+        let mut found = in_notes.into_iter().chain(in_tables);
+        self.elsewhere = found.find_map(|(places, table)| self.with_invalid(places, table)).unwrap_or_default();
+    }
+
+    /// The titles and notes, and the texts that stand in place of a name with no figure beside them.
+    pub(crate) fn notes(&self) -> Vec<Vec<String>> {
+        let (table, roles) = (self.table, &self.reading.roles);
+        let names = table.at(&roles.choices).pop().filter(|_| !roles.votes.is_empty());
+        let texts = names.into_iter().flat_map(|names| {
+            let rows = (0..table.rows()).filter(|row| table.is_blank(&roles.votes, *row));
+            rows.map(|row| names.text(row)).filter(|text| has_digit(text)).collect::<BTreeSet<_>>()
+        });
+        self.open.notes().into_iter().chain(texts.map(|text| vec![text.to_owned()])).collect()
+    }
+
+    /// Adds the blank ballots to the invalid ones, unless the boxes show that they are among them. `None` if there are
+    /// neither: then the votes are whole, and are counted where they are.
+    fn with_invalid(&self, mut places: Vec<Lines>, table: Option<&'t OpenTable>) -> Option<Elsewhere<'t>> {
+        let mut votes = vec![0_u64; places.len()];
+        for fact in self.reading.facts.list.iter().filter(|fact| self.reading.facts.is_choice(fact)) {
+            votes[fact.place as usize] = votes[fact.place as usize].saturating_add(fact.figure);
+        }
+        for (lines, votes) in places.iter_mut().zip(votes) {
+            let [blank, invalid] =
+                [Account::Blank, Account::Invalid].map(|line| lines.get(&line).copied().unwrap_or(0));
+            let is_among = blank <= invalid && lines.get(&Account::InBoxes) == Some(&votes.saturating_add(invalid));
+            lines.insert(Account::Invalid, if is_among { invalid } else { invalid.saturating_add(blank) });
+        }
+        places.iter().any(|lines| lines[&Account::Invalid] > 0).then_some(Elsewhere { places, table })
+    }
+
+    /// The lines of each place, if the `other` table has a row for each and for no other.
+    fn of_same_places(&self, other: &OpenTable) -> Option<Vec<Lines>> {
+        let places = &self.reading.facts.places;
+        // A copy of the figures would lose the regions and constituencies.
+        let ([names], None, None) = (&places.columns[..], self.region(), self.district()) else { return None };
+        let rows = lines::by_place(&other.table)?;
+        let count = rows.len();
+        let mut rows: BTreeMap<_, _> = rows.into_iter().map(|(place, lines)| (place_key(place), lines)).collect();
+        let mut all = vec![Lines::new(); places.count()];
+        for fact in &self.reading.facts.list {
+            if all[fact.place as usize].is_empty() {
+                all[fact.place as usize] = rows.remove(&place_key(names.text(fact.row as usize)))?;
+            }
+        }
+        (all.iter().filter(|lines| !lines.is_empty()).count() == count).then_some(all)
+    }
+}

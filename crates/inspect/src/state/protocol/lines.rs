@@ -1,0 +1,123 @@
+//! Reads the voters and ballots of a protocol that stand apart from its votes.
+
+use std::collections::BTreeMap;
+
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Figure, Kind};
+use saylau_statement::{Role, says_total};
+use saylau_tally::count::Account;
+
+use super::{accounts, names, numbers_lines};
+use crate::words::choices::{is_personal_name, is_protocol_line, may_count_votes, role, sounds_like_line};
+use crate::words::figures::{labelled_figure, spoilt_in_sentence};
+use crate::words::{has, header_role, repeated, whole_number};
+
+/// The figures of one place that are no votes.
+pub(crate) type Lines = BTreeMap<Account, u64>;
+
+fn is_line(label: &str) -> bool {
+    is_protocol_line(label) || sounds_like_line(label)
+}
+
+fn used_columns(table: &Table) -> impl Iterator<Item = &Column> {
+    table.columns.iter().filter(|column| column.kind != Kind::Empty && !numbers_lines(table, column))
+}
+
+fn whole(column: &Column, row: usize) -> Option<u64> {
+    if let Figure::Whole(figure) = column.figure(row) { Some(figure) } else { None }
+}
+
+/// Those of a table that has lines of a protocol, each with one figure, and no other figures.
+pub(crate) fn alone(table: &Table) -> Option<Lines> {
+    let [labels, figures] = used_columns(table).collect::<Vec<_>>()[..] else { return None };
+    let lines: Vec<&str> = names(labels).collect();
+    if lines.len() < table.rows() || !lines.iter().all(|line| is_line(line)) {
+        return None;
+    }
+    add_up(&lines, (0..lines.len()).map(|row| whole(figures, row)).collect::<Option<_>>()?)
+}
+
+/// Those of a table with a row for each place and a column for each line. `None` if its total does not add up.
+pub(crate) fn by_place(table: &Table) -> Option<Vec<(&str, Lines)>> {
+    let is_counted = |column: &&Column| column.header.is_some() || !numbers_lines(table, column);
+    let used = table.columns.iter().filter(|column| !matches!(column.kind, Kind::Empty | Kind::Share));
+    let (lines, others): (Vec<&Column>, Vec<&Column>) =
+        used.filter(is_counted).partition(|column| column.header.is_none() && is_line(&column.name));
+    let [places] = others[..] else { return None };
+    let (totals, rows): (Vec<usize>, Vec<usize>) = (0..table.rows()).partition(|row| says_total(places.text(*row)));
+    let adds_up = |column: &&Column| {
+        let sum: u128 = rows.iter().map(|row| u128::from(column.number(*row))).sum();
+        totals.iter().filter_map(|row| whole(column, *row)).all(|total| u128::from(total) == sum)
+    };
+    let labels: Vec<&str> = lines.iter().map(|column| column.name.as_str()).collect();
+    let of_row = |row: &usize| {
+        let figures = lines.iter().map(|column| whole(column, *row)).collect::<Option<_>>()?;
+        Some((places.text(*row), add_up(&labels, figures)?))
+    };
+    (lines.iter().all(adds_up) && repeated(labels.iter().copied()).is_empty())
+        .then(|| rows.iter().map(of_row).collect())?
+}
+
+/// Those of the `notes` around a table: labels with their figures, or a sentence about the invalid ballots.
+pub(crate) fn among(notes: &[Vec<String>]) -> Option<Lines> {
+    let lines = notes.iter().filter_map(|note| match &note[..] {
+        [text] => labelled_figure(text),
+        [label, figure] => Some((label.as_str(), figure.as_str())),
+        _ => None,
+    });
+    let lines = lines.filter(|(label, _)| is_protocol_line(label));
+    let (labels, figures): (Vec<_>, _) =
+        lines.filter_map(|(label, figure)| Some((label, whole_number(figure)?))).unzip();
+    let mut all = repeated(labels.iter().copied()).is_empty().then(|| add_up(&labels, figures))??;
+    if let [invalid] = notes.iter().flatten().flat_map(|text| spoilt_in_sentence(text)).collect::<Vec<_>>()[..] {
+        all.entry(Account::Invalid).or_insert(invalid);
+    }
+    Some(all)
+}
+
+/// Each label of a row with the figure below it, if there is nothing else, and most are lines of a protocol.
+pub(crate) fn in_two_rows<T: AsRef<str>>(labels: &[T], figures: &[T]) -> Option<Vec<[String; 2]>> {
+    let pairs = labels.iter().zip(figures).map(|(label, figure)| [label.as_ref(), figure.as_ref()]);
+    let pairs = || pairs.clone().filter(|pair| *pair != [""; 2]);
+    let are_lines = labels.len() == figures.len()
+        && pairs()
+            .all(|[label, figure]| whole_number(figure).is_some() && role(label).is_none() && !is_personal_name(label))
+        && 2 * pairs().filter(|[label, _]| is_protocol_line(label)).count() > pairs().count().max(2);
+    are_lines.then(|| pairs().map(|pair| pair.map(str::to_owned)).collect())
+}
+
+/// The first of the two last columns, if an empty one parts them from the votes, and they have lines with their figures.
+pub(crate) fn beside(table: &Table) -> Option<usize> {
+    let end = table.columns.iter().rposition(|column| column.kind != Kind::Empty).filter(|_| !table.turned)?;
+    let [votes @ .., gap, labels, figures] = &table.columns[..=end] else { return None };
+    let are_lines = || {
+        labels.texts.iter().filter(|label| is_protocol_line(label)).count() > 1
+            && !labels.texts.iter().any(|label| is_personal_name(label) && !is_line(label))
+    };
+    (gap.kind == Kind::Empty
+        && gap.name.is_empty()
+        && (labels.kind, figures.kind) == (Kind::Text, Kind::Figure)
+        && votes.iter().any(|column| column.kind == Kind::Figure)
+        && are_lines())
+    .then_some(labels.at)
+}
+
+/// The sum of each account that these `lines` name.
+fn add_up(lines: &[&str], figures: Vec<u64>) -> Option<Lines> {
+    let (known, mut all) = (accounts(lines)?, Lines::new());
+    for (line, figure) in lines.iter().zip(figures) {
+        let is_used = |account: &Account| match account {
+            Account::Invalid => true,
+            Account::Blank => !has(line, "of-which"),
+            // Only the votes would show whether `Total votes` counts them or their ballots.
+            _ => !may_count_votes(line),
+        };
+        if let Some(account) = known[*line].filter(is_used) {
+            let sum = all.entry(account).or_default();
+            // Without the votes, the ballots in the boxes are taken to follow the voters who came.
+            let is_whole = header_role(line) != Some(Role::Part(account)) && account == Account::InBoxes;
+            *sum = if is_whole { figure } else { sum.checked_add(figure)? };
+        }
+    }
+    Some(all)
+}
