@@ -32,6 +32,12 @@ fn invalid_ballots_may_stand_in_a_table_of_the_same_stations() {
     files.says("certify a.csv b.csv --kind=president --date=1999-01-10 --out=result", "62.35%");
     files.says("verify result --inputs=result-election", "");
     assert!(std::fs::read_to_string(files.folder.path().join("result/inputs.sha256")).unwrap().contains("b.csv"));
+    let voters = Election::of(&PRESIDENT, VOTES).and("--voters=b.csv", TURNOUT);
+    voters.ends_in(&[], "go to a runoff", SUMS);
+    voters.says("certify a.csv --voters=b.csv --kind=president --date=1999-01-10 --out=result", "62.35%");
+    voters.says("verify result --inputs=result-election", "");
+    let both = voters.and("--second-round=c.csv", "Station;Ann Ash;Bo Elm\n11;30;20\n12;22;10\n");
+    both.finds(&["--second-date=1999-01-24"], "taken from “b.csv”");
     let sheets = [("Turnout", TURNOUT), ("Votes", VOTES)].map(|(name, text)| (name, text.replace(';', ",")));
     Election::of_sheets(&PRESIDENT, &sheets.each_ref().map(|(name, text)| (*name, &**text))).ends_in(
         &[],
@@ -54,6 +60,8 @@ fn a_sheet_may_name_the_codes_on_the_ballots() {
     let named = election("Key", "Code,Meaning\n1,Ann Ash\n2,Bo Elm\n3,Cy Oak\n9,Against all\n0,Invalid ballot\n");
     named.ends_in(&[], "Ann Ash and Bo Elm go to a runoff", "Against all 1, Ann Ash 6, Bo Elm 3");
     named.finds(&[], "The sheet “Key” says what each code stands for");
+    named.ends_in(&["--sheet=Ballots"], "go to a runoff", "Against all 1, Ann Ash 6, Bo Elm 3");
+    named.says("tally a.ods", "Ann Ash");
     named.stops(&["--strict"], "--invalid 0");
     let tellers = election("Tellers", "No.,Name\n0,P. Moss\n1,T. Reed\n2,Z. Kim\n9,Y. Lee\n");
     assert_eq!(tellers.certify(&[]).votes, "0 2, 1 6, 2 3, 9 1");
@@ -68,6 +76,7 @@ fn regions_may_stand_one_below_the_other() {
     let table =
         sitting("Akmola region", 190, ["Ann Ash", "Bo Elm"]) + &sitting("Aktobe region", 90, ["Cy Oak", "Di Yew"]);
     shows(&SENATE, &table, &["Ann Ash is elected with 168", "45.00% No quorum"]);
+    shows(&SENATE, &format!("{table}Astana, Akmola region;\n"), &["Ann Ash is elected with 168"]);
     Election::of(&SENATE, &table.replace("Invalid ballots", "Invalid ballots;2\nObservers")).stops(&[], "");
 }
 

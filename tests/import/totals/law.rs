@@ -137,4 +137,6 @@ fn abstentions_on_a_motion_are_blank_ballots_in_every_shape() {
     ] {
         super::layouts::shows(&MAJORITY, &table, &["“For”.", "For 9", "Spoilt 3 Ballots 20"]);
     }
+    let listed = Election::of(&MAJORITY, "Answer;Votes\nFor;9\nAgainst;8\nAbstained;3\n");
+    assert_eq!(listed.votes(&["--candidates=For,Against,Abstained"]), "Abstained 3, Against 8, For 9");
 }

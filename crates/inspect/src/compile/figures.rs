@@ -13,6 +13,7 @@ use crate::open::File;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::stations::{Copied, identifier};
+use crate::request::Request;
 use crate::request::choices::DraftChoices;
 use crate::words::answer;
 use crate::words::choices::abstains;
@@ -40,9 +41,13 @@ pub(super) fn abstentions<'n>(
     (choices.answers() || is_motion).then_some(at)
 }
 
-pub(crate) fn has_abstentions(results: &[TableReading], choices: &DraftChoices) -> bool {
-    let mut contests = results.iter().flat_map(TableReading::contests);
-    contests.any(|contest| abstentions(contest.options.iter().map(|(_, name, _)| name.as_str()), choices).is_some())
+/// Whether some contest has abstentions that neither `--same` nor the ballot paper makes a choice of a motion.
+pub(crate) fn has_abstentions(results: &[TableReading], Request { choices, hints, .. }: &Request) -> bool {
+    let is_choice = |name: &str| !choices.answers() && (hints.explains(name) || results[0].open.paper.has(name));
+    results.iter().flat_map(TableReading::contests).any(|contest| {
+        let names = contest.options.iter().map(|(_, name, _)| name.as_str());
+        abstentions(names, choices).is_some_and(|at| !is_choice(&contest.options[at].1))
+    })
 }
 
 impl<'f> Figures<'f> {

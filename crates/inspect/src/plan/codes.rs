@@ -29,8 +29,9 @@ pub(super) fn with_names(
 ) -> Result<Plan, TallyError> {
     let Some((sheet, key)) = codes(&coded).and_then(|codes| find_key(&codes, request)) else { return Ok(coded) };
     let skip = RowFilter::skip("sheet", &sheet).unsaid();
-    let (mut hints, mut options) = (request.hints.clone(), vec![skip.option()]);
-    let filters = &[request.filters, &[skip]].concat();
+    let skip = Vec::from_iter(Some(skip).filter(|_| request.look.sheet.is_none()));
+    let (mut hints, mut options) = (request.hints.clone(), skip.iter().map(RowFilter::option).collect::<Vec<_>>());
+    let filters = &[request.filters, &skip].concat();
     for (code, name) in key {
         if Spoilt::from_cell(&name).is_some() {
             options.push(Argument::invalid(&code));

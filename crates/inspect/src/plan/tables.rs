@@ -38,8 +38,10 @@ use crate::count::totals::{coded_files, count_copy, count_in_place, expected_vot
 use crate::explain::evidence::assumed_contests;
 use crate::explain::{self, Shown, explain_table};
 use crate::open::export::Export;
+use crate::open::heads::Head;
 use crate::open::lists::List;
 use crate::open::register::Register;
+use crate::open::wanted;
 use crate::propose::totals::reading::{TableReading, TableRoles, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::stations::tell_stations_apart;
@@ -50,6 +52,7 @@ use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
 use crate::state::{self, OpenFiles, OpenTable, open_with_options};
+use crate::words::choices::counts_invalid;
 use crate::words::wording::sanitized;
 use crate::words::{has, has_digit};
 
@@ -426,11 +429,11 @@ impl<'t> ClassifiedTables<'t> {
         self.unread.iter().map(|(open, _)| *open).collect()
     }
 
-    /// Completes the only table of votes with the voters and ballots that stand elsewhere.
-    fn complete(&mut self) {
-        let unread = self.unread();
+    /// Completes the only table of votes with the voters and ballots that stand elsewhere, perhaps among the `voters`.
+    fn complete(&mut self, voters: &'t [OpenTable]) {
+        let others: Vec<&OpenTable> = self.unread().into_iter().chain(voters).collect();
         let [only] = &mut self.results[..] else { return };
-        only.complete(&unread);
+        only.complete(&others);
         let Some(other) = only.elsewhere.table else { return };
         for (_, note) in self.unread.extract_if(.., |(open, _)| std::ptr::eq(*open, other)) {
             self.left_out.retain(|other| Some(other) != note.as_ref());
@@ -458,11 +461,12 @@ impl<'t> ClassifiedTables<'t> {
 }
 
 /// Plans classified tables: checks the results for loose ends, then counts them with the remaining warnings.
-fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    let (voters, mut sorted) = (voters_with_invalid(request).unwrap_or_default(), sorted);
     tell_stations_apart(&mut sorted.results);
     let summary = sheets::remove_summary(&mut sorted.results, &request.choices)?;
     if request.choices.decides() && exports.is_empty() && sorted.registers.is_empty() {
-        sorted.complete();
+        sorted.complete(&voters);
     }
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
         return count_classified(sorted, exports, &Caveats::default(), request);
@@ -521,6 +525,16 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     Ok(Plan { listed, ..plan })
 }
 
+/// The table of `--voters`, if it has invalid ballots too: those of the first round. Any error is reported when its
+/// voters are read.
+fn voters_with_invalid(request: &Request) -> Option<Vec<OpenTable>> {
+    let path = request.hints.table_of_voters().filter(|_| !request.hints.is_runoff)?;
+    let look = &InspectOptions { sheet: None, ..request.look };
+    let head = Head::open(path, &wanted("", look).ok()?).ok()??;
+    head.headers.iter().find(|header| counts_invalid(header))?;
+    Some(state::open(std::slice::from_ref(path), look, &DraftChoices::default(), false).ok()?.tables)
+}
+
 /// Counts the result tables or, if there are `exports`, counts those and uses the tables to check them.
 fn count_classified(
     sorted: ClassifiedTables,
@@ -570,13 +584,11 @@ fn count_classified(
         let direct = direct.or_else(|| are_several.then(|| described(false))?);
         // Only a copy can turn abstentions into blank ballots. It keeps a false total, which stops it too.
         let has_false_total = results.iter().any(|taken| taken.reading.misfit.is_some());
-        let counts_them = |attempt: &Attempt| !choices.answers() || attempt.draft.open.contains(&Open::Answers);
+        let counts_abstentions = |attempt: &Attempt| {
+            has_abstentions(&results, request) && (!choices.answers() || attempt.draft.open.contains(&Open::Answers))
+        };
         match direct {
-            Some(direct)
-                if !has_abstentions(&results, choices)
-                    || !counts_them(&direct)
-                    || (direct.has_objection() && !has_false_total) =>
-            {
+            Some(direct) if !counts_abstentions(&direct) || (direct.has_objection() && !has_false_total) => {
                 Ok((direct, is_apart))
             }
             _ => {

@@ -68,6 +68,8 @@ struct Sheet<'g> {
     has_other_figures: bool,
     /// Whether the voters and ballots stand in a row of their own, each under its label.
     has_row_of_lines: bool,
+    /// Whether a note is numbered or ends in a figure, as an entry in a text would.
+    has_note_like_entry: bool,
 }
 
 /// The table of such a protocol, with the columns of its labels and figures; `None` for any other sheet.
@@ -80,6 +82,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
         contests: BTreeSet::new(),
         has_other_figures: false,
         has_row_of_lines: false,
+        has_note_like_entry: false,
     };
     if grid.lines().len() > MAX_ROWS {
         return None;
@@ -101,7 +104,9 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
             _ => sheet.add(line, cells)?,
         }
     }
-    let at = sheet.columns()?;
+    // The last lines may only say where the protocol was signed.
+    sheet.blocks.pop_if(|block| block.area.is_some() && block.entries.is_empty());
+    let at = sheet.columns().filter(|_| !sheet.may_have_lost_candidate())?;
     (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against()).then(|| (sheet.table(at), at))
 }
 
@@ -256,6 +261,7 @@ impl<'g> Sheet<'g> {
         if is_signed {
             return Some(());
         }
+        self.has_note_like_entry |= bare_name(text) != text || labelled_figure(text).is_some();
         let is_area = match self.choices.vote() {
             Vote::Regions => has(text, "region"),
             Vote::Constituencies => has(text, "constituency") && has_digit(text),
@@ -263,7 +269,7 @@ impl<'g> Sheet<'g> {
         } && !has(text, "station");
         if is_area && block.entries.is_empty() {
             block.area = Some(text);
-        } else if is_area && block.area.is_some_and(|area| area != text) {
+        } else if is_area && block.area.is_some() && block.entries.iter().any(|entry| is_name(entry.label)) {
             self.blocks.push(Block { area: Some(text), ..Block::default() });
             return Some(());
         }
@@ -274,12 +280,8 @@ impl<'g> Sheet<'g> {
             let station = format!("{text} {number}").trim_end().to_owned();
             if block.entries.is_empty() {
                 // Another station before it would have no figures.
-                if block
-                    .station
-                    .as_deref()
-                    .and_then(station_number)
-                    .is_some_and(|own| station_number(&station) != Some(own))
-                {
+                let before = block.station.as_deref().and_then(station_number);
+                if before.is_some() && before != station_number(&station) {
                     return None;
                 }
                 self.blocks.pop();
@@ -303,10 +305,22 @@ impl<'g> Sheet<'g> {
         self.blocks.len() > 1 && self.blocks.iter().all(|block| block.area.is_some() && block.station.is_none())
     }
 
+    fn has_names_in_texts(&self) -> bool {
+        self.entries().any(|entry| entry.at[0] == entry.at[1] && is_name(entry.label))
+    }
+
+    fn may_have_lost_candidate(&self) -> bool {
+        self.has_note_like_entry && self.has_names_in_texts()
+    }
+
     /// The columns of the names and their votes, if all have the same.
     fn columns(&self) -> Option<[usize; 2]> {
-        let choices =
-            self.blocks[0].entries.iter().filter(|entry| entry.at[0] != entry.at[1] && !is_protocol_line(entry.label));
+        let choices = self
+            .blocks
+            .first()?
+            .entries
+            .iter()
+            .filter(|entry| entry.at[0] != entry.at[1] && !is_protocol_line(entry.label));
         let mut all: BTreeSet<[usize; 2]> =
             choices.map(|entry| entry.at).chain(self.head.as_ref().map(|head| head.at)).collect();
         let is_text = || self.entries().filter(|entry| is_name(entry.label)).count() > 1;
@@ -337,7 +351,7 @@ impl<'g> Sheet<'g> {
         (self.blocks.len() > 1 && !begins_with_head)
             || self.has_areas()
             || self.has_row_of_lines
-            || self.entries().any(|entry| entry.at[0] == entry.at[1] && is_name(entry.label))
+            || self.has_names_in_texts()
             || self.head.as_ref().is_some_and(hides_head)
             || self.entries().any(|entry| {
                 is_elsewhere(entry) || entry.figure.ends_with(')') || without_words(entry.figure) != entry.figure
@@ -354,22 +368,20 @@ impl<'g> Sheet<'g> {
         let lines =
             |block: &Block<'g>| labels(block).into_iter().filter(|label| is_protocol_line(label)).collect::<Vec<_>>();
         let is_whole = |block: &Block<'g>| lines(block).len() < block.entries.len() && block.unexplained.is_empty();
-        // An unknown line would stand in every area, and no candidate does.
-        let names = self.entries().map(|entry| entry.label).filter(|label| !is_line(label));
-        // That row is read only for a single place with no other lines.
-        if self.has_row_of_lines {
-            return self.head.is_some() && self.blocks.len() == 1 && lines(first).is_empty() && is_whole(first);
-        }
-        !lines(first).is_empty()
-            && if self.has_areas() {
-                self.blocks.iter().all(|block| is_whole(block) && lines(block) == lines(first))
+        match &self.blocks[..] {
+            // That row is read only for a single place with no other lines.
+            [_] if self.has_row_of_lines => self.head.is_some() && lines(first).is_empty() && is_whole(first),
+            _ if self.has_row_of_lines || lines(first).is_empty() => false,
+            [_] => is_whole(first),
+            blocks if self.has_areas() => {
+                // An unknown line would stand in every area, and no candidate does.
+                let names = self.entries().map(|entry| entry.label).filter(|label| !is_line(label));
+                blocks.iter().all(|block| is_whole(block) && lines(block) == lines(first))
                     && !self.has_other_figures
-                    && repeated(names.chain(self.blocks.iter().filter_map(|block| block.area))).is_empty()
-            } else if self.blocks.len() == 1 {
-                is_whole(first)
-            } else {
-                lines(first).len() < all.len() && self.blocks.iter().all(is_alike)
+                    && repeated(names.chain(blocks.iter().filter_map(|block| block.area))).is_empty()
             }
+            blocks => lines(first).len() < all.len() && blocks.iter().all(is_alike),
+        }
     }
 
     /// Whether votes against decide nothing: the user names the column that counts, they are just the votes for the
