@@ -133,6 +133,7 @@ fn abstentions_on_a_motion_are_blank_ballots_in_every_shape() {
     for table in [
         "Station;For;Against;Abstained;Valid\n1;5;4;1;10\n2;4;4;2;10\n".to_owned(),
         "Answer;Votes\nFor;9\nAgainst;8\nAbstained;3\n".to_owned(),
+        "Answer;Votes\nFor;9\nAgainst;8\nNo opinion;3\n".to_owned(),
         format!("Councillor;For;Against;Abstain\n{marks}"),
     ] {
         super::layouts::shows(&MAJORITY, &table, &["“For”.", "For 9", "Spoilt 3 Ballots 20"]);

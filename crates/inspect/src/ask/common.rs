@@ -45,6 +45,11 @@ pub(crate) fn leave_out(what: &str, name: &str) -> Answer {
     Answer::new([Argument::new("skip", format_args!("{what}={name}"))], say!("leave it out"))
 }
 
+/// The answer that counts only the `sheet` or `contest` of this name.
+pub(crate) fn count_only(what: &'static str, name: &str) -> Answer {
+    Answer::new([Argument::new(what, name)], say!("count this one"))
+}
+
 /// The answer that the ballots are rightly counted, which a control figure has to bear out.
 pub(crate) fn as_counted() -> Answer {
     Answer::new(

@@ -8,6 +8,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::Role;
+use crate::ask::common::count_only;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
@@ -41,7 +42,7 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
 pub(super) fn other_sheets(others: &[OpenTable]) -> Vec<Answer> {
     let with_figures = others.iter().filter(|open| open.table.columns.iter().any(|column| column.kind == Kind::Figure));
     let sheets = with_figures.filter_map(|open| open.files[0].sheet()).take(MAX_OFFERED);
-    sheets.map(|sheet| Answer::new([Argument::new("sheet", sheet)], say!("count this one"))).collect()
+    sheets.map(|sheet| count_only("sheet", sheet)).collect()
 }
 
 /// Where the first reading adds up two columns of votes, the answers that count one alone, unless those are `offered`.

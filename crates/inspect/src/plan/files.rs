@@ -10,7 +10,7 @@ use saylau_statement::Assumed;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use super::tables::{self, OtherFiles, voting_sheets};
+use super::classify::{OtherFiles, open_other_files, voting_sheets};
 use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
@@ -178,7 +178,7 @@ impl DescribedFiles {
     /// that fit neither.
     fn add_other_files(&mut self, paths: &[InputPath], request: &Request, asking: &BallotContext) -> Result<(), Stop> {
         let OtherFiles { sources, left_out, other_ballots, unknown } =
-            tables::open_other_files(paths, &request.look, asking.choices)?;
+            open_other_files(paths, &request.look, asking.choices)?;
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
             return Err(BallotContext { file, ..asking.clone() }.unclear(
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),

@@ -6,13 +6,14 @@
 
 mod alternatives;
 mod ballots;
+pub(crate) mod classify;
 mod codes;
 mod files;
 mod parts;
 mod reading;
 mod spellings;
 mod strict;
-pub(crate) mod tables;
+mod tables;
 
 use std::env;
 use std::fs::File;

@@ -5,21 +5,23 @@ use std::collections::BTreeSet;
 
 use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
-use saylau_ingest::Options;
 use saylau_reading::column::Kind;
 use saylau_reading::verdict::Checked;
 use saylau_reading::words::Word;
 use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::Caveats;
 use saylau_statement::{Assumed, Open, Statement, Vote};
 use saylau_tally::message::{Message, say};
 
-use super::reading::{self, choose_reading};
+use super::classify::{
+    ClassifiedTables, check_sources, classify, classify_sheets, not_counted, voters_with_invalid, voting_sheets,
+};
+use super::reading::choose_reading;
 use super::{alternatives, ballots, spellings};
 use crate::amend::plan::Plan;
+use crate::ask::common::count_only;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -30,44 +32,27 @@ use crate::check::totals::places::without_vote;
 use crate::check::totals::refuse_unusable;
 use crate::check::totals::rows::{formulas_question, lost_cells, weights_question};
 use crate::compile::figures::has_abstentions;
-use crate::compile::source::{Contents, Source};
-use crate::compile::totals::TotalsLayout;
+use crate::compile::source::Source;
 use crate::compile::totals::contests::from_blank_form;
 use crate::count::Attempt;
-use crate::count::totals::{coded_files, count_copy, count_in_place, expected_votes};
+use crate::count::totals::{coded_files, count_copy, count_in_place};
 use crate::explain::evidence::assumed_contests;
 use crate::explain::{self, Shown, explain_table};
 use crate::open::export::Export;
-use crate::open::heads::Head;
 use crate::open::lists::List;
 use crate::open::register::Register;
-use crate::open::wanted;
 use crate::propose::totals::reading::{TableReading, TableRoles, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::stations::tell_stations_apart;
-use crate::propose::totals::{self, has_votes, sheets};
+use crate::propose::totals::{self, sheets};
 use crate::propose::typed_lists;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
-use crate::state::{self, OpenFiles, OpenTable, open_with_options};
-use crate::words::choices::counts_invalid;
+use crate::state::{OpenFiles, OpenTable, open_with_options};
 use crate::words::wording::sanitized;
 use crate::words::{has, has_digit};
-
-/// The opened tables, classified as results, registers or unreadable.
-#[derive(Default)]
-struct ClassifiedTables<'t> {
-    results: Vec<TableReading<'t>>,
-    registers: Vec<(&'t OpenTable, Register)>,
-    /// Notes on the tables that are not counted.
-    left_out: Vec<Message>,
-    /// Those of these notes that rest on few figures.
-    doubtful: Vec<Message>,
-    /// The tables that have no reading, each with its note.
-    unread: Vec<(&'t OpenTable, Option<Message>)>,
-}
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
 ///
@@ -257,10 +242,6 @@ fn unknown_markup(file: &str) -> Error {
     ))
 }
 
-fn not_counted(label: &str, why: &Message) -> Message {
-    sanitized(&say!("“{label}” is not counted: {why}"))
-}
-
 /// The warning that other sheets have votes but are not counted, because an option applies to one sheet only.
 fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> {
     let is_one = open.files[0].sheet().is_some() && request.choices.picks_one_sheet();
@@ -292,8 +273,7 @@ fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledge
         choices.answers() || results.iter().map(label).any(|label| has_digit(&label) || names_contest(label));
     let have_one_title = titles.len() == 1 && !titles.contains(&Vec::new());
     if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
-        let each =
-            results.iter().map(|taken| Answer::new([Argument::new("sheet", label(taken))], say!("count this one")));
+        let each = results.iter().map(|taken| count_only("sheet", &label(taken)));
         ledger.ask(
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),
@@ -303,160 +283,6 @@ fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledge
         let text =
             say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
         ledger.remark(Remark::new(&text, [option]));
-    }
-}
-
-pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
-    let look = InspectOptions { max_bytes: options.max_bytes, described: true, ..*look };
-    let opened = state::open(paths, &look, &DraftChoices::default(), false).ok().filter(|opened| opened.are_sheets);
-    let results = opened
-        .as_ref()
-        .and_then(|opened| classify_sheets(opened, &DraftChoices::default()).ok()?)
-        .map(|sorted| sorted.results)
-        .filter(|results| results.len() > 1);
-    results.iter().flatten().map(label).collect()
-}
-
-/// Reads each sheet of a workbook as its own table. `None` if most sheets with figures are ambiguous, since the
-/// remaining few would not be the result.
-fn classify_sheets<'t>(
-    opened: &'t OpenFiles,
-    choices: &DraftChoices,
-) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
-    let (mut sorted, mut unclear, mut asked) = (ClassifiedTables::default(), Vec::new(), 0);
-    let all: Vec<_> = opened.tables.iter().map(|open| (open, totals::read(open, choices))).collect();
-    let clear = all.iter().filter(|(_, checked)| matches!(checked.verdict, Verdict::Read(_))).map(|(open, _)| *open);
-    let mut models: Vec<&OpenTable> = clear.collect();
-    if models.is_empty() {
-        models.extend(&opened.tables);
-    }
-    for (at, (open, checked)) in all.into_iter().enumerate() {
-        // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
-        let is_like =
-            |other: &OpenTable| choices.decides() && !std::ptr::eq(open, other) && sheets::are_alike(open, other);
-        let has_twin = || models.iter().copied().any(is_like);
-        let is_meant = || at == 0 || is_like(&opened.tables[0]) || has_twin();
-        let has_reading = checked.verdict.first().is_some();
-        if choices.reading.is_some() && !(has_reading && is_meant()) {
-            sorted.unread.push((open, None));
-            continue;
-        }
-        if let Verdict::Ask(question) = &checked.verdict
-            && has_reading
-            && (choices.reading.is_some() || has_twin())
-        {
-            // The readings are numbered by their figures, which differ from sheet to sheet.
-            let chosen = sorted.results.iter().find(|taken| taken.is_chosen).map(|taken| &taken.reading.says);
-            let same = question.readings.iter().position(|reading| Some(&reading.says) == chosen);
-            let reading = same.map(|at| at + 1).or(choices.reading);
-            sorted.add(choose_reading(open, checked, &DraftChoices { reading, ..choices.clone() })?);
-            continue;
-        }
-        if !open.given.is_empty() && has_reading {
-            sorted.add(choose_reading(open, checked, choices)?);
-            continue;
-        }
-        match checked.verdict {
-            Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false)),
-            Verdict::Ask(question) => unclear.push((open, question)),
-        }
-    }
-    for (open, question) in unclear {
-        asked += usize::from(!question.readings.is_empty());
-        let (sheet, why) = (open.files[0].sheet().unwrap_or_default(), question.text);
-        sorted.leave_out(open, sanitized(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
-    }
-    Ok((sorted.results.len() >= asked.max(1)).then_some(sorted))
-}
-
-/// Classifies tables with different columns. A table without votes is left out if another has votes or `others` says
-/// that other files do; else it is an error.
-fn classify<'t>(
-    opened: &'t OpenFiles,
-    choices: &DraftChoices,
-    others: bool,
-) -> Result<ClassifiedTables<'t>, TallyError> {
-    let (mut sorted, mut first_without) = (ClassifiedTables::default(), None);
-    sorted.left_out.extend(opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))));
-    let (mut told, mut lacking) = (choices.clone(), None);
-    for open in &opened.tables {
-        if let Some(mut register) =
-            Register::detect(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
-        {
-            for (column, cells) in &open.applied.skipped {
-                register.totals.entry(*column).or_default().extend(cells.iter().cloned());
-            }
-            sorted.registers.push((open, register));
-            continue;
-        }
-        let Checked { verdict, check } = totals::read(open, choices);
-        match verdict {
-            Verdict::Ask(question)
-                if open.given.is_empty()
-                    && (others || !has_votes(open, choices))
-                    && (question.readings.is_empty() || others)
-                    && (question.readings.is_empty() || question.readings[0].facts.ballots) =>
-            {
-                sorted.leave_out(open, not_counted(&open.called(), &question.text));
-                first_without.get_or_insert((open, question, check));
-            }
-            verdict => match choose_reading(open, Checked { verdict, check }, &told) {
-                Ok(taken) => sorted.add(taken),
-                Err(error @ TallyError::Draft(DraftError::NoContest { .. } | DraftError::UnnamedContest(_))) => {
-                    lacking = Some(error);
-                }
-                Err(error) => return Err(error),
-            },
-        }
-        // `--column` applies to the first table only.
-        told.columns.clear();
-    }
-    match (lacking, first_without) {
-        _ if others || !sorted.results.is_empty() => Ok(sorted),
-        (Some(error), _) => Err(error),
-        (None, Some((open, question, check))) => Err(reading::unclear(open, question, check, choices).into()),
-        (None, None) => Err(DraftError::NothingToCount.into()),
-    }
-}
-
-impl<'t> ClassifiedTables<'t> {
-    fn leave_out(&mut self, open: &'t OpenTable, note: Message) {
-        self.left_out.push(note.clone());
-        self.unread.push((open, Some(note)));
-    }
-
-    fn unread(&self) -> Vec<&'t OpenTable> {
-        self.unread.iter().map(|(open, _)| *open).collect()
-    }
-
-    /// Completes the only table of votes with the voters and ballots that stand elsewhere, perhaps among the `voters`.
-    fn complete(&mut self, voters: &'t [OpenTable]) {
-        let others: Vec<&OpenTable> = self.unread().into_iter().chain(voters).collect();
-        let [only] = &mut self.results[..] else { return };
-        only.complete(&others);
-        let Some(other) = only.elsewhere.table else { return };
-        for (_, note) in self.unread.extract_if(.., |(open, _)| std::ptr::eq(*open, other)) {
-            self.left_out.retain(|other| Some(other) != note.as_ref());
-        }
-        let name = other.files[0].sheet().unwrap_or(&other.files[0].name);
-        self.left_out.push(sanitized(&say!("the numbers of voters and ballots are taken from “{name}”")));
-    }
-
-    /// Adds a table, unless it may be a copy or a summary of another one with the same votes.
-    fn add(&mut self, taken: TableReading<'t>) {
-        let votes = |taken: &TableReading| expected_votes(std::slice::from_ref(taken), false);
-        if let Some(other) =
-            self.results.iter().find(|other| votes(other) == votes(&taken) && sheets::may_repeat(&taken, other))
-        {
-            let label = label(&taken);
-            let note = sanitized(&say!("“{label}” has the votes of another table and is not counted again"));
-            // The sums of several stations hardly agree by chance, but two small stations do.
-            self.doubtful
-                .extend([&taken, other].iter().all(|one| one.reading.facts.places.count() < 2).then(|| note.clone()));
-            self.left_out.push(note);
-        } else {
-            self.results.push(taken);
-        }
     }
 }
 
@@ -523,16 +349,6 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     plan.reading.lines.extend(skipped);
     plan.reading.add_loose_ends(&ledger);
     Ok(Plan { listed, ..plan })
-}
-
-/// The table of `--voters`, if it has invalid ballots too: those of the first round. Any error is reported when its
-/// voters are read.
-fn voters_with_invalid(request: &Request) -> Option<Vec<OpenTable>> {
-    let path = request.hints.table_of_voters().filter(|_| !request.hints.is_runoff)?;
-    let look = &InspectOptions { sheet: None, ..request.look };
-    let head = Head::open(path, &wanted("", look).ok()?).ok()??;
-    head.headers.iter().find(|header| counts_invalid(header))?;
-    Some(state::open(std::slice::from_ref(path), look, &DraftChoices::default(), false).ok()?.tables)
 }
 
 /// Counts the result tables or, if there are `exports`, counts those and uses the tables to check them.
@@ -682,62 +498,4 @@ fn titled_choices(contest: &saylau_reading::Contest) -> impl Iterator<Item = (&s
 
 fn have_same_choices(results: &[TableReading]) -> bool {
     2 * papers(results).len() <= results.iter().flat_map(TableReading::contests).count()
-}
-
-/// Converts result tables into sources that are used only to check the count of ballots.
-fn check_sources(results: &[TableReading], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
-    let source = |taken: &TableReading| {
-        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::ask(taken.open.called(), say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""), []))?;
-        Ok(Source::of_table(taken.open, Remarks::default(), Contents::Results(described.listed().into())))
-    };
-    results.iter().map(source).collect()
-}
-
-/// The other files that were given along with plain ballot files.
-#[derive(Default)]
-pub(crate) struct OtherFiles {
-    /// A register, and protocols that the ballots are checked against.
-    pub sources: Vec<Source>,
-    /// Notes on the files that are not used.
-    pub left_out: Vec<Message>,
-    /// `other_ballots` is the first file with ballots in another format; `unknown` is the first other unused table.
-    pub other_ballots: Option<String>,
-    pub unknown: Option<String>,
-}
-
-/// Opens and classifies the files that were given along with plain ballots.
-pub(crate) fn open_other_files(
-    paths: &[InputPath],
-    look: &InspectOptions,
-    choices: &DraftChoices,
-) -> Result<OtherFiles, TallyError> {
-    if paths.is_empty() {
-        return Ok(OtherFiles::default());
-    }
-    // `--column` and `--contest` apply to the ballots, not to these files.
-    let choices = &DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
-    let opened = state::open(paths, &InspectOptions { described: false, ..*look }, choices, false)?;
-    let ClassifiedTables { results, registers, left_out, .. } = classify(&opened, choices, true)?;
-    let is_used = |open: &&OpenTable| {
-        results
-            .iter()
-            .map(|taken| taken.open)
-            .chain(registers.iter().map(|(open, _)| *open))
-            .any(|used| std::ptr::eq(used, *open))
-    };
-    let unknown =
-        opened.tables.iter().filter(|open| !is_used(open)).find(|open| open.headers.len() > 1).map(OpenTable::called);
-    let is_register = |path: &InputPath| registers.iter().any(|(open, _)| open.files[0].path == *path);
-    let exported = opened
-        .exports
-        .iter()
-        .flat_map(Export::paths)
-        .find(|path| !is_register(path))
-        .map(|path| path.display().to_string());
-    let other_ballots =
-        exported.or_else(|| Some(results.iter().find(|taken| taken.reading.facts.ballots)?.open.called()));
-    let mut sources: Vec<Source> =
-        registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
-    sources.extend(if other_ballots.is_none() { check_sources(&results, choices)? } else { Vec::new() });
-    Ok(OtherFiles { sources, left_out, other_ballots, unknown })
 }

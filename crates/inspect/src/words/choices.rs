@@ -14,7 +14,7 @@ use crate::words::is_all;
 
 /// Whether the name of a choice means an abstention or a blank ballot.
 pub(crate) fn abstains(name: &str) -> bool {
-    headers::read(name) == Some(Says::Account(Account::Blank))
+    headers::read(name) == Some(Says::Account(Account::Blank)) || is_all(name, "abstains")
 }
 
 /// The name of the option for votes against a sole candidate.

@@ -8,6 +8,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use crate::Role;
+use crate::ask::common::count_only;
 use crate::ask::{Answer, Argument};
 use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
@@ -48,7 +49,7 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
             let mut apart: Vec<_> = if paths.len() > 1 {
                 vec![Answer::new([Argument::column("constituency", "file")], say!("each file is one"))]
             } else {
-                sheets.map(|sheet| Answer::new([Argument::new("sheet", sheet)], say!("count this one"))).collect()
+                sheets.map(|sheet| count_only("sheet", sheet)).collect()
             };
             apart.push(Answer::advice(say!("Otherwise add a column of constituencies to the files.")));
             roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(apart).collect()

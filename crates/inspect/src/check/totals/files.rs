@@ -11,7 +11,7 @@ use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
-use crate::ask::common::{is_the_runoff, leave_out};
+use crate::ask::common::{count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
@@ -199,9 +199,8 @@ pub(super) fn check_single_contest(
     if !is_one_contest(choices) || titles.len() < 2 {
         return;
     }
-    let only = |name, value: &str| Answer::new([Argument::new(name, value)], say!("count this one"));
     let mut ways: Vec<Answer> = if together {
-        titles.iter().filter(|title| !title.is_empty()).map(|title| only("contest", title)).collect()
+        titles.iter().filter(|title| !title.is_empty()).map(|title| count_only("contest", title)).collect()
     } else if results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path) {
         let names = |taken: &TableReading| {
             taken
@@ -214,7 +213,9 @@ pub(super) fn check_single_contest(
             results.len() > 2 && results.iter().filter(|other| names(other) == names(taken)).count() == 1
         };
         let odd = results.iter().filter(is_odd).map(|taken| leave_out("sheet", &reading::label(taken)));
-        odd.take(MAX_OFFERED / 2).chain(results.iter().map(|taken| only("sheet", &reading::label(taken)))).collect()
+        odd.take(MAX_OFFERED / 2)
+            .chain(results.iter().map(|taken| count_only("sheet", &reading::label(taken))))
+            .collect()
     } else {
         Vec::new()
     };

@@ -35,7 +35,7 @@ pub(crate) fn is_numbered(row: &[String]) -> bool {
 }
 
 /// Whether a row begins with an office, or says who counted or wrote.
-pub(super) fn signs(row: &[String]) -> bool {
+pub(crate) fn signs(row: &[String]) -> bool {
     let attests = |label: &str| label.split(' ').take(1).chain([label]).any(|start| is_all(start, "teller"));
     // Without the colon, `Clerk` may be a surname.
     let has_office = |label: &str| label.split_once(':').is_some_and(|(office, _)| Word::Office.is(office));

@@ -2,7 +2,7 @@
 //! votes, or raise the majority that is needed.
 
 pub(super) mod above;
-pub(super) mod looks;
+pub(crate) mod looks;
 mod pattern;
 pub(crate) mod search;
 mod unused;

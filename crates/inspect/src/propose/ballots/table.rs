@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 use saylau_columns::headers::counts_votes;
-use saylau_columns::words::{begins_total, is_signature};
+use saylau_columns::words::begins_total;
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
@@ -16,6 +16,7 @@ use saylau_tally::count::Account;
 
 use crate::Role;
 use crate::open::strays::Stray;
+use crate::open::strays::looks::signs;
 use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::request::filters::leaves_out;
@@ -385,7 +386,7 @@ impl FileSet {
         };
         let is_note = || {
             ((is_sum || begins_total(first) || says_total(first)) && are_figures)
-                || (is_signature(first)
+                || (signs(std::slice::from_ref(first))
                     && (is_for_number
                         || cells.iter().any(|cell| (cell.is_empty() && !may_vote()) || cell.contains("__"))))
                 || (cells.len() > 1

@@ -7,9 +7,9 @@ use saylau_reading::column::{Column, Kind};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
-use crate::ask::common::leave_out;
+use crate::ask::Answer;
+use crate::ask::common::{count_only, leave_out};
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
 use crate::propose::totals::stations::station_in_title;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
@@ -195,10 +195,6 @@ pub(crate) fn remove_summary(
             of(&all[at], name),
             of(&others, name)
         )),
-        [
-            Answer::advice(say!("Correct the file.")),
-            Answer::new([Argument::new("sheet", &label)], say!("count this one")),
-            leave_out("sheet", &label),
-        ],
+        [Answer::advice(say!("Correct the file.")), count_only("sheet", &label), leave_out("sheet", &label)],
     ))
 }

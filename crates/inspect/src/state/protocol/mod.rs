@@ -1,6 +1,7 @@
 //! Recognises a commission's protocol by its words: labels, each with one figure. Some are lines such as "voters on the
 //! list", and the others are candidates. The headers of such a table say little, and often it has none.
 
+mod head;
 pub(crate) mod lines;
 mod scattered;
 

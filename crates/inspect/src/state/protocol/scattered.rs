@@ -5,13 +5,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::headers::labels_shares;
-use saylau_columns::words::{self, Account, Header, Word};
+use saylau_columns::words::{self, Account};
 use saylau_reading::column::Column;
 use saylau_reading::grid::Class;
 use saylau_reading::letterhead::heads_figures;
 use saylau_reading::{Grid, Table};
 use saylau_statement::{DraftRule, Vote, says_total};
 
+use super::head::{Head, divides_votes};
 use super::lines;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
@@ -20,7 +21,7 @@ use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
 use crate::words::choices::{bare_name, has_capitals, is_full_name, is_personal_name, is_protocol_line, role};
 use crate::words::figures::{is_figure, labelled_figure, station_number, without_words};
-use crate::words::{Spoilt, has, has_digit, header_role, is_all, repeated, whole_number};
+use crate::words::{Spoilt, has, has_digit, is_all, repeated, whole_number};
 
 /// A protocol has fewer lines and candidates.
 const MAX_ENTRIES: usize = 200;
@@ -45,16 +46,6 @@ struct Block<'g> {
     entries: Vec<Entry<'g>>,
     /// The first cells of rows that follow an entry and have no figure. Each may be a candidate who has lost it.
     unexplained: BTreeSet<&'g str>,
-}
-
-/// The header of the table of candidates.
-struct Head<'g> {
-    line: u64,
-    cells: Vec<&'g str>,
-    /// The columns of the names and of the votes.
-    at: [usize; 2],
-    /// The columns that `--column none` names.
-    unused: Vec<usize>,
 }
 
 struct Sheet<'g> {
@@ -110,73 +101,12 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
     (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against()).then(|| (sheet.table(at), at))
 }
 
-/// Whether a row has `For` and `Against` under one cell of the `header` above it.
-fn divides_votes(cells: &[&str], header: &[&str]) -> bool {
-    let at = cells.iter().take_while(|cell| cell.is_empty()).count();
-    at > 0
-        && matches!(cells[at..], [yes, no, ..] if (role(yes), role(no)) == (Some("yes"), Some("no")))
-        && header[at + 1].is_empty()
-        && !header.iter().any(|cell| is_figure(cell))
-}
-
 fn is_name(label: &str) -> bool {
     !is_line(label) && !sounds_like_line(label)
 }
 
 fn is_line(label: &str) -> bool {
     is_protocol_line(label) || role(label).is_some()
-}
-
-impl<'g> Head<'g> {
-    fn find(line: u64, cells: &[&'g str], choices: &DraftChoices) -> Option<Self> {
-        let names = |cell: &&str| {
-            words::names_choice(cell)
-                || is_all(cell, "full-name")
-                || has(cell, "candidates")
-                || Word::Called.is(cell)
-                || matches!(words::header(cell), Some(Header::Choice | Header::Party | Header::List))
-        };
-        let label = cells.iter().position(names).filter(|_| !cells.iter().any(|cell| is_figure(cell)))?;
-        let headers: Vec<[&str; 2]> = cells.iter().map(|cell| [*cell; 2]).collect();
-        let told = |role: Role| -> Vec<usize> {
-            choices.told().filter(|told| told.role == role).flat_map(|told| told.find(&headers)).flatten().collect()
-        };
-        let are_votes = |cell: &str| {
-            role(cell).map_or_else(|| words::speaks_of_votes(cell) || heads_figures(cell), |role| role == "yes")
-        };
-        let votes = (label + 1..cells.len()).find(|at| are_votes(cells[*at]) && !cells[*at].contains('%'));
-        let votes = told(Role::Votes).pop().filter(|at| *at > label).or(votes)?;
-        Some(Self { line, cells: cells.to_vec(), at: [label, votes], unused: told(Role::Beside) })
-    }
-
-    /// The column of the votes against each candidate.
-    fn against(&self) -> Option<usize> {
-        self.cells.iter().position(|header| role(header) == Some("no"))
-    }
-
-    /// Whether a row without a figure describes somebody as the rows of the table do.
-    fn may_lack_figure(&self, cells: &[&str]) -> bool {
-        let described = cells.iter().zip(&self.cells).filter(|(cell, header)| !cell.is_empty() && !header.is_empty());
-        cells[self.at[1]].is_empty() && described.count() > 1 && !words::is_signature(cells[self.at[0]])
-    }
-
-    /// Whether a further cell of a candidate's row neither counts anything nor says where the row counts. Where the law
-    /// says what is elected, an office is the candidate's own.
-    fn only_describes(&self, at: usize, cell: &str, is_by_law: bool) -> bool {
-        let header = self.cells[at];
-        let is_office = words::header(header) == Some(Header::Contest) || Word::Office.is(cell);
-        match header_role(header) {
-            _ if self.at.contains(&at) || self.unused.contains(&at) => true,
-            _ if cell.is_empty() || has(header, "other-day") => true,
-            _ if self.against().is_some_and(|against| at == against || Spoilt::from_cell(header).is_some()) => true,
-            // `Decision`: elected or not.
-            Some(Role::Choice) => at > self.at[1] && !is_figure(cell) && !words::names_choice(header),
-            Some(role) => matches!(role, Role::RowNumber | Role::Beside | Role::Party),
-            None if is_office => is_by_law && !is_figure(cell) && !words::is_constituency(header),
-            None if is_figure(cell) => at < self.at[0],
-            None => !matches!(words::header(header), Some(Header::Choice | Header::Place)),
-        }
-    }
 }
 
 impl<'g> Sheet<'g> {

@@ -1,0 +1,265 @@
+//! Sorts tables into those of results, registers, and those that are not counted.
+
+use saylau_ingest::Options;
+use saylau_reading::Verdict;
+use saylau_reading::verdict::Checked;
+use saylau_sheets::input::InputPath;
+use saylau_tally::message::{Message, say};
+
+use super::reading::{self, choose_reading};
+use crate::ask::error::{DraftError, TallyError};
+use crate::compile::source::{Contents, Source};
+use crate::compile::totals::TotalsLayout;
+use crate::count::totals::expected_votes;
+use crate::open::export::Export;
+use crate::open::heads::Head;
+use crate::open::register::Register;
+use crate::open::wanted;
+use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::remarks::Remarks;
+use crate::propose::totals::{self, has_votes, sheets};
+use crate::request::Request;
+use crate::request::choices::DraftChoices;
+use crate::request::opening::InspectOptions;
+use crate::state::{self, OpenFiles, OpenTable};
+use crate::words::choices::counts_invalid;
+use crate::words::wording::sanitized;
+
+/// The opened tables, classified as results, registers or unreadable.
+#[derive(Default)]
+pub(super) struct ClassifiedTables<'t> {
+    pub results: Vec<TableReading<'t>>,
+    pub registers: Vec<(&'t OpenTable, Register)>,
+    /// Notes on the tables that are not counted.
+    pub left_out: Vec<Message>,
+    /// Those of these notes that rest on few figures.
+    pub doubtful: Vec<Message>,
+    /// The tables that have no reading, each with its note.
+    pub unread: Vec<(&'t OpenTable, Option<Message>)>,
+}
+
+pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
+    let look = InspectOptions { max_bytes: options.max_bytes, described: true, ..*look };
+    let opened = state::open(paths, &look, &DraftChoices::default(), false).ok().filter(|opened| opened.are_sheets);
+    let results = opened
+        .as_ref()
+        .and_then(|opened| classify_sheets(opened, &DraftChoices::default()).ok()?)
+        .map(|sorted| sorted.results)
+        .filter(|results| results.len() > 1);
+    results.iter().flatten().map(label).collect()
+}
+
+/// Reads each sheet of a workbook as its own table. `None` if most sheets with figures are ambiguous, since the
+/// remaining few would not be the result.
+pub(super) fn classify_sheets<'t>(
+    opened: &'t OpenFiles,
+    choices: &DraftChoices,
+) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
+    let (mut sorted, mut unclear, mut asked) = (ClassifiedTables::default(), Vec::new(), 0);
+    let all: Vec<_> = opened.tables.iter().map(|open| (open, totals::read(open, choices))).collect();
+    let clear = all.iter().filter(|(_, checked)| matches!(checked.verdict, Verdict::Read(_))).map(|(open, _)| *open);
+    let mut models: Vec<&OpenTable> = clear.collect();
+    if models.is_empty() {
+        models.extend(&opened.tables);
+    }
+    for (at, (open, checked)) in all.into_iter().enumerate() {
+        // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
+        let is_like =
+            |other: &OpenTable| choices.decides() && !std::ptr::eq(open, other) && sheets::are_alike(open, other);
+        let has_twin = || models.iter().copied().any(is_like);
+        let is_meant = || at == 0 || is_like(&opened.tables[0]) || has_twin();
+        let has_reading = checked.verdict.first().is_some();
+        if choices.reading.is_some() && !(has_reading && is_meant()) {
+            sorted.unread.push((open, None));
+            continue;
+        }
+        if let Verdict::Ask(question) = &checked.verdict
+            && has_reading
+            && (choices.reading.is_some() || has_twin())
+        {
+            // The readings are numbered by their figures, which differ from sheet to sheet.
+            let chosen = sorted.results.iter().find(|taken| taken.is_chosen).map(|taken| &taken.reading.says);
+            let same = question.readings.iter().position(|reading| Some(&reading.says) == chosen);
+            let reading = same.map(|at| at + 1).or(choices.reading);
+            sorted.add(choose_reading(open, checked, &DraftChoices { reading, ..choices.clone() })?);
+            continue;
+        }
+        if !open.given.is_empty() && has_reading {
+            sorted.add(choose_reading(open, checked, choices)?);
+            continue;
+        }
+        match checked.verdict {
+            Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false)),
+            Verdict::Ask(question) => unclear.push((open, question)),
+        }
+    }
+    for (open, question) in unclear {
+        asked += usize::from(!question.readings.is_empty());
+        let (sheet, why) = (open.files[0].sheet().unwrap_or_default(), question.text);
+        sorted.leave_out(open, sanitized(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
+    }
+    Ok((sorted.results.len() >= asked.max(1)).then_some(sorted))
+}
+
+/// Classifies tables with different columns. A table without votes is left out if another has votes or `others` says
+/// that other files do; else it is an error.
+pub(super) fn classify<'t>(
+    opened: &'t OpenFiles,
+    choices: &DraftChoices,
+    others: bool,
+) -> Result<ClassifiedTables<'t>, TallyError> {
+    let (mut sorted, mut first_without) = (ClassifiedTables::default(), None);
+    sorted.left_out.extend(opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))));
+    let (mut told, mut lacking) = (choices.clone(), None);
+    for open in &opened.tables {
+        if let Some(mut register) =
+            Register::detect(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
+        {
+            for (column, cells) in &open.applied.skipped {
+                register.totals.entry(*column).or_default().extend(cells.iter().cloned());
+            }
+            sorted.registers.push((open, register));
+            continue;
+        }
+        let Checked { verdict, check } = totals::read(open, choices);
+        match verdict {
+            Verdict::Ask(question)
+                if open.given.is_empty()
+                    && (others || !has_votes(open, choices))
+                    && (question.readings.is_empty() || others)
+                    && (question.readings.is_empty() || question.readings[0].facts.ballots) =>
+            {
+                sorted.leave_out(open, not_counted(&open.called(), &question.text));
+                first_without.get_or_insert((open, question, check));
+            }
+            verdict => match choose_reading(open, Checked { verdict, check }, &told) {
+                Ok(taken) => sorted.add(taken),
+                Err(error @ TallyError::Draft(DraftError::NoContest { .. } | DraftError::UnnamedContest(_))) => {
+                    lacking = Some(error);
+                }
+                Err(error) => return Err(error),
+            },
+        }
+        // `--column` applies to the first table only.
+        told.columns.clear();
+    }
+    match (lacking, first_without) {
+        _ if others || !sorted.results.is_empty() => Ok(sorted),
+        (Some(error), _) => Err(error),
+        (None, Some((open, question, check))) => Err(reading::unclear(open, question, check, choices).into()),
+        (None, None) => Err(DraftError::NothingToCount.into()),
+    }
+}
+
+impl<'t> ClassifiedTables<'t> {
+    fn leave_out(&mut self, open: &'t OpenTable, note: Message) {
+        self.left_out.push(note.clone());
+        self.unread.push((open, Some(note)));
+    }
+
+    pub(super) fn unread(&self) -> Vec<&'t OpenTable> {
+        self.unread.iter().map(|(open, _)| *open).collect()
+    }
+
+    /// Completes the only table of votes with the voters and ballots that stand elsewhere, perhaps among the `voters`.
+    pub(super) fn complete(&mut self, voters: &'t [OpenTable]) {
+        let others: Vec<&OpenTable> = self.unread().into_iter().chain(voters).collect();
+        let [only] = &mut self.results[..] else { return };
+        only.complete(&others);
+        let Some(other) = only.elsewhere.table else { return };
+        for (_, note) in self.unread.extract_if(.., |(open, _)| std::ptr::eq(*open, other)) {
+            self.left_out.retain(|other| Some(other) != note.as_ref());
+        }
+        let name = other.files[0].sheet().unwrap_or(&other.files[0].name);
+        self.left_out.push(sanitized(&say!("the numbers of voters and ballots are taken from “{name}”")));
+    }
+
+    /// Adds a table, unless it may be a copy or a summary of another one with the same votes.
+    fn add(&mut self, taken: TableReading<'t>) {
+        let votes = |taken: &TableReading| expected_votes(std::slice::from_ref(taken), false);
+        if let Some(other) =
+            self.results.iter().find(|other| votes(other) == votes(&taken) && sheets::may_repeat(&taken, other))
+        {
+            let label = label(&taken);
+            let note = sanitized(&say!("“{label}” has the votes of another table and is not counted again"));
+            // The sums of several stations hardly agree by chance, but two small stations do.
+            self.doubtful
+                .extend([&taken, other].iter().all(|one| one.reading.facts.places.count() < 2).then(|| note.clone()));
+            self.left_out.push(note);
+        } else {
+            self.results.push(taken);
+        }
+    }
+}
+
+/// The table of `--voters`, if it has invalid ballots too: those of the first round. Any error is reported when its
+/// voters are read.
+pub(super) fn voters_with_invalid(request: &Request) -> Option<Vec<OpenTable>> {
+    let path = request.hints.table_of_voters().filter(|_| !request.hints.is_runoff)?;
+    let look = &InspectOptions { sheet: None, ..request.look };
+    let head = Head::open(path, &wanted("", look).ok()?).ok()??;
+    head.headers.iter().find(|header| counts_invalid(header))?;
+    Some(state::open(std::slice::from_ref(path), look, &DraftChoices::default(), false).ok()?.tables)
+}
+
+pub(super) fn not_counted(label: &str, why: &Message) -> Message {
+    sanitized(&say!("“{label}” is not counted: {why}"))
+}
+
+/// Converts result tables into sources that are used only to check the count of ballots.
+pub(super) fn check_sources(results: &[TableReading], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
+    let source = |taken: &TableReading| {
+        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::ask(taken.open.called(), say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""), []))?;
+        Ok(Source::of_table(taken.open, Remarks::default(), Contents::Results(described.listed().into())))
+    };
+    results.iter().map(source).collect()
+}
+
+/// The other files that were given along with plain ballot files.
+#[derive(Default)]
+pub(crate) struct OtherFiles {
+    /// A register, and protocols that the ballots are checked against.
+    pub sources: Vec<Source>,
+    /// Notes on the files that are not used.
+    pub left_out: Vec<Message>,
+    /// `other_ballots` is the first file with ballots in another format; `unknown` is the first other unused table.
+    pub other_ballots: Option<String>,
+    pub unknown: Option<String>,
+}
+
+/// Opens and classifies the files that were given along with plain ballots.
+pub(crate) fn open_other_files(
+    paths: &[InputPath],
+    look: &InspectOptions,
+    choices: &DraftChoices,
+) -> Result<OtherFiles, TallyError> {
+    if paths.is_empty() {
+        return Ok(OtherFiles::default());
+    }
+    // `--column` and `--contest` apply to the ballots, not to these files.
+    let choices = &DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
+    let opened = state::open(paths, &InspectOptions { described: false, ..*look }, choices, false)?;
+    let ClassifiedTables { results, registers, left_out, .. } = classify(&opened, choices, true)?;
+    let is_used = |open: &&OpenTable| {
+        results
+            .iter()
+            .map(|taken| taken.open)
+            .chain(registers.iter().map(|(open, _)| *open))
+            .any(|used| std::ptr::eq(used, *open))
+    };
+    let unknown =
+        opened.tables.iter().filter(|open| !is_used(open)).find(|open| open.headers.len() > 1).map(OpenTable::called);
+    let is_register = |path: &InputPath| registers.iter().any(|(open, _)| open.files[0].path == *path);
+    let exported = opened
+        .exports
+        .iter()
+        .flat_map(Export::paths)
+        .find(|path| !is_register(path))
+        .map(|path| path.display().to_string());
+    let other_ballots =
+        exported.or_else(|| Some(results.iter().find(|taken| taken.reading.facts.ballots)?.open.called()));
+    let mut sources: Vec<Source> =
+        registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
+    sources.extend(if other_ballots.is_none() { check_sources(&results, choices)? } else { Vec::new() });
+    Ok(OtherFiles { sources, left_out, other_ballots, unknown })
+}
