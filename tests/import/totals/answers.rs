@@ -95,3 +95,15 @@ fn sheets_with_their_own_candidates_are_offered_one_by_one() {
     assert!(!election.asks(&[], "--sheet South").contains("constituency=file"));
     assert_eq!(election.answered("", &["--sheet", "North"]), "Ann Ash 32, Bo Elm 16");
 }
+
+#[test]
+fn the_readings_that_an_earlier_release_offered_still_count() {
+    let withheld = "Nominee,For,Withheld\nAnn Ash,1854,562\nBo Elm,1028,1388\nCy Oak,831,1585\nInvalid ballots,14,\n";
+    let numbered = "1.;Общее число избирателей;4000\n2.;Число недействительных бюллетеней;14\n3.;Число голосов, поданных за каждого кандидата:;\n3.1;Ann Ash;1854\n3.2;Bo Elm;1028\n3.3;Cy Oak;831\n";
+    let shares = "№ бюллетеня;Акций;Голосов (акции × 2);Ann Ash;Bo Elm;Cy Oak\n1;700;1400;1000;400;0\n2;741;1482;854;628;0\n3;416;831;0;0;831\n";
+    let (one, two) = (&super::PRESIDENT[..], &super::TWO_VOTES[..]);
+    for (kind, table, reading) in [(two, withheld, "3"), (one, numbered, "1"), (two, shares, "1")] {
+        let result = Election::of(kind, table).certify(&["--reading", reading]);
+        assert_eq!(result.votes, "Ann Ash 1854, Bo Elm 1028, Cy Oak 831", "{}", result.run.said());
+    }
+}

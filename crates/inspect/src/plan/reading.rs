@@ -49,9 +49,9 @@ pub(crate) fn choose_reading<'t>(
     let mut has_doubtful_leader = false;
     let reading = match (verdict, choices.reading) {
         (Verdict::Read(reading), None | Some(1)) => *reading,
-        // Earlier releases asked about lines of a protocol that are known now, and this answer left them out.
-        (Verdict::Read(mut reading), Some(2)) if has_protocol_lines(open, &reading) => {
-            reading.notes.push(say!("--reading 2 changes nothing, as this table has only one reading"));
+        // Earlier releases asked about figures that are known to be no votes now, and such an answer left them out.
+        (Verdict::Read(mut reading), Some(number @ 2..=3)) if has_other_figures(open, &reading) => {
+            reading.notes.push(say!("--reading {number} changes nothing, as this table has only one reading"));
             *reading
         }
         (Verdict::Ask(mut question), Some(number)) if (1..=question.readings.len()).contains(&number) => {
@@ -96,8 +96,12 @@ pub(crate) fn choose_reading<'t>(
     unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
 }
 
-/// Whether rows count voters or ballots, or columns do where a voter has several votes.
-fn has_protocol_lines(open: &OpenTable, reading: &Reading) -> bool {
+/// Whether only the votes for each candidate count, or rows count voters or ballots, or columns do where a voter has
+/// several votes.
+fn has_other_figures(open: &OpenTable, reading: &Reading) -> bool {
+    if open.table.at(&reading.roles.votes).iter().any(|votes| role(&votes.name) == Some("yes")) {
+        return true;
+    }
     let rows = reading.facts.choices.iter().map(|name| name.account);
     let columns = open
         .table

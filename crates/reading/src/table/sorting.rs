@@ -364,7 +364,14 @@ impl<'g> RowClassifier<'g> {
     // A lone number is a station without figures.
     && !(numeric.first() == Some(&first) && looks_like_number(grid.stores[first].text(row)))
         };
-        let odd = extract_rows(&mut body, |row| is_head(*row) || is_title(*row));
+        let is_numbered_heading = |row: usize| {
+            // With a second capital, it may name a candidate whose figure is lost.
+            let heads = |label: &str| introduces_lines(label) && label.matches(char::is_uppercase).count() < 2;
+            self.filled[row] == 2
+                && looks_like_number(grid.stores[first].text(row))
+                && grid.stores.get(first + 1).is_some_and(|labels| heads(labels.text(row)))
+        };
+        let odd = extract_rows(&mut body, |row| is_head(*row) || is_title(*row) || is_numbered_heading(*row));
         let (mut data, mut alone) = (0, Vec::new());
         for (before, row) in odd.into_iter().map(|(before, row)| (before, Some(row))).chain([(body.len(), None)]) {
             if before > data {

@@ -27,9 +27,8 @@ use crate::open::stations;
 use crate::state::OpenTable;
 use crate::state::columns::{self, role_of};
 use crate::words::choices::account_named_by;
-use crate::words::has_digit;
-use crate::words::header_role;
 use crate::words::wording::{column_names, sanitized};
+use crate::words::{has_digit, header_role, heads_weight};
 
 /// A catch-all option such as "Others" deserves a note if it has more than the leader's votes divided by this.
 const CATCH_ALL_DIVISOR: u64 = 20;
@@ -380,6 +379,7 @@ impl<'t> TableReading<'t> {
                 || (column.kind == Kind::Figure
                     && (self.reading.votes == Votes::Sum
                         || column.account.is_some()
+                        || (self.is_chosen && heads_weight(&column.name))
                         || (!self.mistaken.is_empty() && header_role(&column.name).is_some())
                         || (self.open.statement.is_some() && column.coded())
                         || roles.places.contains(&column.at)))
