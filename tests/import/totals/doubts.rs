@@ -266,6 +266,7 @@ fn a_total_with_an_empty_cell_is_not_added_unasked() {
 fn an_area_weighs_no_ballot_in_silence() {
     let table = sheet(("Owner;Area;Choice", "~;40;?")).replace("40;Bo", "95;Bo");
     Election::of(&CLUB, &table).finds(&[], "the outcome depends on it; if each ballot is one vote");
+    Election::of(&CLUB, &table.replace("Area", "Площадь")).finds(&[], "if each ballot is one vote");
     assert_eq!(Election::of(&CLUB, &table.replace("95", "55")).votes(&[]), "Ann Ash 640, Bo Elm 440");
     let titled = Election::of(&CLUB, &format!("One flat, one vote;;\n{}", table.replace("95", "55")));
     assert_eq!(titled.answered("weighted by “Area”", &["--column", "none=2"]), "Ann Ash 16, Bo Elm 8");

@@ -63,6 +63,9 @@ fn a_sheet_may_name_the_codes_on_the_ballots() {
     named.ends_in(&["--sheet=Ballots"], "go to a runoff", "Against all 1, Ann Ash 6, Bo Elm 3");
     named.says("tally a.ods", "Ann Ash");
     named.stops(&["--strict"], "--invalid 0");
+    let totals = [("Candidates", "No.,Candidate,Votes\n1,Ann Ash,60\n2,Bo Elm,30\n"), ("Notes", "Counted twice\n")];
+    let by_number = Election::of_sheets(&PRESIDENT, &totals).certify(&["--column=choice=1", "--column=votes=3"]);
+    assert_eq!(by_number.votes, "1 60, 2 30");
     let tellers = election("Tellers", "No.,Name\n0,P. Moss\n1,T. Reed\n2,Z. Kim\n9,Y. Lee\n");
     assert_eq!(tellers.certify(&[]).votes, "0 2, 1 6, 2 3, 9 1");
 }

@@ -121,8 +121,14 @@ fn each_oblast_elects_its_senator_beside_an_unknown_column() {
 
 #[test]
 fn under_the_law_an_office_beside_a_name_is_an_occupation() {
-    let table = "Фамилия, имя, отчество;Должность;Подано голосов\nAnn Ash;директор;49\nBo Elm;главный врач;38\nCy Oak;секретарь маслихата;126\nНедействительные бюллетени;;3\n";
-    Election::of(&SENATE, table).ends_in(&["--voters=240"], "Cy Oak is elected", "Ann Ash 49, Bo Elm 38, Cy Oak 126");
+    let table = "Фамилия, имя, отчество;Должность;Подано голосов\nAnn Ash;директор;49\nBo Elm;главный врач;38\nCy Oak;секретарь маслихата;126\nПротив всех;;0\nНедействительные бюллетени;;3\nИтого;;216\n";
+    Election::of(&SENATE, table).ends_in(
+        &["--voters=240"],
+        "Cy Oak is elected",
+        "Ann Ash 49, Bo Elm 38, Cy Oak 126, Против всех 0",
+    );
+    let offices = "Candidate;Position;Votes\nAnn Ash;president;49\nBo Elm;president;38\nCy Oak;mayor;126\n";
+    Election::of(&PRESIDENT, offices).stops(&[], "");
 }
 
 #[test]

@@ -28,8 +28,7 @@ pub(super) fn with_names(
     plan: impl Fn(&Request) -> Result<Plan, TallyError>,
 ) -> Result<Plan, TallyError> {
     let Some((sheet, key)) = codes(&coded).and_then(|codes| find_key(&codes, request)) else { return Ok(coded) };
-    let skip = RowFilter::skip("sheet", &sheet).unsaid();
-    let skip = Vec::from_iter(Some(skip).filter(|_| request.look.sheet.is_none()));
+    let skip = Vec::from_iter(request.look.sheet.is_none().then(|| RowFilter::skip("sheet", &sheet).unsaid()));
     let (mut hints, mut options) = (request.hints.clone(), skip.iter().map(RowFilter::option).collect::<Vec<_>>());
     let filters = &[request.filters, &skip].concat();
     for (code, name) in key {
@@ -49,14 +48,15 @@ pub(super) fn with_names(
     election.finished()
 }
 
-/// The numbers among the choices of the first ballot paper that mostly has those. The key may have passed for another.
+/// The numbers among the choices of the only ballot paper that mostly has those. The key may have passed for another.
 fn codes(plan: &Plan) -> Option<BTreeSet<&str>> {
-    let mut papers = plan.count.as_ref().ok()?.election.contests.iter().flat_map(|contest| &contest.constituencies);
-    papers.find_map(|paper| {
+    let papers = plan.count.as_ref().ok()?.election.contests.iter().flat_map(|contest| &contest.constituencies);
+    let mut coded = papers.filter_map(|paper| {
         let ids = paper.options.iter().map(|option| option.id.as_str());
         let codes: BTreeSet<&str> = ids.filter(|id| whole_number(id).is_some()).collect();
         (2 * codes.len() > paper.options.len()).then_some(codes)
-    })
+    });
+    coded.next().filter(|_| coded.next().is_none())
 }
 
 /// The sheet that has each of the `codes` once with a text beside it, and those texts. Tellers and members are numbered
@@ -80,9 +80,10 @@ fn speaks_of_candidates(text: &str) -> bool {
     has(text, "candidates") && suggested_role(text) == Some(Role::Choice)
 }
 
-/// The code that a row begins with, and the text that follows it.
+/// The code that a row begins with, and the text that follows it. With a further figure, the row may hold the votes.
 fn entry(row: &[String], codes: &BTreeSet<&str>) -> Option<(String, String)> {
     let mut cells = row.iter().filter(|cell| !cell.is_empty());
     let code = cells.next().filter(|cell| codes.contains(cell.as_str()))?;
-    Some((code.clone(), cells.next().filter(|cell| cell.contains(char::is_alphabetic))?.clone()))
+    let name = cells.next().filter(|cell| cell.contains(char::is_alphabetic))?;
+    cells.all(|cell| whole_number(cell).is_none()).then(|| (code.clone(), name.clone()))
 }

@@ -21,7 +21,7 @@ use crate::words::choices::{
 };
 use crate::words::header_role;
 use crate::words::place_key;
-use crate::words::{has, is_all};
+use crate::words::{has, has_digit, is_all};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
 const VOTES_PER_BLANK: u128 = 8;
@@ -150,15 +150,18 @@ fn holds_remarks(column: &Column) -> bool {
         && !column.texts.iter().any(|text| has(text, "void") || says_total(text))
 }
 
-/// Whether a column of offices follows the `names`, and they all differ or have no capitals. Where the law says what is
+/// Whether a column of offices follows the `names`, and most of them would have no rivals. Where the law says what is
 /// elected, these are what the candidates do for a living.
 fn holds_occupations(column: &Column, names: &Column, choices: &DraftChoices) -> bool {
+    let is_person = |name: &str| role(name).is_none() && words::account(name).is_none();
     choices.kind != DraftKind::Custom
+        && choices.contest.is_none()
         && column.header == Some(Header::Contest)
         && column.at > names.at
         && is_all(&column.name, "role")
-        && (column.distinct == column.filled || !column.texts.iter().any(|text| text.starts_with(char::is_uppercase)))
         && column.distinct > 1
+        && 2 * column.distinct > names.texts[1..].iter().filter(|name| is_person(name)).count()
+        && !column.texts.iter().any(|text| Word::Office.is(text) || has_digit(text))
 }
 
 /// Whether a question has a column `Votes for`. That is an answer, and not the votes of whoever a row names.

@@ -130,7 +130,8 @@ impl LooseEnds<'_> {
     fn check_portions(&self, table: usize, at: usize, ledger: &mut Ledger) {
         let read @ BallotSet { files, .. } = &self.all[table];
         let column = &read.table.columns[at];
-        if !self.asking.choices.decides() || words::heads_weight(&column.header) {
+        let is_portion = words::has(&column.header, "portion") && !words::has(&column.header, "weight");
+        if !self.asking.choices.decides() || !is_portion {
             return;
         }
         if files.titles.iter().any(|title| words::has(title, "one-vote") && !words::has(title, "portion")) {

@@ -190,8 +190,10 @@ fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -
     };
     let is_in_total = |PlaceResult { taken: TableReading { table, reading, .. }, .. }: &PlaceResult| {
         let totals = reading.classes.iter().filter(|(_, class)| *class == Class::Total);
-        let mut rows = totals.filter_map(|(line, _)| table.lines.binary_search(line).ok());
-        rows.any(|row| table.at(&reading.roles.choices).sum_in(row) == sum(paper.votes.iter().copied()))
+        let rows = totals.filter_map(|(line, _)| table.lines.binary_search(line).ok());
+        let totals: Vec<u64> = rows.map(|row| table.at(&reading.roles.choices).sum_in(row)).collect();
+        let votes = sum(paper.votes.iter().copied());
+        totals.contains(&votes) || sum(totals) == votes
     };
     let mut has_asked = false;
     for place in bare.iter().filter(|place| bare.len() < others.len() && !is_in_total(place)) {
