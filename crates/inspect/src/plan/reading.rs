@@ -50,7 +50,9 @@ pub(crate) fn choose_reading<'t>(
     let reading = match (verdict, choices.reading) {
         (Verdict::Read(reading), None | Some(1)) => *reading,
         // Earlier releases asked about figures that are known to be no votes now, and such an answer left them out.
-        (Verdict::Read(mut reading), Some(number @ 2..=3)) if has_other_figures(open, &reading) => {
+        (Verdict::Read(mut reading), Some(number @ 2..=3))
+            if counts_votes_for(open, &reading) || (number == 2 && has_protocol_lines(open, &reading)) =>
+        {
             reading.notes.push(say!("--reading {number} changes nothing, as this table has only one reading"));
             *reading
         }
@@ -96,12 +98,12 @@ pub(crate) fn choose_reading<'t>(
     unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
 }
 
-/// Whether only the votes for each candidate count, or rows count voters or ballots, or columns do where a voter has
-/// several votes.
-fn has_other_figures(open: &OpenTable, reading: &Reading) -> bool {
-    if open.table.at(&reading.roles.votes).iter().any(|votes| role(&votes.name) == Some("yes")) {
-        return true;
-    }
+fn counts_votes_for(open: &OpenTable, reading: &Reading) -> bool {
+    open.table.at(&reading.roles.votes).iter().any(|votes| role(&votes.name) == Some("yes"))
+}
+
+/// Whether rows count voters or ballots, or columns do where a voter has several votes.
+fn has_protocol_lines(open: &OpenTable, reading: &Reading) -> bool {
     let rows = reading.facts.choices.iter().map(|name| name.account);
     let columns = open
         .table
