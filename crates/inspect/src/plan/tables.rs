@@ -288,10 +288,12 @@ fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledge
 
 /// Plans classified tables: checks the results for loose ends, then counts them with the remaining warnings.
 fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
-    let (voters, mut sorted) = (voters_with_invalid(request).unwrap_or_default(), sorted);
+    let completes = request.choices.decides() && exports.is_empty() && sorted.registers.is_empty();
+    let voters = completes.then(|| voters_with_invalid(request)).flatten().unwrap_or_default();
+    let mut sorted = sorted;
     tell_stations_apart(&mut sorted.results);
     let summary = sheets::remove_summary(&mut sorted.results, &request.choices)?;
-    if request.choices.decides() && exports.is_empty() && sorted.registers.is_empty() {
+    if completes {
         sorted.complete(&voters);
     }
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {

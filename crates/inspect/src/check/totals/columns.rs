@@ -2,7 +2,6 @@
 //! `--strict`.
 
 use saylau_reading::column::{Column, Columns, Groups, Kind};
-use saylau_reading::grid::Class;
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::{Statement, documented};
@@ -298,10 +297,7 @@ fn check_column(
         role => Some(role),
     };
     let mut values = values(column);
-    let is_total = |(_, class): &&(u64, Class)| *class == Class::Total;
-    for row in
-        taken.reading.classes.iter().filter(is_total).filter_map(|(line, _)| table.lines.binary_search(line).ok())
-    {
+    for row in taken.total_rows() {
         values
             .iter_mut()
             .filter(|(value, _)| *value == column.text(row))

@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::Column;
-use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Word};
 use saylau_statement::{Role, documented};
 use saylau_tally::count::Account;
@@ -18,7 +17,6 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::names::Names;
-use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
@@ -139,11 +137,10 @@ fn follows_spoilt_heading(paper: &Paper, name: usize) -> bool {
 
 /// Whether a row of totals leaves the column of a name empty.
 fn lacks_total(paper: &Paper, name: usize) -> bool {
-    let TableReading { table, reading, .. } = paper.places[0].taken;
-    let totals = reading.classes.iter().filter(|(_, class)| *class == Class::Total);
-    let mut rows = totals.filter_map(|(line, _)| table.lines.binary_search(line).ok());
-    let column = table.at(&reading.roles.choices).into_iter().find(|column| column.name == paper.names[name]);
-    column.is_some_and(|column| rows.any(|row| column.text(row).is_empty()))
+    let taken = paper.places[0].taken;
+    let column =
+        taken.table.at(&taken.reading.roles.choices).into_iter().find(|column| column.name == paper.names[name]);
+    column.is_some_and(|column| taken.total_rows().any(|row| column.text(row).is_empty()))
 }
 
 /// Warns if every candidate is named like a polling station: then the table was read the wrong way round.

@@ -188,10 +188,9 @@ fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -
     let is_place = |label: &str| {
         numbering.has(label) || words::is_way(label) || has(label, "way") || request.hints.explains(label)
     };
-    let is_in_total = |PlaceResult { taken: TableReading { table, reading, .. }, .. }: &PlaceResult| {
-        let totals = reading.classes.iter().filter(|(_, class)| *class == Class::Total);
-        let rows = totals.filter_map(|(line, _)| table.lines.binary_search(line).ok());
-        let totals: Vec<u64> = rows.map(|row| table.at(&reading.roles.choices).sum_in(row)).collect();
+    let is_in_total = |PlaceResult { taken, .. }: &PlaceResult| {
+        let choices = taken.table.at(&taken.reading.roles.choices);
+        let totals: Vec<u64> = taken.total_rows().map(|row| choices.sum_in(row)).collect();
         let votes = sum(paper.votes.iter().copied());
         totals.contains(&votes) || sum(totals) == votes
     };

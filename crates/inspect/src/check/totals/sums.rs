@@ -143,8 +143,7 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
     else {
         return;
     };
-    let totals = taken.reading.classes.iter().filter(|(_, class)| *class == Class::Total);
-    let mut labels = totals.filter_map(|(line, _)| Some(place.text(table.lines.binary_search(line).ok()?)));
+    let mut labels = taken.total_rows().map(|row| place.text(row));
     let is_name = |label: &&str| !label.is_empty() && !says_total(label) && is_name(label);
     if let Some(label) = labels.find(is_name).filter(|_| !place.texts.iter().any(|label| has_digit(label))) {
         let option = Argument::same(label, label);

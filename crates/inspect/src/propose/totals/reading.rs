@@ -130,6 +130,12 @@ impl<'t> TableReading<'t> {
             .map(|at| at + 1)
     }
 
+    /// The rows of the table that are totals of other rows.
+    pub(crate) fn total_rows(&self) -> impl Iterator<Item = usize> {
+        let totals = self.reading.classes.iter().filter(|(_, class)| *class == Class::Total);
+        totals.filter_map(|(line, _)| self.table.lines.binary_search(line).ok())
+    }
+
     /// Whether each row is a place, with a column for each choice.
     pub(crate) fn is_wide(&self) -> bool {
         self.reading.roles.votes.is_empty() && !self.reading.facts.ballots
