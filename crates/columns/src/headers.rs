@@ -162,6 +162,17 @@ pub fn keywords(meaning: &str) -> &'static str {
     rule.and_then(|rule| rule.split(" ! ").next()).unwrap_or_default()
 }
 
+/// The words and phrases that say `meaning` by themselves: they have no open ending, and need no other beside them.
+pub(crate) fn plain_keywords(meaning: &str) -> impl Iterator<Item = &'static str> {
+    // A whole header for a place may be a party's name too.
+    let is_account = Account::from_name(meaning).is_some();
+    let rules = RULES.lines().filter_map(move |line| {
+        let rule = line.strip_prefix(meaning).filter(|rule| !rule.contains(" & "))?;
+        rule.strip_prefix(" : ").or(rule.strip_prefix(" = ").filter(|_| is_account))?.split(" ! ").next()
+    });
+    rules.flat_map(|words| words.split(", ")).filter(|word| !word.ends_with('*'))
+}
+
 /// The line that a normalised phrase of nothing but words for ballots or members names, in whatever order. Unlike one
 /// that merely has a keyword, it is nobody's name.
 pub(crate) fn plain_line(said: &str) -> Option<Account> {

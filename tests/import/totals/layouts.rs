@@ -219,6 +219,7 @@ fn crosses_beside_the_numbers_of_flats_are_offered_as_ballots() {
 fn a_list_that_is_named_after_voters_is_asked_about_among_the_others() {
     for table in [
         "Партия;Голосов\nЧисло избирателей;900\nAsh;220\nГолос избирателей;131\nElm;83\nНедействительных;7\n",
+        "Партия;Голосов\nПо списку;900\nAsh;220\nГолос избирателей;131\nElm;83\nНедействительных;7\n",
         "Участок;Ash;Голос избирателей;Elm;Недействительных\n1;100;60;50;3\n2;120;71;33;4\n",
         "Участок;Ash;Elm;Голос избирателей;Недействительных\n1;100;50;60;3\n2;120;33;71;4\n",
     ] {
@@ -245,4 +246,24 @@ fn numbers_on_the_ballot_paper_are_no_votes_in_any_order() {
 fn a_total_that_fits_all_stations_but_one_gets_a_warning() {
     let lines = [("Total", [296, 205, 294]), ("Registered voters", [748, 492, 850]), ("Rejected", INVALID)];
     Election::of(&PRESIDENT, &layouts("Name", &[VOTES, lines].concat())[1]).finds(&[], "total says 205");
+}
+
+#[test]
+fn a_word_for_spoilt_ballots_counts_for_nobody_in_any_shape() {
+    let vocabulary = include_str!("../../../crates/columns/src/words.txt");
+    let lines = ["invalid ru: ", "invalid kk: "]
+        .map(|start| vocabulary.lines().filter_map(move |line| line.strip_prefix(start)));
+    let words: Vec<&str> = lines.into_iter().flatten().flat_map(|line| line.split(", ")).collect();
+    assert!(words.len() > 10);
+    for word in words.into_iter().chain(["Spoil", "Rejected", "Void", "Informal", "Null votes"]) {
+        let votes = [("Ann Ash", [9, 4, 7]), ("Bo Elm", [5, 6, 3]), ("Cy Oak", [2, 1, 3]), (word, [1, 2, 1])];
+        let rows = votes
+            .iter()
+            .flat_map(|(name, figures)| figures.iter().zip(20..).map(move |(votes, at)| (name, *votes, at)));
+        let ballots = rows.flat_map(|(name, votes, at)| (0..votes).map(move |_| format!("{at};{name}\n")));
+        let [_, wide, long] = layouts("Candidate", &votes);
+        for table in [ballots.fold("Station;Choice\n".to_owned(), |all, row| all + &row), wide, long] {
+            shows(&PRESIDENT, &table, &["Cy Oak 6", "Spoilt 4", "Ballots 44"]);
+        }
+    }
 }

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::{Account, Header, norm};
+use crate::headers;
 
 macro_rules! meanings {
     ($($name:ident)*) => {
@@ -70,11 +71,32 @@ pub(super) struct Words {
     sets: Vec<FxHashSet<String>>,
 }
 
+/// The rules of `headers.txt` whose keywords are whole texts too, each with its meaning in `words.txt`.
+const OF_KEYWORDS: [(&str, &str); 10] = [
+    ("station", "place"),
+    ("station", "poll"),
+    ("region", "place"),
+    ("place", "place"),
+    ("constituency", "constituency"),
+    ("on_list", "electors"),
+    ("in_boxes", "ballots"),
+    ("valid", "valid"),
+    ("invalid", "invalid"),
+    ("against-all", "unnamed"),
+];
+
 pub(super) static WORDS: LazyLock<Words> = LazyLock::new(|| {
     let mut words = Words { sets: vec![FxHashSet::default(); MEANINGS.len()], ..Words::default() };
     let lines = include_str!("../words.txt").lines().filter(|line| !line.starts_with('#'));
-    for (said, texts) in lines.filter_map(|line| line.split_once(": ")) {
-        words.add(said.split(' ').next().unwrap_or_default(), texts);
+    let lines = lines.filter_map(|line| line.split_once(": "));
+    let lines = lines.map(|(said, texts)| (said.split(' ').next().unwrap_or_default(), texts));
+    let listed: FxHashSet<&str> = lines.clone().flat_map(|(_, texts)| texts.split(", ")).collect();
+    let keywords = OF_KEYWORDS.into_iter().flat_map(|(rule, meaning)| {
+        headers::plain_keywords(rule).filter(|text| !listed.contains(text)).map(move |text| (meaning, text))
+    });
+    let (generic, others): (Vec<_>, Vec<_>) = lines.partition(|(meaning, _)| *meaning == "kind");
+    for (meaning, texts) in generic.into_iter().chain(keywords).chain(others) {
+        words.add(meaning, texts);
     }
     // Ambiguous words are not headers: `Other names` are a candidate's, but `Other` means other candidates.
     words.headers.retain(|word, _| !words.sets[Word::Unclear as usize].contains(word));
@@ -115,8 +137,7 @@ impl Words {
         for text in texts.split(", ") {
             // Placeholders may be punctuation, which normalisation would remove.
             let said = if meaning == "nothing" { text.to_owned() } else { norm(text) };
-            // Also register the entry without its generic words (which `words.txt` lists first), unless that form
-            // already has a meaning.
+            // Also register the entry without its generic words, unless that form already has a meaning.
             let bare = Some(self.bare(&said))
                 .filter(|bare| *bare != said && !self.headers.contains_key(bare) && !self.accounts.contains_key(bare));
             for key in bare.into_iter().chain([said]) {

@@ -30,13 +30,18 @@ struct Line {
 
 static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
     let lines = include_str!("words.txt").lines().filter(|line| !line.starts_with('#'));
+    let lines = lines.filter_map(|line| line.split_once(" = "));
+    let shared = |name: &str| {
+        let own = lines.clone().find(|(meaning, phrases)| *meaning == name && !phrases.contains('@'));
+        own.map_or_else(|| headers::keywords(name), |(_, phrases)| phrases)
+    };
     let line = |(meaning, phrases): (&'static str, &'static str)| {
         let sought = |phrase: &str| format!(" {}{}", norm(phrase), if phrase.ends_with('*') { "" } else { " " });
-        let phrases = phrases.split(", ").map(|phrase| phrase.strip_prefix('@').map_or(phrase, headers::keywords));
+        let phrases = phrases.split(", ").map(|phrase| phrase.strip_prefix('@').map_or(phrase, shared));
         let phrases: Vec<&str> = phrases.flat_map(|phrases| phrases.split(", ")).collect();
         Line { meaning, sought: phrases.iter().copied().map(sought).collect(), phrases }
     };
-    lines.filter_map(|line| line.split_once(" = ")).map(line).collect()
+    lines.clone().map(line).collect()
 });
 
 /// The lines of `words.txt` that list phrases under `meaning`.
@@ -309,6 +314,21 @@ pub(crate) fn whole_number(text: &str) -> Option<u64> {
     whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
+/// One of these `names` of sheets or files for each round and office that they speak of, and for each numbered question
+/// if they `hold_answers`.
+pub(crate) fn named_votes<'n>(names: impl Iterator<Item = &'n str>, hold_answers: bool) -> Vec<&'n str> {
+    let vote = |name: &str| {
+        let round = || is_second(name).filter(|_| has(name, "round")).map(|is_second| is_second.to_string());
+        // `question2` is two words, and `Office 2` a place.
+        let words = name.replace(char::is_numeric, " ");
+        let is_question = || hold_answers && has(&words, "motion") && !has(&words, "role") && !has(&words, "station");
+        let question = || figures::first_number(name).filter(|_| is_question()).map(|number| number.to_string());
+        round().or_else(question).or_else(|| Word::Office.is(name).then(|| norm(name)))
+    };
+    let mut seen = BTreeSet::new();
+    names.filter(|name| vote(name).is_some_and(|vote| seen.insert(vote))).collect()
+}
+
 /// Whether some of these titles name the first round, and some the second.
 pub(crate) fn name_both_rounds<'t>(titles: impl Iterator<Item = &'t str>) -> bool {
     titles.filter(|title| has(title, "round")).filter_map(is_second).collect::<BTreeSet<_>>().len() == 2
@@ -316,6 +336,13 @@ pub(crate) fn name_both_rounds<'t>(titles: impl Iterator<Item = &'t str>) -> boo
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_reference_is_to_some_words() {
+        for line in LINES.iter() {
+            assert!(!line.phrases.contains(&""), "{}", line.meaning);
+        }
+    }
 
     #[test]
     fn a_header_is_known_by_its_most_telling_word() {

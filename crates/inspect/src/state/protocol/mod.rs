@@ -74,12 +74,14 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     if labels.distinct * table.files.len() != table.rows() && !are_apart {
         return None;
     }
-    let listed = names(labels).filter(|name| statement.meaning(name) == Some(Meaning::Listed)).count();
+    let listed: Vec<&str> = names(labels).filter(|name| statement.meaning(name) == Some(Meaning::Listed)).collect();
+    // The guesser knows no sentences, and would take a list that is named after voters for their number.
     let has_sentences = lines.iter().any(|line| words::account(line).is_none() && !is_no_vote(line))
+        || listed.iter().any(|name| is_protocol_line(name))
         || (statement.vote() == Vote::Question
             && names(labels).any(|name| role(name).is_some() && may_count_votes(name)));
     let are_votes = figures.header == Some(Header::Votes) || words::speaks_of_votes(&figures.name);
-    let signs = lines.len() + usize::from(are_votes) + usize::from(listed > 1);
+    let signs = lines.len() + usize::from(are_votes) + usize::from(listed.len() > 1);
     let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
     if signs < 2 || lines.len() == labels.distinct || ((is_plain || !remarks.is_empty()) && !has_sentences) {
         return None;
