@@ -19,6 +19,7 @@ mod stated;
 mod strict;
 mod surroundings;
 mod tellers;
+mod workbooks;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -57,8 +58,13 @@ struct Certified {
 
 impl Election {
     fn of(kind: &[&str], table: &str) -> Self {
+        Self::of_files(kind, &[("a.csv", table)])
+    }
+
+    fn of_files(kind: &[&str], files: &[(&str, &str)]) -> Self {
         let arguments = kind.iter().map(|word| (*word).to_owned()).collect();
-        Self { folder: tempfile::tempdir().unwrap(), arguments }.and("a.csv", table)
+        let empty = Self { folder: tempfile::tempdir().unwrap(), arguments };
+        files.iter().fold(empty, |election, (name, text)| election.and(name, text))
     }
 
     /// The same with one more file, or an option that names one.

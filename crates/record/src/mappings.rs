@@ -81,7 +81,7 @@ fn malformed_column(index: usize, mapping: &Mapping) -> Option<Difference> {
     let malformed = |column: &&Column| {
         let of_rows = column.position.is_some() || column.header.is_some();
         let empty = |text: &Option<String>| text.as_deref() == Some("");
-        let part = column.file.as_deref().is_none_or(|part| ["name", "folder"].contains(&part));
+        let part = column.file.as_deref().is_none_or(|part| ["name", "folder", "sheet"].contains(&part));
         of_rows == column.file.is_some()
             || (column.pattern.is_some() && column.file.is_none())
             || column.position == Some(0)

@@ -45,6 +45,8 @@ enum FilePart {
     Name,
     /// The folder it lies in.
     Folder,
+    /// The sheet that is read, if the file is a workbook.
+    Sheet,
 }
 
 /// The endings that tell what a file is and not what it is about.
@@ -59,6 +61,7 @@ impl FileCell {
         let file = match self.file {
             FilePart::Name => "name",
             FilePart::Folder => "folder",
+            FilePart::Sheet => "sheet",
         };
         Column { file: Some(file.to_owned()), pattern: self.pattern.clone(), ..Column::default() }
     }
@@ -66,10 +69,19 @@ impl FileCell {
     /// What it is for a file, or why there is nothing.
     #[doc(hidden)]
     pub fn of(&self, path: &str) -> Result<String, Message> {
+        self.of_sheet(path, None)
+    }
+
+    /// The same, where the file may be a workbook of which this `sheet` is read.
+    pub(crate) fn of_sheet(&self, path: &str, sheet: Option<&str>) -> Result<String, Message> {
         let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
         let part = match self.file {
             FilePart::Name => without_endings(name),
             FilePart::Folder => folders.rsplit('/').next().unwrap_or_default(),
+            FilePart::Sheet => match sheet.map(str::trim).filter(|sheet| !sheet.is_empty()) {
+                Some(sheet) => sheet,
+                None => return Err(say!("`{path}` is no workbook with several sheets")),
+            },
         };
         if part.is_empty() {
             return Err(say!("`{path}` lies in no folder of the election's"));

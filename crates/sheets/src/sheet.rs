@@ -581,7 +581,7 @@ impl<'a> Sheet<'a> {
 
     /// The column of a cell that is the same in all rows and taken from the name of the file.
     fn of_the_name(&self, cell: &FileCell, span: std::ops::Range<usize>, file: &TomlText) -> Result<usize, Error> {
-        let text = cell.of(self.path).map_err(|message| file.complain(span.clone(), message))?;
+        let text = cell.of_sheet(self.path, self.part).map_err(|message| file.complain(span.clone(), message))?;
         for (at, place) in self.named_cells.iter().enumerate() {
             if place.get_or_init(|| (cell.clone(), text.clone())).0 == *cell {
                 return Ok(NAMED_CELL - at);

@@ -144,7 +144,7 @@ pub struct Column {
     /// Its header, where it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub header: Option<String>,
-    /// No column of the rows but a part of the file's path: `name` or `folder`.
+    /// No column of the rows but a part of the file's path: `name`, `folder` or `sheet`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
     /// How that part is written, `*` standing for what is meant; all of it is meant where absent.

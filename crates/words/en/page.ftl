@@ -201,6 +201,7 @@ mapping-column = column { $position }
 mapping-row = row { $position }
 mapping-name = name of the file
 mapping-folder = folder of the file
+mapping-sheet = name of the sheet
 meaning-ballot = Number of the ballot
 meaning-choice = Choice on the ballot
 meaning-constituency = Constituency

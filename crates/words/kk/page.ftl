@@ -153,6 +153,7 @@ mapping-column = { $position }-баған
 mapping-row = { $position }-жол
 mapping-name = файлдың аты
 mapping-folder = файлдың қалтасы
+mapping-sheet = парақтың атауы
 meaning-ballot = Бюллетень нөмірі
 meaning-choice = Бюллетеньдегі таңдау
 meaning-constituency = Округ

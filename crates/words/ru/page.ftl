@@ -223,6 +223,7 @@ mapping-column = столбец { $position }
 mapping-row = строка { $position }
 mapping-name = имя файла
 mapping-folder = папка файла
+mapping-sheet = название листа
 meaning-ballot = Номер бюллетеня
 meaning-choice = Выбор в бюллетене
 meaning-constituency = Округ

@@ -50,12 +50,23 @@ pub(crate) fn count_only(what: &'static str, name: &str) -> Answer {
     Answer::new([Argument::new(what, name)], say!("count this one"))
 }
 
+/// The answers to whether these `sheets` are places of one vote.
+pub(crate) fn add_up_or_count_one<'s>(sheets: impl Iterator<Item = &'s str>) -> Vec<Answer> {
+    let all = Answer::new([Argument::column("station", "file")], say!("yes, add them up"));
+    [all].into_iter().chain(sheets.map(|sheet| count_only("sheet", sheet))).collect()
+}
+
 /// The answer that the ballots are rightly counted, which a control figure has to bear out.
 pub(crate) fn as_counted() -> Answer {
     Answer::new(
         [Argument::new("expect", "ballots=N").with_placeholder()],
         say!("the count; give the number of all ballots from the protocol"),
     )
+}
+
+/// The answer that invalid ballots which stand elsewhere belong to the count.
+pub(crate) fn copy_invalid() -> Answer {
+    Answer::advice(say!("Copy its invalid ballots into the table of the votes."))
 }
 
 /// The answer that a label which speaks of voters is on the ballot paper.

@@ -93,9 +93,8 @@ impl BallotSet {
         }
         lines.extend(are_many.then(|| not_counted(&unused)));
         let of_columns = lines.len();
-        for (column, name) in
-            [(table.file(), say!("the name of the file")), (table.file() + 1, say!("the name of its folder"))]
-        {
+        let own = if self.files.are_sheets { say!("the name of the sheet") } else { say!("the name of the file") };
+        for (column, name) in [(table.file(), own), (table.file() + 1, say!("the name of its folder"))] {
             lines.extend(said(column).map(|said| say!("      {name}: {}", said)));
         }
         let column = |(at, header): (usize, &String)| {

@@ -1,5 +1,7 @@
 //! Takes ballots through the stages.
 
+use std::collections::BTreeSet;
+
 use saylau_ingest::grouped::{DraftHints, Grouped};
 use saylau_statement::Assumed;
 use saylau_statement::compile::{BallotSource, Caveats};
@@ -186,7 +188,8 @@ fn plan_grouped(
         .flat_map(|grouped| &grouped.files)
         .map(|file| (file.path.clone(), file.head.path.clone()))
         .collect();
-    files.dedup();
+    let mut seen = BTreeSet::new();
+    files.retain(|(_, name)| seen.insert(name.clone()));
     let names_voters =
         all.iter().any(|read| read.files.hints.iter().chain(&read.files.told).any(|role| *role == Some(Role::Voter)));
     let is_closed = election.contests.iter().all(|contest| contest.is_closed);

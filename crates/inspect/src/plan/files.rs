@@ -23,6 +23,7 @@ use crate::propose::sample::{ColumnMatches, FileSet};
 use crate::propose::{BallotContext, Stop};
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
+use crate::words::{has, is_second, name_both_rounds};
 
 /// The input files, sorted into ballots and other sources.
 #[derive(Default)]
@@ -47,8 +48,9 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     let (mut described, mut others) = (DescribedFiles::default(), Vec::new());
     let (mut met, mut empty) = (vec![None; choices.columns.len()], Vec::new());
     for (paths, is_second) in files_by_round(request)? {
-        let mut sets = VecDeque::from(group_by_header(&paths, is_second, request, asking.stated(), &mut others)?);
-        while let Some(mut heads) = sets.pop_front() {
+        let sets = group_by_header(&paths, is_second, request, asking.stated(), &mut others)?;
+        let mut sets = sheets_by_round(sets, is_second, request);
+        while let Some((mut heads, is_second)) = sets.pop_front() {
             heads.retain(|head| !described.skip(head, request.filters));
             let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
             empty.extend(without_rows.into_iter().filter(|head| head.dialect.sheet.is_none()).map(|head| head.path));
@@ -60,7 +62,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
                 {
                     let (one, others) =
                         heads.into_iter().partition(|head| head.dialect.titles == files.dialects[0].titles);
-                    sets.extend([one, others]);
+                    sets.extend([(one, is_second), (others, is_second)]);
                 }
                 Some(files) => described.ballots.push((FileSet { is_second, ..files }, heads)),
                 None if is_second && !heads.is_empty() => return Err(Stop::NoBallots),
@@ -68,6 +70,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
             }
         }
     }
+    described.name_sheets();
     let heads = || described.ballots.iter().flat_map(|(_, heads)| heads);
     if let ([file, ..], [], None, false) = (&empty[..], &others[..], heads().next(), request.purpose == Purpose::Draft)
     {
@@ -122,6 +125,24 @@ fn files_by_round(request @ Request { paths, hints, .. }: &Request) -> Result<[(
     let mut first = files::expand(paths)?;
     first.retain(|path| apart.is_empty() || !path.canonicalize().is_ok_and(|path| apart.contains(&path)));
     Ok([(first, false), (second, true)])
+}
+
+/// Says of each set whether it is the second round. Where the names of sheets say so, they are parted from the others.
+fn sheets_by_round(sets: Vec<Vec<Head>>, are_second: bool, request: &Request) -> VecDeque<(Vec<Head>, bool)> {
+    let sheets = sets.iter().flatten().filter_map(|head| head.dialect.sheet.as_deref());
+    let sheets = sheets.filter(|sheet| !request.filters.iter().any(|filter| filter.skips_sheet(sheet)));
+    let has_both = request.choices.may_have_runoff()
+        && request.hints.second_round.is_empty()
+        && !request.hints.is_runoff
+        && name_both_rounds(sheets);
+    let is_runoff = |head: &Head| {
+        head.dialect.sheet.as_deref().is_some_and(|sheet| has(sheet, "round") && is_second(sheet) == Some(true))
+    };
+    let parted = sets.into_iter().flat_map(|heads| {
+        let (second, first) = heads.into_iter().partition(|head| are_second || (has_both && is_runoff(head)));
+        [(first, false), (second, true)]
+    });
+    parted.filter(|(heads, _): &(Vec<Head>, bool)| !heads.is_empty()).collect()
 }
 
 /// Opens the files and groups them by header. Those without rows go to `others`, and so do unreadable ones unless they
@@ -196,6 +217,24 @@ impl DescribedFiles {
         self.others = sources;
         self.assumed.extend(left_out.into_iter().map(Assumed::from));
         Ok(())
+    }
+
+    /// Lets the names of sheets stand for those of files in a round that has one workbook, unless `--column` calls that
+    /// workbook a region or a constituency.
+    fn name_sheets(&mut self) {
+        for is_second in [false, true] {
+            let sets = self.ballots.iter_mut().map(|(files, _)| files).filter(|files| files.is_second == is_second);
+            let sets: Vec<&mut FileSet> = sets.collect();
+            let paths: Vec<&InputPath> = sets.iter().flat_map(|files| &files.paths).collect();
+            let is_open = |files: &&mut FileSet| {
+                files.form.is_none()
+                    && matches!(files.told[files.headers.len()], None | Some(Role::Station | Role::Ballot))
+            };
+            let are_sheets = paths.len() > 1 && paths.iter().all(|path| *path == paths[0]) && sets.iter().all(is_open);
+            for files in sets {
+                files.are_sheets = are_sheets;
+            }
+        }
     }
 
     /// Whether `--skip` names this file or sheet, which is then noted. A column headed `file` or `sheet` goes first.

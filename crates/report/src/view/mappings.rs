@@ -145,7 +145,11 @@ fn quoted(text: &str, words: &Words) -> String {
 /// A column in words. In a table with a column a station it is a row.
 fn said(column: &Column, layout: Layout, words: &Words) -> String {
     if let Some(part) = &column.file {
-        let said = words.plain(if part == "folder" { "mapping-folder" } else { "mapping-name" });
+        let said = words.plain(match part.as_str() {
+            "folder" => "mapping-folder",
+            "sheet" => "mapping-sheet",
+            _ => "mapping-name",
+        });
         return match &column.pattern {
             Some(pattern) => format!("{said}: {pattern}"),
             None => said,

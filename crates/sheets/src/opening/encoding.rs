@@ -259,9 +259,11 @@ pub(super) fn instead_of_cyrillic(head: &[u8]) -> Option<Encoding> {
         return Encoding::from_name(seems.name());
     }
     // Ballots repeat a few words in lower case, which would drown the capital of their header.
-    let distinct: BTreeSet<&[u8]> = words().collect();
-    let has_mixed = 5 * mixed > all || 5 * distinct.iter().copied().filter(is_mixed).count() > distinct.len();
-    if seems == encoding_rs::KOI8_U && has_mixed { Some(Encoding::Koi8R) } else { kazakh(head) }
+    let has_mixed = || {
+        let distinct: BTreeSet<&[u8]> = words().collect();
+        5 * mixed > all || 5 * distinct.iter().copied().filter(is_mixed).count() > distinct.len()
+    };
+    if seems == encoding_rs::KOI8_U && has_mixed() { Some(Encoding::Koi8R) } else { kazakh(head) }
 }
 
 /// How many letters beyond ASCII make a text one that somebody wrote in another encoding; fewer may be broken.

@@ -57,6 +57,8 @@ pub enum ColumnSource {
     Cell(usize),
     /// The name of the file.
     File,
+    /// The name of the sheet, where all ballots are in one workbook.
+    Sheet,
     /// The name of the file's folder.
     Folder,
     /// The header of whichever of these columns is marked.
@@ -154,6 +156,7 @@ impl Toml {
         let column = |at: &ColumnSource| match at {
             ColumnSource::Cell(at) => source.cell(*at),
             ColumnSource::Folder => "{ file = \"folder\" }".to_owned(),
+            ColumnSource::Sheet => "{ file = \"sheet\" }".to_owned(),
             ColumnSource::File | ColumnSource::Marks(_) | ColumnSource::Reader => "{ file = \"name\" }".to_owned(),
         };
         for (key, columns) in &source.columns {

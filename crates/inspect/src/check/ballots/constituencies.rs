@@ -8,7 +8,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use crate::Role;
-use crate::ask::common::count_only;
+use crate::ask::common::{add_up_or_count_one, count_only};
 use crate::ask::{Answer, Argument};
 use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
@@ -17,6 +17,9 @@ use crate::propose::ballots::{BallotSet, roles};
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::wording::quoted_names;
+
+/// With fewer ballots on average, two files of one vote may have no name in common by chance.
+const BALLOTS_PER_FILE: u64 = 10;
 
 pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
     for contest in &election.contests {
@@ -38,8 +41,10 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
 /// the same candidates stand in all of them.
 fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
     let BallotSet { table, roles, .. } = &all[contest.parts[0].table];
-    if asking.choices.kind == DraftKind::Custom || contest.follows.is_some() {
+    if contest.follows.is_some() {
         return Ok(());
+    } else if asking.choices.kind == DraftKind::Custom {
+        return check_files(contest, all, asking);
     }
     let offered = || -> Vec<Answer> {
         if contest.in_constituencies {
@@ -106,6 +111,25 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
     }
 }
 
+/// Asks about files or sheets of a society's vote that have no candidate in common, though each has enough ballots.
+fn check_files(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+    let sets = || contest.parts.iter().map(|part| &all[part.table]);
+    let files: usize = sets().map(|read| read.files.paths.len()).sum();
+    let is_open = asking.choices.decides()
+        && asking.hints.candidates.is_none()
+        && files > 1
+        && sets().all(|read| read.roles.stations.is_none() && read.files.told[read.table.file()].is_none())
+        && sets().all(|read| !read.is_export())
+        && sets().flat_map(|read| &read.table.ballots).sum::<u64>() >= BALLOTS_PER_FILE * files as u64
+        && !contest.meanings.values().any(|meaning| matches!(meaning, Meaning::Several(_)));
+    let Some([one, other]) = is_open.then(|| disjoint_name_sets(contest, all)).flatten() else { return Ok(()) };
+    let sheets = sets().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
+    let apart = Answer::advice(say!("If not, count each by itself."));
+    // Marks under different names cannot be added up.
+    let ways = add_up_or_count_one(sheets).into_iter().skip(contest.is_closed.into()).chain([apart]);
+    Err(asking.ask(say!("Some sheets or files have {one}, and others {other}. Are they places of one vote?"), ways))
+}
+
 /// Fails if the user named a constituency column although every contest is counted nationwide.
 fn check_constituency_option(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
     let mut columns = all.iter().flat_map(|read| &read.table.columns);
@@ -135,7 +159,8 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 
     };
     for part in &contest.parts {
         let BallotSet { table, roles, .. } = &all[part.table];
-        let (choice, station) = (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
+        let choice = &table.columns[part.choice];
+        let station = |group| roles.stations.map_or(table.inputs[group] as usize, |at| table.columns[at].code(group));
         let (mut first, mut known) = (FxHashMap::default(), FxHashMap::default());
         for group in part.groups() {
             let area = part.area.map(|area| table.columns[area].code(group));
@@ -152,7 +177,7 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 
             });
             if let Some(number) = number {
                 let (one, other) =
-                    (root(&sets, number), root(&sets, *first.entry((station.code(group), area)).or_insert(number)));
+                    (root(&sets, number), root(&sets, *first.entry((station(group), area)).or_insert(number)));
                 sets[one.max(other)] = one.min(other);
             }
         }

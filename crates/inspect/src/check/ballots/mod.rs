@@ -17,7 +17,7 @@ use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::is_the_runoff;
+use crate::ask::common::{add_up_or_count_one, is_the_runoff};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::BallotSet;
@@ -27,7 +27,7 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::wording::{quoted_names, range, shell_word, value_counts};
-use crate::words::{answer, has, is_second};
+use crate::words::{answer, has, is_second, named_votes};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(crate) struct LooseEnds<'l> {
@@ -42,6 +42,7 @@ pub(crate) struct LooseEnds<'l> {
 impl LooseEnds<'_> {
     /// Runs every check, and records the resulting notes, warnings and questions in the ledger.
     pub(crate) fn check(&self, ledger: &mut Ledger) {
+        self.check_named_votes(ledger);
         for (table, read) in self.all.iter().enumerate() {
             (0..read.files.headers.len()).for_each(|at| self.check_column(table, at, ledger));
             let file = read.table.file();
@@ -141,6 +142,31 @@ impl LooseEnds<'_> {
         }
     }
 
+    /// Asks about sheets or files that are added up, although they are named as different votes.
+    fn check_named_votes(&self, ledger: &mut Ledger) {
+        let choices = self.asking.choices;
+        let is_one = matches!(&self.election.contests[..], [only] if only.papers.len() == 1);
+        if !is_one || !choices.decides() || self.all.iter().any(|read| read.files.told[read.table.file()].is_some()) {
+            return;
+        }
+        let sheets =
+            self.all.iter().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
+        let files = self.all.iter().flat_map(|read| &read.files.paths).filter_map(|path| path.file_stem()?.to_str());
+        // Files of two rounds have a question of their own.
+        let files = files.filter(|name| !has(name, "round"));
+        let (sheets, files) = (named_votes(sheets, choices.answers()), named_votes(files, choices.answers()));
+        let (names, ways) = match (sheets.len(), files.len()) {
+            (2.., _) => (quoted_names(sheets.iter().copied()), add_up_or_count_one(sheets.into_iter())),
+            (_, 2..) => {
+                let apart = Answer::advice(say!("If not, count each by itself."));
+                (quoted_names(files), [add_up_or_count_one([].into_iter()), vec![apart]].concat())
+            }
+            _ => return,
+        };
+        let question = say!("{names} are different votes by their names. Are they places of one vote?");
+        ledger.ask(&self.asking.file, question, ways);
+    }
+
     /// Reports a file that may be the runoff of those that it is added to: by its name, or by having two names only.
     fn check_rounds(&self, read: &BallotSet, ledger: &mut Ledger) {
         let BallotSet { table, roles, files, .. } = read;
@@ -150,6 +176,7 @@ impl LooseEnds<'_> {
             || choices.answers()
             || self.asking.elects_lists()
             || names.is_told
+            || files.are_sheets
             || files.is_second
             || roles.round.is_some()
             || self.request.hints.is_runoff

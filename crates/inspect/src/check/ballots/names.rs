@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::check::law::Law;
+use crate::check::law::{Law, sum};
 use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Vote};
@@ -22,12 +22,18 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::answer;
-use crate::words::choices::role;
+use crate::words::choices::{is_personal_name, role};
 use crate::words::near::meant_by;
 use crate::words::wording::{range, sanitized};
 
 /// What people put between names, and what occurs within a name too.
 const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
+
+/// Cells that look like several names are asked about if they have more than one in this many votes.
+const LISTS_ONE_IN: u64 = 10;
+
+/// A cell is split at no more of its spaces, since it may be a long comment.
+const MAX_SPACES: usize = 12;
 
 /// The ballots of one contest.
 pub(crate) struct ContestBallots<'c> {
@@ -78,6 +84,7 @@ impl ContestBallots<'_> {
             ledger.ask_about_name(header, asking.file.clone(), sanitized(&question), ways);
             return Ok(());
         }
+        self.ask_about_lists_of_names(&ballots, &allowed, ledger);
         for (name, votes) in &ballots {
             let why = match () {
                 () if origin == Origin::Form
@@ -139,6 +146,39 @@ impl ContestBallots<'_> {
         cells.filter_map(name).collect()
     }
 
+    /// Asks if many cells are other names with a space between them, which is what a line break in a cell becomes.
+    fn ask_about_lists_of_names(&self, ballots: &BTreeMap<&String, u64>, allowed: &[&str], ledger: &mut Ledger) {
+        let Self { contest, all, asking, .. } = *self;
+        let is_exported = |read: &BallotSet| read.is_export() && !read.is_typed_list();
+        let are_printed = contest.is_closed && allowed.is_empty();
+        if are_printed || asking.choices.answers() || contest.parts.iter().all(|part| is_exported(&all[part.table])) {
+            return;
+        }
+        let mut ends: BTreeMap<&str, usize> = BTreeMap::new();
+        ballots.keys().flat_map(|name| halves(name).flatten()).for_each(|end| *ends.entry(end).or_default() += 1);
+        let stands = |part: &str| ballots.contains_key(&part.to_owned()) || allowed.contains(&part);
+        let recurs = |part: &str| ends[part] > 1;
+        // Rivals may share a given name or a surname, but the same word is seldom both.
+        let pairs: Option<Vec<_>> = ballots.keys().map(|name| name.split_once(' ')).collect();
+        let (firsts, others): (BTreeSet<_>, BTreeSet<_>) = pairs.into_iter().flatten().unzip();
+        let are_surnames = asking.choices.votes_each > Some(1) && !firsts.is_disjoint(&others);
+        let is_name = |part: &str| stands(part) || (recurs(part) && (are_surnames || is_personal_name(part)));
+        let is_list = |name: &str| {
+            !allowed.contains(&name)
+                && !asking.hints.explains(name)
+                && halves(name).any(|parts| parts.into_iter().all(is_name))
+        };
+        let (lists, votes): (Vec<&String>, Vec<u64>) = ballots.iter().filter(|(name, _)| is_list(name)).unzip();
+        if lists.len() > 1 && sum(votes) > sum(ballots.values().copied()) / LISTS_ONE_IN {
+            let ways = [
+                Answer::advice(say!("If so, put | between them in the file.")),
+                Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),
+            ];
+            let question = sanitized(&say!("Is “{}” several names?", lists[0]));
+            ledger.ask_about_name(lists[0], asking.file.clone(), question, ways);
+        }
+    }
+
     /// Warns if a part that several names share has at least as many ballots as the leading name. A shared surname
     /// (`Hill, Ann` and `Hill, Bo`) is no sign where the leader's name has that form too and surnames always come first.
     fn warn_of_joined_names(&self, ballots: &BTreeMap<&String, u64>, ledger: &mut Ledger) {
@@ -172,6 +212,11 @@ impl ContestBallots<'_> {
             ));
         }
     }
+}
+
+/// The two sides of each space in a name.
+fn halves(name: &str) -> impl Iterator<Item = [&str; 2]> {
+    name.match_indices(' ').take(MAX_SPACES).map(|(at, _)| [&name[..at], &name[at + 1..]])
 }
 
 impl Rows for ContestBallots<'_> {

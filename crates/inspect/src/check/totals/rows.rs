@@ -16,6 +16,7 @@ use saylau_tally::message::say;
 use saylau_tally::titles::seats_in;
 
 use super::papers::Paper;
+use crate::ask::common::are_weights;
 use crate::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -65,21 +66,11 @@ pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<Dr
                 || (column.header.is_none() && !column.coded() && words::ends_in_votes(&column.name)))
     };
     let column = open.table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;
-    let (choice, at) = (reading.roles.choices[0] + 1, column.at + 1);
-    Some(DraftError::ask(
-        open.called(),
-        sanitized(&say!("Are the ballots weighted by “{}”?", column.name)),
-        [
-            Answer::new(
-                [Argument::column("choice", choice), Argument::column("votes", at)],
-                say!("yes; weights must be whole numbers"),
-            ),
-            Answer::new(
-                [Argument::column("choice", choice), Argument::column("none", at)],
-                say!("no, each is one vote"),
-            ),
-        ],
-    ))
+    let (question, mut ways) = are_weights(&visible(&column.name), column.at + 1);
+    for way in &mut ways {
+        way.arguments.insert(0, Argument::column("choice", reading.roles.choices[0] + 1));
+    }
+    Some(DraftError::ask(open.called(), question, ways))
 }
 
 /// The error for a row with an unclosed quotation mark. Such a row looks like a note, but may hide the votes of a

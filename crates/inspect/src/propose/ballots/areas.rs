@@ -9,8 +9,9 @@ use super::BallotSet;
 use super::names::SEPARATORS;
 use crate::propose::BallotContext;
 use crate::request::choices::DraftKind;
-use crate::words::Spoilt;
 use crate::words::choices::role;
+use crate::words::figures::first_number;
+use crate::words::{Spoilt, has};
 use crate::{Role, words};
 
 /// Per mille of ballots that must choose a name found in one place only, for that place to be a constituency. The rest
@@ -30,6 +31,9 @@ pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) ->
         return vec![None; all.len()];
     }
     let found: Vec<Option<usize>> = all.iter().map(|read| read.constituency_column(asking)).collect();
+    if found.iter().all(Option::is_none) && asking.has_constituencies() && are_named_as_constituencies(all) {
+        return all.iter().map(|read| Some(read.table.file())).collect();
+    }
     // A file with a single constituency, as in a repeat vote, cannot reveal the column, so match it by header.
     let headers: Vec<&String> =
         all.iter().zip(&found).filter_map(|(read, area)| read.files.headers.get((*area)?)).collect();
@@ -41,6 +45,17 @@ pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) ->
             .find(|at| read.files.headers.get(*at).is_some_and(|header| headers.contains(&header)))
     };
     all.iter().zip(&found).map(|(read, area)| area.or_else(|| by_header(read))).collect()
+}
+
+/// Whether each of several files or sheets is named as a constituency with a number of its own.
+fn are_named_as_constituencies(all: &[BallotSet]) -> bool {
+    let columns = || all.iter().map(|read| &read.table.columns[read.table.file()]);
+    let names: Vec<&String> = columns().flat_map(|column| &column.values).collect();
+    let number = |name: &&String| first_number(name).filter(|_| has(name, "constituency") && !has(name, "station"));
+    let numbers: Option<BTreeSet<u64>> = names.iter().map(number).collect();
+    all.iter().all(|read| read.survey.is_none())
+        && columns().all(|column| !column.is_told)
+        && numbers.is_some_and(|numbers| numbers.len() == names.len().max(2))
 }
 
 impl BallotSet {

@@ -470,7 +470,14 @@ fn check_votes_and_rounds(
     match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
         Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(
             say!("“{}” has the same stations again, with two names in each. Is it the second round?", visible(&file)),
-            [is_the_runoff(&file), Answer::advice(say!("Otherwise put the ballots of both files into one."))],
+            [
+                if all[0].files.are_sheets {
+                    Answer::advice(say!("If so, name the sheets “Round 1” and “Round 2”."))
+                } else {
+                    is_the_runoff(&file)
+                },
+                Answer::advice(say!("Otherwise put the ballots of both files into one.")),
+            ],
         )),
         _ => Ok(()),
     }

@@ -34,11 +34,13 @@ pub(crate) fn scan(
     adds_weights: bool,
     request: &Request,
 ) -> Result<(Vec<FileSet>, Grouped), Error> {
-    let mut names = Vec::new();
+    let mut names = BTreeMap::new();
     for (is_second, folder) in [(false, "ballots"), (true, "second-round")] {
         let of_round = all.iter().filter(|(files, _)| files.is_second == is_second);
-        let paths: BTreeSet<_> = of_round.flat_map(|(files, _)| &files.paths).map(|path| path.to_path_buf()).collect();
-        names.push(name_ballot_files(&mut taken, paths, folder));
+        let paths = of_round.flat_map(|(files, _)| &files.paths).map(|path| path.to_path_buf());
+        // One workbook may have both rounds.
+        let paths = paths.filter(|path| !names.contains_key(path)).collect();
+        names.extend(name_ballot_files(&mut taken, paths, folder));
     }
     let (mut sets, mut inputs) = (Vec::new(), Vec::new());
     for (mut files, heads) in all {
@@ -59,7 +61,7 @@ pub(crate) fn scan(
         let weight = plain_weight(&files, request).filter(|_| adds_weights);
         for mut head in heads {
             head.shorten();
-            head.text.path.clone_from(&names[usize::from(files.is_second)][&*head.path]);
+            head.text.path.clone_from(&names[&*head.path]);
             let grouping = Grouping {
                 delimiter: head.dialect.delimiter,
                 header_rows: head.above(),

@@ -33,11 +33,15 @@ pub(crate) fn restart_columns(all: &[BallotSet], election: &Election, grouped: O
         if !told.is_empty() || !files.serial.number.is_some_and(has_repeats) {
             return told;
         }
-        // Two files with the same stations may be copies, and without stations two files are too few to rule that out.
         let file = table.file();
-        let is_apart = roles
-            .stations
-            .map_or(files.inputs.len() > 2, |stations| table.determined_per_mille(stations, file, None) == ALL);
+        // With headers of its own, the only file of a constituency is no copy of another.
+        if election.areas[at] == Some(file) && files.inputs.len() == 1 && roles.stations.is_none() {
+            return vec![file];
+        }
+        // Two files with the same stations may be copies, and without stations two files are too few to rule that out.
+        let is_apart = roles.stations.map_or(files.inputs.len() > 2 || election.areas[at] == Some(file), |stations| {
+            table.determined_per_mille(stations, file, None) == ALL
+        });
         let by_file = read.by_file();
         let places = roles.places.iter().copied().filter(|place| *place < file && Some(*place) != roles.stations);
         let is_above = |place: &usize| {
@@ -66,10 +70,10 @@ pub(crate) fn restart_columns(all: &[BallotSet], election: &Election, grouped: O
 }
 
 impl BallotSet {
-    /// The columns (file name, and folder if needed) that tell the files apart. Empty for a single file or for sheets.
+    /// The columns (file name, and folder if needed) that tell the files or sheets apart; empty if none do.
     pub(super) fn by_file(&self) -> Vec<usize> {
         let (file, files) = (self.table.file(), self.files.inputs.len());
-        if files < 2 || self.files.dialects.iter().any(|dialect| dialect.sheet.is_some()) {
+        if files < 2 || (!self.files.are_sheets && self.files.dialects.iter().any(|dialect| dialect.sheet.is_some())) {
             return Vec::new();
         }
         if self.table.determined_per_mille(file, file + 1, None) == ALL { vec![file] } else { vec![file + 1, file] }

@@ -140,7 +140,7 @@ impl Column {
     pub(crate) fn option(&self) -> String {
         match &self.at {
             ColumnSource::Cell(at) => (at + 1).to_string(),
-            ColumnSource::File | ColumnSource::Reader => "file".to_owned(),
+            ColumnSource::File | ColumnSource::Sheet | ColumnSource::Reader => "file".to_owned(),
             ColumnSource::Folder => "folder".to_owned(),
             ColumnSource::Marks(all) => all.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join(","),
         }
@@ -196,7 +196,10 @@ impl Table {
             let (groups, rows) = grouped.groups.of(input);
             let header = Sheet::open(&file.head, Shape { delimiter: file.grouping.delimiter, header_rows: 0 })?;
             let mut sheet = header.with_rows(&rows);
-            let of_name = name_cells(&file.head.path);
+            let mut of_name = name_cells(&file.head.path);
+            if let Some(sheet) = file.opening.sheet.as_ref().filter(|_| files.are_sheets) {
+                sheet.trim().clone_into(&mut of_name[0]);
+            }
             let is_text = std::str::from_utf8(&rows).is_ok();
             let mut codes = vec![None; kept.len()];
             for group in &groups {
@@ -275,8 +278,9 @@ impl Table {
     /// A table with the columns of `files` and no groups.
     pub(super) fn empty(files: &FileSet) -> Self {
         let cells = files.headers.iter().enumerate().map(|(at, header)| Column::new(ColumnSource::Cell(at), header));
+        let name = if files.are_sheets { ColumnSource::Sheet } else { ColumnSource::File };
         let mut columns: Vec<Column> =
-            cells.chain([Column::new(ColumnSource::File, ""), Column::new(ColumnSource::Folder, "")]).collect();
+            cells.chain([name, ColumnSource::Folder].map(|at| Column::new(at, ""))).collect();
         for (at, column) in columns.iter_mut().enumerate() {
             (column.hint, column.is_told) = (files.told[at].or(files.hints[at]), files.told[at].is_some());
         }
@@ -301,7 +305,10 @@ impl Table {
 
     /// The index of the file name column. The folder name column follows it.
     pub(crate) fn file(&self) -> usize {
-        self.columns.iter().position(|column| column.at == ColumnSource::File).unwrap_or(0)
+        self.columns
+            .iter()
+            .position(|column| matches!(column.at, ColumnSource::File | ColumnSource::Sheet))
+            .unwrap_or(0)
     }
 
     /// Per mille of ballots whose value in column `one` always goes with the same value in column `other`. `counted`
@@ -361,7 +368,8 @@ impl FileSet {
         self.strays.iter().filter(has_label).max_by_key(shared)
     }
 
-    /// Whether a group of rows is not ballots: empty rows, a repeated header or title, a total or a signature.
+    /// Whether a group of rows is not ballots: empty rows, a repeated header or title, a total or a signature. A
+    /// national file is not searched for strays row by row, so only its groups can show them.
     fn is_stray(&self, cells: &[String], kept: &[usize], rows: u64, is_sum: bool) -> bool {
         let is_numbered = self.serial.scanned().is_some_and(|at| cells[at] == "0");
         let mut filled = cells

@@ -19,7 +19,8 @@ impl BallotSet {
         let Self { table, roles, .. } = self;
         let is_filled = |at: &usize| !table.columns[*at].values.contains(&String::new());
         let place = area.or(roles.region.filter(is_filled));
-        let by_file = self.by_file();
+        // Sheets are as often the pages of one list, and commissions give theirs the same names.
+        let by_file = if self.files.are_sheets { Vec::new() } else { self.by_file() };
         let is_finer = |place: usize| {
             by_file.len() > 1 || table.columns[table.file()].values.len() > table.columns[place].values.len()
         };

@@ -64,6 +64,7 @@ const NON_MARKS_ONE_IN: usize = 10;
 
 /// A set of ballot files with the same header, and what sampling found out about them.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub(crate) struct FileSet {
     /// The name of the set in messages.
     pub display_name: String,
@@ -76,6 +77,8 @@ pub(crate) struct FileSet {
     pub inputs: Range<usize>,
     /// Whether the user gave these files as the second round.
     pub is_second: bool,
+    /// Whether all ballots of their round are sheets of one workbook. A sheet's name then stands for that of a file.
+    pub are_sheets: bool,
     pub headers: Vec<String>,
     pub titles: Vec<String>,
     /// The rows around the ballots that are left out; `doubtful` has those that count.
