@@ -87,13 +87,13 @@ fn votes_that_rise_by_one_in_the_first_column_are_counted() {
 }
 
 #[test]
-fn sheets_with_their_own_candidates_are_offered_one_by_one() {
+fn sheets_with_their_own_candidates_and_stations_each_elect() {
     let north = sheet(("Ballot,Station,Choice", "#,1,?"));
     let south = sheet(("Ballot,Station,Choice", "#,2,?")).replace("Ann Ash", "Cy Oak").replace("Bo Elm", "Di Yew");
     let both = [north + &sheet(("", "#,3,?"))[1..], south + &sheet(("", "#,4,Cy Oak"))[1..]];
     let election = Election::of_sheets(&DEPUTIES, &[("North", &both[0]), ("South", &both[1])]);
-    assert!(!election.asks(&[], "--sheet South").contains("constituency=file"));
-    assert_eq!(election.answered("", &["--sheet", "North"]), "Ann Ash 32, Bo Elm 16");
+    election.ends_in(&[], "2 of 2 constituencies", "Ann Ash 32, Bo Elm 16, Cy Oak 40, Di Yew 8");
+    assert_eq!(election.certify(&["--sheet=North"]).votes, "Ann Ash 32, Bo Elm 16");
 }
 
 #[test]
@@ -106,4 +106,10 @@ fn the_readings_that_an_earlier_release_offered_still_count() {
         let result = Election::of(kind, table).certify(&["--reading", reading]);
         assert_eq!(result.votes, "Ann Ash 1854, Bo Elm 1028, Cy Oak 831", "{}", result.run.said());
     }
+}
+
+#[test]
+fn votes_that_rise_by_one_can_be_called_votes() {
+    let election = Election::of(&CLUB, "Ash,Remark,Elm,Oak\n101,fine,50,20\n102,late,60,31\n103,ok,75,12\n");
+    assert_eq!(election.answered("Are these votes?", &["--column", "option=1,3-4"]), "Ash 306, Elm 185, Oak 63");
 }

@@ -125,3 +125,14 @@ fn named_columns_are_those_of_the_file_though_it_could_be_turned() {
         &["Ash 41", "Elm 21", "Ballots 83"],
     );
 }
+
+#[test]
+fn more_votes_than_ballots_name_the_option_for_several_votes() {
+    let kind = ["--rule=plurality", "--seats=2", "--date=2025-05-01"];
+    let long = "Candidate,Votes\nAnn Ash,90\nBo Elm,80\nCy Oak,70\nInvalid,2\nBallots cast,130\n";
+    let wide = "Station,Ann Ash,Bo Elm,Cy Oak,Invalid,Ballots cast\n1,90,80,70,2,130\n";
+    for election in [long, wide].map(|table| Election::of(&kind, table)) {
+        election.stops(&[], "--votes-each 2");
+        assert_eq!(election.certify(&["--votes-each=2"]).votes, "Ann Ash 90, Bo Elm 80, Cy Oak 70");
+    }
+}

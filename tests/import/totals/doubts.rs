@@ -301,3 +301,27 @@ fn a_ballot_that_a_remark_rules_invalid_is_not_counted_unasked() {
     assert_eq!(ruled.answered("Are they?", &["--column", "status=3"]), "Ann Ash 16, Bo Elm 8");
     Election::of(&CLUB, &table("replaces a spoilt paper\n")).finds(&[], "are counted as votes");
 }
+
+/// The same bytes are right in another election, so these files are certified with a warning.
+#[test]
+fn the_ballot_paper_or_a_control_figure_stops_what_only_gets_a_warning() {
+    let tellers = Election::of(&CLUB, "Name,Votes\nTellers,2\nAnn Ash,30\nBo Elm,20\nCy Oak,10\n");
+    tellers.finds(&[], "--skip Name=Tellers");
+    tellers.stops(&["--candidates=Ann Ash;Bo Elm;Cy Oak"], "Tellers");
+
+    let sheets = [("North", "Candidate,Votes\nAsh,30\nElm,20\n"), ("South", "Candidate,Votes\nAsh,10\nElm,45\n")];
+    let sheets = Election::of_sheets(&CLUB, &sheets);
+    sheets.finds(&[], "--column station=file");
+    sheets.stops(&["--expect=ballots=105"], "105 expected");
+
+    let flats = Election::of(&CLUB, "Flat,Area,Vote\n1,120.5,Ash\n2,30.2,Elm\n3,33,Elm\n4,95,Ash\n5,40,Elm\n");
+    flats.finds(&[], "--column none=2");
+    flats.stops(&["--expect=ballots=5"], "expected");
+
+    let answers = (1..=20)
+        .map(|voter| format!("{voter}@club.org,{}\n", ["Ann Ash,Tea", "Bo Elm,Tea", "Ann Ash,Coffee"][voter % 3]));
+    let form =
+        Election::of(&CLUB, &answers.fold("Email,Who should be chair?,Drink\n".to_owned(), |all, row| all + &row));
+    form.finds(&[], "--column none=3");
+    form.stops(&["--candidates=Ann Ash;Bo Elm"], "Drink");
+}

@@ -1,7 +1,7 @@
 //! Figures and names that stand away from the votes: beside them, in a sentence, or in another sheet or file.
 
 use super::layouts::shows;
-use super::{Election, PRESIDENT, SENATE, TWO_VOTES};
+use super::{DEPUTIES, Election, MAJORITY, PRESIDENT, SENATE, TWO_VOTES};
 
 const VOTES: &str = "Station;Ann Ash;Bo Elm;Cy Oak\n11;30;20;8\n12;22;10;10\n";
 const TURNOUT: &str = "Station;Registered voters;Ballots cast;Invalid\n12;80;44;2\n11;90;62;4\nTotal;170;106;6\n";
@@ -88,4 +88,50 @@ fn voters_and_ballots_may_have_a_row_of_their_own() {
     let table = "Членов совета;Избирателей по списку;Оказалось в урне;Недействительных\n120;106;106;6\n;;;\nКандидатура;Степень;Голосов;\nAnn Ash;PhD;52;\nBo Elm;MSc;30;\nCy Oak;PhD;18;\n";
     Election::of(&PRESIDENT, table).ends_in(&[], "go to a runoff", SUMS);
     Election::of(&PRESIDENT, &table.replace("106;6", "106;7")).stops(&[], "106");
+}
+
+#[test]
+fn invalid_ballots_are_joined_to_votes_with_regions_or_constituencies() {
+    let regions = "Region;Station;Ann Ash;Bo Elm;Cy Oak\nNorth;11;30;20;8\nSouth;12;22;10;10\n";
+    for turnout in ["b.csv", "--voters=b.csv"] {
+        let election = Election::of(&PRESIDENT, regions).and(turnout, TURNOUT);
+        election.ends_in(&[], "go to a runoff", SUMS);
+        election.says(&format!("certify a.csv {turnout} --kind=president --date=1999-01-10 --out=result"), "");
+        assert!(
+            std::fs::read_to_string(election.folder.path().join("result/results.csv")).unwrap().contains(",region,")
+        );
+    }
+    let local = "Constituency;Station;Candidate;Votes\n1;11;Ann Ash;30\n1;11;Bo Elm;20\n1;11;Cy Oak;8\n2;12;Di Fir;32\n2;12;Ed Yew;10\n";
+    let wide = "Constituency;Station;Ann Ash;Bo Elm;Cy Oak;Di Fir;Ed Yew\n1;11;30;20;8;;\n2;12;;;;32;10\n";
+    for table in [local, wide] {
+        let said = Election::of(&DEPUTIES, table).and("--voters=b.csv", TURNOUT).certify(&[]).run.said();
+        assert!(said.contains("Runoff: Ann Ash 30, Bo Elm 20") && said.contains("Di Fir is elected"), "{said}");
+    }
+}
+
+#[test]
+fn invalid_ballots_among_the_voters_are_never_passed_over() {
+    let regions = "Region;Station;Ann Ash;Bo Elm;Cy Oak\nNorth;11;30;20;8\nNorth;12;22;10;10\n";
+    let election = Election::of(&PRESIDENT, regions).and("--voters=b.csv", "Region;Voters;Invalid\nNorth;170;6\n");
+    election.asks(&[], "Copy its invalid ballots into the table of the votes");
+    let ballots = format!("choice\n{}{}", "Ann Ash\n".repeat(30), "Bo Elm\n".repeat(10));
+    let election = Election::of(&PRESIDENT, &ballots).and("--voters=b.csv", "Region;Voters;Invalid\nNorth;170;6\n");
+    election.finds(&[], "“b.csv” has 6 invalid ballots, and they are not counted");
+}
+
+#[test]
+fn listed_abstentions_stay_a_choice_in_a_copy() {
+    let table = "Answer;Votes;;Ballots cast;106\nFor;52;;Spoiled;6\nAgainst;30;;;\nAbstained;18;;;\n";
+    let votes = Election::of(&MAJORITY, table).certify(&["--same=Abstained=Abstained"]).votes;
+    assert_eq!(votes, "Abstained 18, Against 30, For 52");
+}
+
+#[test]
+fn a_margin_changes_nothing() {
+    let table = "Members eligible to vote;820;;\nBallot papers returned;106;;\nInvalid papers;6;;\n;;;\nCandidate;Online;Postal;Total\n\
+                 Ann Ash;41;11;52\nBo Elm;22;8;30\nCy Oak;12;6;18\n";
+    let with_margin: String = table.lines().flat_map(|line| [";", line, "\n"]).collect();
+    for table in [table, &with_margin] {
+        Election::of(&PRESIDENT, table).ends_in(&[], "go to a runoff", SUMS);
+    }
 }

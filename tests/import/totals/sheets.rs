@@ -99,3 +99,21 @@ fn a_name_without_its_figure_drops_no_sheet() {
     });
     Election::of_sheets(&LISTS, &[("Участок 21", &one), ("Участок 22", &two)]).stops(&[], "Yew");
 }
+
+#[test]
+fn a_doubt_about_one_constituency_is_asked_and_drops_no_sheet() {
+    let north =
+        "Сайлау учаскесі,Ann Ash,Bo Elm,Cy Oak,Invalid\n№ 301,375,228,118,9\n№ 302,189,98,59,5\n№ 303,168,114,56,4\n";
+    let south = "Сайлау учаскесі,Di Fir,Ed Yew,Invalid\n№ 304,229,316,9\n№ 305,130,214,5\n№ 306,183,412,8\n";
+    for sheets in [[("North", north), ("South", south)], [("South", south), ("North", north)]] {
+        let votes = Election::of_sheets(&CLUB, &sheets).answered("the whole", &["--reading", "1"]);
+        assert_eq!(votes, "Ann Ash 732, Bo Elm 440, Cy Oak 233, Di Fir 542, Ed Yew 942");
+    }
+}
+
+#[test]
+fn one_sheet_that_sounds_like_an_office_does_not_part_the_others() {
+    let [one, two, three] = [30, 50, 70].map(|votes| format!("Candidate,Votes\nAnn Ash,{votes}\nBo Elm,20\n"));
+    let election = Election::of_sheets(&CLUB, &[("Alder Court", &one), ("Birch House", &two), ("Cedar Walk", &three)]);
+    assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ann Ash 150, Bo Elm 60");
+}

@@ -5,6 +5,7 @@ mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_statement::Vote;
 use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
@@ -17,7 +18,9 @@ use super::impossible::{ballots_cast, excess_ballots_question};
 use super::text::{ElectionText, number};
 use super::{Election, is_second};
 use crate::Role;
+use crate::ask::common::copy_invalid;
 use crate::ask::error::{DraftError, TallyError, refused};
+use crate::check::law::Law;
 use crate::open::lists::List;
 use crate::request::hints::Voters;
 use crate::words::match_key;
@@ -87,6 +90,7 @@ impl Election<'_> {
         let names = stations().flat_map(|one| [Some(&one.station), Some(&one.constituency), one.region.as_ref()]);
         let is_senate = contests.iter().all(|contest| contest.kind == ContestKind::Senate);
         let table = VoterTable::new(list, &names.flatten().map(Id::as_str).collect(), is_senate)?;
+        self.doubt_invalid(&table, &contests, &counts);
         let by_station = table.station_columns(&stations().collect::<Vec<_>>());
         let in_constituencies =
             contests.iter().filter(|contest| contest.constituencies.iter().any(|one| one.id != Id::nation()));
@@ -137,6 +141,29 @@ impl Election<'_> {
             });
         }
         Ok(entitled)
+    }
+
+    /// Doubts a first round without invalid ballots, if the `table` of its voters has some.
+    fn doubt_invalid(&mut self, table: &VoterTable, contests: &[Contest], counts: &[ContestCount]) {
+        let (invalid, request) = (table.invalid(), self.request);
+        let first = contests.iter().zip(counts).filter(|(contest, _)| invalid > 0 && !is_second(contest));
+        let (mut lacks, mut decides) = (false, false);
+        for (contest, sums) in first.filter_map(|(contest, count)| Some((contest, count.sums().ok()?.constituencies))) {
+            if sums.values().any(|sum| sum.account(Account::Invalid) > Some(0)) {
+                return;
+            }
+            let law = Law::new(request, request.choices.vote() == Vote::Lists, false);
+            for (paper, sum) in contest.constituencies.iter().filter_map(|paper| Some((paper, sums.get(&paper.id)?))) {
+                let names: Vec<&str> = paper.options.iter().map(|option| option.id.as_str()).collect();
+                lacks = true;
+                decides |= request.is_unreconciled() && law.differs(&names, (&sum.votes, 0), (&sum.votes, invalid));
+            }
+        }
+        if lacks {
+            let name = visible(&table.list.path.file_name().unwrap_or_default().to_string_lossy());
+            let doubt = say!("“{name}” has {invalid} invalid {invalid|ballot|ballots}, and they are not counted");
+            self.ledger.doubt(&table.list.path.display().to_string(), doubt, decides, [copy_invalid()]);
+        }
     }
 
     /// Writes the numbers of eligible and present voters into the text, scaled like the weights if ballots are

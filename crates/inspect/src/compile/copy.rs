@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 
-use super::figures::{Figures, abstentions};
+use super::figures::Figures;
 use super::totals::contests::{Contest, lack_an_answer, state_contests};
 use super::{Stated, election};
 use crate::compile::beginning::to_csv;
@@ -17,10 +17,11 @@ use crate::compile::options::from_names;
 use crate::compile::originals::Originals;
 use crate::open::folder::name_paths;
 use crate::propose::totals::stations::Copied;
+use crate::request::Request;
 use crate::request::choices::DraftChoices;
 
 /// States the election of copied figures, and writes their CSV file.
-pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices) -> Stated {
+pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices, request: &Request) -> Stated {
     let Figures { misfits, originals, .. } = copy;
     let mut paths: Vec<_> = copy.files.iter().map(|file| &*file.path).collect();
     paths.dedup();
@@ -30,7 +31,7 @@ pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices) -> Stated {
     let (mut contests, mut rows) = (Vec::new(), Vec::new());
     for copied in &copy.contests {
         let mut options = from_names(copied.names.iter().map(String::as_str));
-        let blank = abstentions(options.iter().map(|option| option.name.as_str()), choices);
+        let blank = copy.blank(copied, request);
         rows.extend(figures(copied, &options, blank));
         rows.extend(misfits.iter().filter_map(|misfit| total(copied, &options, blank, misfit)));
         if let Some(name) = blank.map(|at| options.remove(at).name) {

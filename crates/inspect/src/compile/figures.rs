@@ -12,7 +12,7 @@ use super::originals::Originals;
 use crate::open::File;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
-use crate::propose::totals::stations::{Copied, identifier};
+use crate::propose::totals::stations::{Copied, areas, identifier};
 use crate::request::Request;
 use crate::request::choices::DraftChoices;
 use crate::words::answer;
@@ -21,40 +21,44 @@ use crate::words::choices::abstains;
 /// The figures extracted from the tables for the copy, with what is known of their origin.
 pub(crate) struct Figures<'f> {
     pub contests: Vec<Copied>,
-    /// The region of each station, if each sheet stands for a region.
+    /// The region of each station, if all have one.
     pub regions: BTreeMap<String, String>,
     /// The stated totals that differ from the sum of their places.
     pub misfits: Vec<&'f Misfit>,
     pub originals: Originals,
     pub remarks: Vec<Remarks>,
-
     pub files: Vec<&'f File>,
+    first: &'f TableReading<'f>,
 }
 
 /// The index of the abstentions among these `names`, if they answer a question or a motion that needs a majority.
-pub(super) fn abstentions<'n>(
-    mut names: impl Iterator<Item = &'n str> + Clone,
-    choices: &DraftChoices,
-) -> Option<usize> {
-    let at = names.clone().position(abstains)?;
-    let is_motion = choices.rule == Some(DraftRule::Majority) && names.any(|name| answer(name) == Some(true));
-    (choices.answers() || is_motion).then_some(at)
+/// On a motion, `--same` or the ballot paper can make them a choice.
+fn abstentions(names: &[&str], taken: &TableReading, Request { choices, hints, .. }: &Request) -> Option<usize> {
+    let at = names.iter().position(|name| abstains(name))?;
+    let is_motion = choices.rule == Some(DraftRule::Majority) && names.iter().any(|name| answer(name) == Some(true));
+    let is_choice = hints.explains(names[at]) || taken.open.paper.has(names[at]);
+    (choices.answers() || (is_motion && !is_choice)).then_some(at)
 }
 
-/// Whether some contest has abstentions that neither `--same` nor the ballot paper makes a choice of a motion.
-pub(crate) fn has_abstentions(results: &[TableReading], Request { choices, hints, .. }: &Request) -> bool {
-    let is_choice = |name: &str| !choices.answers() && (hints.explains(name) || results[0].open.paper.has(name));
+/// Whether some contest has abstentions that are blank ballots.
+pub(crate) fn has_abstentions(results: &[TableReading], request: &Request) -> bool {
     results.iter().flat_map(TableReading::contests).any(|contest| {
-        let names = contest.options.iter().map(|(_, name, _)| name.as_str());
-        abstentions(names, choices).is_some_and(|at| !is_choice(&contest.options[at].1))
+        let names: Vec<&str> = contest.options.iter().map(|(_, name, _)| name.as_str()).collect();
+        abstentions(&names, &results[0], request).is_some()
     })
 }
 
 impl<'f> Figures<'f> {
-    pub(crate) fn from_tables(results: &'f [TableReading]) -> Self {
+    pub(crate) fn from_tables(results: &'f [TableReading], choices: &DraftChoices) -> Self {
         let (mut contests, mut ids) = (Vec::new(), BTreeSet::new());
         for taken in results {
-            for (contest, number) in Copied::of_table(taken).into_iter().zip(1..) {
+            let mut own = Copied::of_table(taken);
+            // A false total stops the copy only as long as it stands beside all its rows.
+            let may_split = choices.kind.in_constituencies() && own.len() == 1 && taken.reading.misfit.is_none();
+            if let Some(at) = taken.district().filter(|at| may_split && taken.table.columns[at - 1].distinct > 1) {
+                own = own.remove(0).split(&areas(taken, at - 1));
+            }
+            for (contest, number) in own.into_iter().zip(1..) {
                 let title =
                     if results.len() > 1 { format!("{} {}", label(taken), contest.id) } else { contest.id.clone() };
                 let title = identifier(&title).unwrap_or_else(|| "contest".to_owned());
@@ -64,15 +68,27 @@ impl<'f> Figures<'f> {
             }
         }
         let tables = results.iter().flat_map(|taken| [taken.open].into_iter().chain(taken.elsewhere.table));
+        let mut regions = match results {
+            [only] => only.region().map(|at| areas(only, at)).unwrap_or_default(),
+            _ => BTreeMap::new(),
+        };
+        if contests.iter().flat_map(|contest| &contest.stations).any(|(station, _)| !regions.contains_key(station)) {
+            regions.clear();
+        }
         Self {
             contests,
-            regions: BTreeMap::new(),
+            regions,
             misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
             originals: Originals::from_tables(results),
             remarks: results.iter().map(Remarks::from_table).collect(),
-
             files: tables.flat_map(|open| &open.files).collect(),
+            first: &results[0],
         }
+    }
+
+    /// The index of the name in a `contest` whose votes are blank ballots.
+    pub(super) fn blank(&self, contest: &Copied, request: &Request) -> Option<usize> {
+        abstentions(&contest.names.iter().map(String::as_str).collect::<Vec<_>>(), self.first, request)
     }
 
     /// Merges the contests of several sheets into one. Each sheet becomes a place named by its entry in `labels`, and

@@ -129,13 +129,13 @@ pub(crate) fn count_copy(
         );
         return Err(DraftError::ask(long.open.called(), question, []).into());
     }
-    let mut figures = Figures::from_tables(results);
+    let mut figures = Figures::from_tables(results, &request.choices);
     if are_places(results, &request.choices) {
         let labels: Vec<String> = results.iter().map(label).collect();
         figures.merge_sheets(&labels, request.choices.answers() && !are_stations(results, &request.choices));
     }
     let attempt = Attempt::run(
-        &|choices| Ok(from_copy(&figures, choices)),
+        &|choices| Ok(from_copy(&figures, choices, request)),
         &request.choices.only_counting(),
         caveats,
         DraftHints::NONE,

@@ -3,7 +3,7 @@
 use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
-use saylau_reading::words::{Account, Header};
+use saylau_reading::words::{Account, Header, is_name};
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
@@ -31,6 +31,7 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     }
     let mut answers = candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered));
     answers.extend(without_odd_choice(open, &offered, choices));
+    answers.extend(with_named_place(open, &offered));
     match marks_in_columns(open) {
         Some(marks) => answers.push(marks),
         None => answers.extend(ballots_in_rows(open, &offered, choices)),
@@ -132,6 +133,18 @@ fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftCho
     let odd = all().filter(is_odd).take(MAX_OFFERED);
     let unused = |column: &Column| say!("“{header}” is not used", header = visible(&open.headers[column.at]));
     odd.map(|column| Answer::new(none(&[column.at]), unused(column))).collect()
+}
+
+/// Where the only reading takes figures under a name for the numbers of stations, the answer that they are votes too.
+fn with_named_place(open: &OpenTable, offered: &[&Reading]) -> Option<Answer> {
+    let [Reading { roles, facts, .. }] = offered else { return None };
+    let [place] = open.table.at(&roles.places)[..] else { return None };
+    let is_unknown = place.header.is_none() && suggested_role(&place.name).is_none();
+    let is_name = is_unknown && place.name.starts_with(char::is_uppercase) && is_name(&place.name);
+    (roles.votes.is_empty() && !facts.ballots && place.kind == Kind::Figure && is_name).then(|| {
+        let all = those(open, |column| column.at == place.at || roles.choices.contains(&column.at));
+        Answer::new([Argument::column("option", range(&all))], say!("“{}” is a candidate too", visible(&place.name)))
+    })
 }
 
 /// Where the same few names or codes recur beside figures that nothing calls votes, the answers that each row is a ballot.

@@ -12,7 +12,8 @@ use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::Caveats;
-use saylau_statement::{Assumed, Open, Statement, Vote};
+use saylau_statement::{Assumed, DraftRule, Open, Statement, Vote};
+use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 
 use super::classify::{
@@ -21,7 +22,7 @@ use super::classify::{
 use super::reading::choose_reading;
 use super::{alternatives, ballots, spellings};
 use crate::amend::plan::Plan;
-use crate::ask::common::count_only;
+use crate::ask::common::add_up_or_count_one;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -254,35 +255,34 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
 /// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
 /// all of them have the same title too, or if the same people stand before different voters.
 fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
-    let names_contest = |label: String| {
-        Word::Office.is_in(&label) || ["constituency", "round", "motion"].iter().any(|what| has(&label, what))
+    let names_contest = |label: &String| {
+        Word::Office.is_in(label) || ["constituency", "round", "motion"].iter().any(|what| has(label, what))
     };
+    let sheets: Vec<String> = results.iter().map(label).collect();
+    let contests = sheets.iter().filter(|sheet| names_contest(sheet)).count();
     let is_doubtful = choices.rule.is_some()
         && sheets::are_sheets(results)
         && !sheets::are_places(results, choices)
         && results.iter().all(|taken| taken.contests().count() == 1)
-        && !results.iter().map(label).all(names_contest)
+        && contests < sheets.len()
         && may_be_parts(results);
     if !is_doubtful {
         return;
     }
-    let option = Argument::column("station", "file");
     let titles: BTreeSet<_> = results.iter().map(|taken| Remarks::from_table(taken).above).collect();
     // Numbered sheets may be years or repeated votes, and all questions have the same answers.
-    let may_be_apart =
-        choices.answers() || results.iter().map(label).any(|label| has_digit(&label) || names_contest(label));
+    let may_be_apart = choices.answers() || sheets.iter().any(|sheet| has_digit(sheet)) || 2 * contests >= sheets.len();
     let have_one_title = titles.len() == 1 && !titles.contains(&Vec::new());
     if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
-        let each = results.iter().map(|taken| count_only("sheet", &label(taken)));
         ledger.ask(
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),
-            [Answer::new([option], say!("yes, add them up"))].into_iter().chain(each),
+            add_up_or_count_one(sheets.iter().map(String::as_str)),
         );
     } else {
         let text =
             say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.remark(Remark::new(&text, [Argument::column("station", "file")]));
     }
 }
 
@@ -349,8 +349,21 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     let is_given = listed.is_some() || request.choices.answers();
     let mut plan = count_classified(sorted, exports, &ledger.caveats(Some(is_given)), request)?;
     plan.reading.lines.extend(skipped);
+    offer_several_votes(&plan, &request.choices, &mut ledger);
     plan.reading.add_loose_ends(&ledger);
     Ok(Plan { listed, ..plan })
+}
+
+/// Names the option that may reconcile the votes with the ballots, where several seats are filled.
+fn offer_several_votes(plan: &Plan, choices: &DraftChoices, ledger: &mut Ledger) {
+    let mut findings = plan.count.iter().flat_map(|loaded| &loaded.findings);
+    let is_open = choices.rule == Some(DraftRule::Plurality) && choices.votes_each.is_none();
+    if let Some(seats) = choices.seats.filter(|seats| is_open && *seats > 1)
+        && findings.any(|finding| finding.code == Code::BoxesNotAccounted)
+    {
+        let option = Answer::new([Argument::new("votes-each", seats)], say!("if a voter has a vote for each seat"));
+        ledger.tell(Remark::new(&say!("{option}"), option.arguments));
+    }
 }
 
 /// Counts the result tables or, if there are `exports`, counts those and uses the tables to check them.

@@ -356,8 +356,8 @@ fn build_tables(
         said.for_and_against(&mut table, &mut given, choices);
         let gathered = files.iter().find_map(|file| gathered.get(&file.name));
         let is_unused = |at: usize| role_of(&given, at).is_none_or(|role| role == Role::Beside);
-        let lines_beside =
-            protocol::lines::beside(&table).filter(|at| choices.decides() && is_unused(*at) && is_unused(at + 1));
+        let lines_beside = choices.decides().then(|| protocol::lines::beside(&table)).flatten();
+        let lines_beside = lines_beside.filter(|at| is_unused(*at) && is_unused(at + 1));
         if let Some(at) = lines_beside {
             table = without_columns_from(at, table);
         }

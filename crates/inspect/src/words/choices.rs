@@ -229,6 +229,11 @@ pub(crate) fn sounds_like_line(label: &str) -> bool {
         && ((is_account_name(label) && !abbreviates(label, "spoilt")) || has(label, "turnout"))
 }
 
+/// Whether a label is a line of a protocol, or sounds like one.
+pub(crate) fn may_be_line(label: &str) -> bool {
+    is_protocol_line(label) || sounds_like_line(label)
+}
+
 /// Whether the figure beside a label is the number of a station, as in `Referendum station no.`.
 pub(crate) fn heads_station(label: &str) -> bool {
     Word::Poll.heads(label)

@@ -132,6 +132,11 @@ impl<'g> RowClassifier<'g> {
         (sorting, body)
     }
 
+    /// The number of empty columns that a sheet has as a margin.
+    pub(super) fn margin(&self) -> usize {
+        self.grid.stores.iter().position(|store| store.texts.len() > 1).unwrap_or(0)
+    }
+
     /// Removes titles, header rows and percentage rows from `body`. Returns the header rows and the numeric columns.
     pub(super) fn take_header(&mut self, body: &mut Vec<usize>) -> (Vec<usize>, Vec<usize>) {
         self.without_shares(body);
@@ -355,8 +360,7 @@ impl<'g> RowClassifier<'g> {
         let headed = self.has_headings(&body, head);
         let mut above = title.clone();
         let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
-        // A sheet may have empty columns as a margin.
-        let first = grid.stores.iter().position(|store| store.texts.len() > 1).unwrap_or(0);
+        let first = self.margin();
         let is_title = |row: usize| {
             self.filled[row] == 1 && (self.width > 2 || headed || is_above_head(row) || introduces_lines(grid.stores[first].text(row))) && (grid.stores[first].code(row) > 0 || introduces_lines(&first_cell(grid, row, self.width)) || numeric.is_empty())
     // A lone mark is a ballot.

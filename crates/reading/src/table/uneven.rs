@@ -113,8 +113,8 @@ impl RowClassifier<'_> {
             let cells = self.grid.row(body[*at], self.width);
             *at > 0
                 && self.grid.line(body[*at]) > self.grid.line(body[at - 1]) + 1
-                && cells.iter().all(|cell| !cell.is_empty() && !looks_like_number(cell))
-                && body[..*at].iter().all(|row| self.grid.stores[0].code(*row) > 0)
+                && cells.iter().skip(self.margin()).all(|cell| !cell.is_empty() && !looks_like_number(cell))
+                && body[..*at].iter().all(|row| self.grid.stores[self.margin()].code(*row) > 0)
         };
         body.iter()
             .take(SEARCHED_ROWS)

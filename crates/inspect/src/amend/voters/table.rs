@@ -14,8 +14,10 @@ use toml_edit::{Array, InlineTable, Table, Value, value};
 use crate::Role;
 use crate::amend::text::number;
 use crate::ask::ledger::Ledger;
+use crate::check::law::sum;
 use crate::open::lists::List;
 use crate::open::roll;
+use crate::words::choices::counts_invalid;
 use crate::words::wording::quoted_names;
 use crate::words::{self, match_key, whole_number};
 
@@ -146,6 +148,7 @@ impl VoterTable {
         let may_be = |at: &usize| {
             ![Some(self.column), self.present, self.roll].contains(&Some(*at))
                 && !self.list.hint(*at).is_some_and(is_other)
+                && words::header_role(&self.list.rows[0][*at]).and_then(Role::account).is_none()
         };
         let found = |at: &usize| self.sums_by(&[*at]).keys().filter(|name| names.contains(*name)).count();
         let best = self.list.columns().filter(may_be).max_by_key(|at| (found(at), self.list.hint(*at) == Some(level)));
@@ -243,6 +246,12 @@ impl VoterTable {
             sums.entry(match_key(&name)).and_modify(|(_, sum)| *sum = sum.plus(figures)).or_insert((name, figures));
         }
         sums
+    }
+
+    /// The invalid ballots that it states beside the voters.
+    pub(super) fn invalid(&self) -> u64 {
+        let columns = self.list.columns().filter(|at| self.has_header && counts_invalid(&self.list.rows[0][*at]));
+        sum(columns.flat_map(|at| self.rows().filter_map(move |row| whole_number(&row[at]))))
     }
 
     pub(super) fn sum(&self) -> VoterCounts {

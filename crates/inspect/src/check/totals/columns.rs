@@ -142,6 +142,7 @@ fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
 fn check_occupations(taken: &TableReading, column: &Column, request: &Request, ledger: &mut Ledger) {
     let is_office = |text: &str| Word::Office.is_in(text) || has(text, "constituency") || has_digit(text);
     if taken.is_wide()
+        || taken.contests().count() < 2
         || request.choices.answers()
         || taken.reading.roles.choices.iter().any(|names| *names > column.at)
         || column.distinct < 2

@@ -11,7 +11,7 @@ use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
-use crate::ask::common::{count_only, is_the_runoff, leave_out};
+use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
@@ -58,8 +58,7 @@ pub(super) fn check(
         } else if figures().next().is_some() && !(figures().any(has_slip) && is_twin()) {
             let doubt = sanitized(&say!("“{name}” has figures, and is not counted"));
             if request.is_unreconciled() && has_deciding_invalid(open, papers) {
-                let advice = Answer::advice(say!("Copy its invalid ballots into the table of the votes."));
-                ledger.doubt(&open.called(), doubt, true, [advice]);
+                ledger.doubt(&open.called(), doubt, true, [copy_invalid()]);
             } else {
                 ledger.warn(doubt);
             }

@@ -87,7 +87,9 @@ pub(crate) fn check(
         outsiders::check_stations(paper, request, ledger);
         outsiders::check_people_as_places(paper, request, ledger);
         sums::check_counted_totals(paper, ledger);
-        sums::check_last_place(paper, ledger);
+        if request.choices.decides() {
+            sums::check_last_place(paper, ledger);
+        }
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);
     }

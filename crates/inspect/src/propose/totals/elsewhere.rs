@@ -2,12 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_reading::column::{Column, Kind};
+use saylau_statement::Role;
 use saylau_tally::count::Account;
 
 use super::reading::TableReading;
 use crate::state::OpenTable;
 use crate::state::protocol::lines::{self, Lines};
-use crate::words::{has_digit, place_key};
+use crate::words::{has_digit, header_role, place_key};
 
 /// The accounts that a table lacks.
 #[derive(Default)]
@@ -33,7 +35,7 @@ impl<'t> TableReading<'t> {
     /// places.
     pub(crate) fn complete(&mut self, others: &[&'t OpenTable]) {
         let facts = &self.reading.facts;
-        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots || facts.contests.len() > 1 {
+        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots || !self.shares_no_place() {
             return;
         }
         let is_one_place = facts.places.count() < 2;
@@ -44,6 +46,13 @@ impl<'t> TableReading<'t> {
         });
         let mut found = in_notes.into_iter().chain(in_tables);
         self.elsewhere = found.find_map(|(places, table)| self.with_invalid(places, table)).unwrap_or_default();
+    }
+
+    /// Whether each place has one contest, so that its ballots are those of that contest.
+    fn shares_no_place(&self) -> bool {
+        let (facts, mut contests) = (&self.reading.facts, BTreeMap::new());
+        facts.contests.len() < 2
+            || facts.list.iter().all(|fact| *contests.entry(fact.place).or_insert(fact.contest) == fact.contest)
     }
 
     /// The titles and notes, and the texts that stand in place of a name with no figure beside them.
@@ -76,17 +85,31 @@ impl<'t> TableReading<'t> {
     /// The lines of each place, if the `other` table has a row for each and for no other.
     fn of_same_places(&self, other: &OpenTable) -> Option<Vec<Lines>> {
         let places = &self.reading.facts.places;
-        // A copy of the figures would lose the regions and constituencies.
-        let ([names], None, None) = (&places.columns[..], self.region(), self.district()) else { return None };
-        let rows = lines::by_place(&other.table)?;
-        let count = rows.len();
-        let mut rows: BTreeMap<_, _> = rows.into_iter().map(|(place, lines)| (place_key(place), lines)).collect();
-        let mut all = vec![Lines::new(); places.count()];
-        for fact in &self.reading.facts.list {
-            if all[fact.place as usize].is_empty() {
-                all[fact.place as usize] = rows.remove(&place_key(names.text(fact.row as usize)))?;
+        let (labels, rows) = lines::by_place(&other.table)?;
+        let counted: BTreeSet<u32> = self.reading.facts.list.iter().map(|fact| fact.place).collect();
+        let own_rows = || counted.iter().map(|place| places.rows[*place as usize] as usize);
+        let cell = |column: &Column, row: usize| place_key(column.text(row));
+        // Either table may name a station with its region, or have its address too.
+        let (mut own, mut theirs) = (Vec::new(), Vec::new());
+        for label in labels {
+            let names: BTreeSet<String> = rows.keys().map(|row| cell(label, *row)).collect();
+            let is_same = |column: &&&Column| names == own_rows().map(|row| cell(column, row)).collect();
+            if let Some(same) = places.columns.iter().find(is_same) {
+                own.push(*same);
+                theirs.push(label);
+            } else if label.kind == Kind::Figure && !header_role(&label.name).is_some_and(Role::is_place) {
+                return None;
             }
         }
-        (all.iter().filter(|lines| !lines.is_empty()).count() == count).then_some(all)
+        if own.is_empty() || rows.len() != counted.len() {
+            return None;
+        }
+        let key = |columns: &[&Column], row| columns.iter().map(|column| cell(column, row)).collect::<Vec<_>>();
+        let mut rows: BTreeMap<_, _> = rows.into_iter().map(|(row, lines)| (key(&theirs, row), lines)).collect();
+        let mut all = vec![Lines::new(); places.count()];
+        for (place, row) in counted.iter().zip(own_rows()) {
+            all[*place as usize] = rows.remove(&key(&own, row))?;
+        }
+        Some(all)
     }
 }

@@ -46,7 +46,8 @@ pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
         && own.iter().all(|(name, votes)| others.get(name).is_none_or(|others| others == votes))
 }
 
-/// Whether two sheets have the same headers, and the same names among those or in a column.
+/// Whether two sheets have the same headers, and the same names among those or in a column. The sheets of two
+/// constituencies have the same stations and accounts around different people.
 pub(crate) fn are_alike(one: &OpenTable, other: &OpenTable) -> bool {
     let is_name = |column: &&Column| {
         column.kind == Kind::Figure && !column.name.is_empty() && column.header.is_none() && column.account.is_none()
@@ -59,8 +60,14 @@ pub(crate) fn are_alike(one: &OpenTable, other: &OpenTable) -> bool {
     // A name that has lost its figure looks like a title, and gives its sheet a column for those.
     let [own, theirs] = [one, other]
         .map(|open| open.headers.iter().take(open.table.title_column().map_or(usize::MAX, |titles| titles.at)));
-    own.eq(theirs)
-        && (columns.iter().filter(is_name).count() > 1 || columns.iter().zip(&other.table.columns).any(share_labels))
+    let frame = |open: &OpenTable| {
+        let is_person = |column: &&Column| is_name(column) && is_personal_name(&column.name);
+        let (people, frame): (Vec<_>, Vec<_>) = open.table.columns.iter().partition(is_person);
+        (people.len() > 1).then(|| frame.into_iter().map(|column| column.name.clone()).collect::<Vec<_>>())
+    };
+    (own.eq(theirs)
+        && (columns.iter().filter(is_name).count() > 1 || columns.iter().zip(&other.table.columns).any(share_labels)))
+        || frame(one).is_some_and(|own| frame(other) == Some(own))
 }
 
 pub(crate) fn are_sheets(results: &[TableReading]) -> bool {

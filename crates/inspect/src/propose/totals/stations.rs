@@ -14,7 +14,7 @@ use saylau_tally::text::{Id, is_control};
 use super::accounts;
 use super::reading::TableReading;
 use crate::words::figures::station_number;
-use crate::words::place_key;
+use crate::words::{place_key, repeated};
 
 /// A contest with the figures of each of its places.
 pub(crate) struct Copied {
@@ -24,10 +24,17 @@ pub(crate) struct Copied {
     pub stations: Vec<(String, Count)>,
 }
 
+/// The name of each station of a table, with its cell in the column `at`.
+pub(crate) fn areas(taken: &TableReading, at: usize) -> BTreeMap<String, String> {
+    let (names, rows) = (place_names(taken), &taken.reading.facts.places.rows);
+    let area = |(name, row): (String, &u32)| Some((name, identifier(taken.table.columns[at].text(*row as usize))?));
+    names.into_iter().zip(rows).filter_map(area).collect()
+}
+
 impl Copied {
     /// The contests of a table, each under its title.
     pub(crate) fn of_table(taken: &TableReading) -> Vec<Self> {
-        let (facts, places) = (&taken.reading.facts, place_names(taken.table, &taken.reading));
+        let (facts, places) = (&taken.reading.facts, place_names(taken));
         let mut runs = vec![Vec::new(); facts.contests.len()];
         for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
             runs[run[0].contest as usize].push(run);
@@ -44,6 +51,24 @@ impl Copied {
         };
         taken.contests().map(copied).collect()
     }
+
+    /// A contest for each of the `constituencies` of its stations, with the names that have votes there.
+    pub(crate) fn split(self, constituencies: &BTreeMap<String, String>) -> Vec<Self> {
+        let mut all: BTreeMap<&String, Vec<_>> = BTreeMap::new();
+        for station in self.stations {
+            all.entry(constituencies.get(&station.0).unwrap_or(&self.id)).or_default().push(station);
+        }
+        let own = |(id, mut stations): (&String, Vec<(String, Count)>)| {
+            let has_votes = |at: &usize| stations.iter().any(|(_, count)| count.votes[*at] > 0);
+            let standing: Vec<usize> = (0..self.names.len()).filter(has_votes).collect();
+            for (_, count) in &mut stations {
+                count.votes = standing.iter().map(|at| count.votes[*at]).collect();
+            }
+            let names = standing.iter().map(|at| self.names[*at].clone()).collect();
+            Self { id: id.clone(), votes_each: self.votes_each, names, stations }
+        };
+        all.into_iter().map(own).collect()
+    }
 }
 
 pub(crate) fn identifier(text: &str) -> Option<String> {
@@ -54,8 +79,17 @@ pub(crate) fn identifier(text: &str) -> Option<String> {
 }
 
 /// The name of each place of a reading. Tables of ballots have no places, and get the nation's id.
-fn place_names(table: &Table, reading: &Reading) -> Vec<String> {
+fn place_names(TableReading { table, reading, station, elsewhere, .. }: &TableReading) -> Vec<String> {
     let places = distinguishing_places(table, reading);
+    // The voters and the runoff of a completed table name its stations as if it were counted in place.
+    let in_place = |row: &u32| {
+        let cells = table.at(station).into_iter().map(|column| column.text(*row as usize));
+        identifier(&cells.collect::<Vec<_>>().join("/"))
+    };
+    let own = (!elsewhere.is_empty()).then(|| places.rows.iter().map(in_place).collect::<Option<Vec<_>>>()).flatten();
+    if let Some(names) = own.filter(|names| repeated(names.iter().map(String::as_str)).is_empty()) {
+        return names;
+    }
     let name = |place| identifier(&places.name(place)).filter(|_| !reading.facts.ballots);
     (0..).take(places.count()).map(|place| name(place).unwrap_or_else(|| Id::nation().to_string())).collect()
 }

@@ -8,16 +8,12 @@ use saylau_statement::{Role, says_total};
 use saylau_tally::count::Account;
 
 use super::{accounts, names, numbers_lines};
-use crate::words::choices::{is_personal_name, is_protocol_line, may_count_votes, role, sounds_like_line};
+use crate::words::choices::{is_personal_name, is_protocol_line, may_be_line, may_count_votes, role};
 use crate::words::figures::{labelled_figure, spoilt_in_sentence};
 use crate::words::{has, header_role, repeated, whole_number};
 
 /// The figures of one place that are no votes.
 pub(crate) type Lines = BTreeMap<Account, u64>;
-
-fn is_line(label: &str) -> bool {
-    is_protocol_line(label) || sounds_like_line(label)
-}
 
 fn used_columns(table: &Table) -> impl Iterator<Item = &Column> {
     table.columns.iter().filter(|column| column.kind != Kind::Empty && !numbers_lines(table, column))
@@ -31,20 +27,21 @@ fn whole(column: &Column, row: usize) -> Option<u64> {
 pub(crate) fn alone(table: &Table) -> Option<Lines> {
     let [labels, figures] = used_columns(table).collect::<Vec<_>>()[..] else { return None };
     let lines: Vec<&str> = names(labels).collect();
-    if lines.len() < table.rows() || !lines.iter().all(|line| is_line(line)) {
+    if lines.len() < table.rows() || !lines.iter().all(|line| may_be_line(line)) {
         return None;
     }
     add_up(&lines, (0..lines.len()).map(|row| whole(figures, row)).collect::<Option<_>>()?)
 }
 
-/// Those of a table with a row for each place and a column for each line. `None` if its total does not add up.
-pub(crate) fn by_place(table: &Table) -> Option<Vec<(&str, Lines)>> {
+/// Those of a table with a row for each place and a column for each line, by row, and the other columns. `None` if its
+/// total does not add up.
+pub(crate) fn by_place(table: &Table) -> Option<(Vec<&Column>, BTreeMap<usize, Lines>)> {
     let is_counted = |column: &&Column| column.header.is_some() || !numbers_lines(table, column);
     let used = table.columns.iter().filter(|column| !matches!(column.kind, Kind::Empty | Kind::Share));
     let (lines, others): (Vec<&Column>, Vec<&Column>) =
-        used.filter(is_counted).partition(|column| column.header.is_none() && is_line(&column.name));
-    let [places] = others[..] else { return None };
-    let (totals, rows): (Vec<usize>, Vec<usize>) = (0..table.rows()).partition(|row| says_total(places.text(*row)));
+        used.filter(is_counted).partition(|column| column.header.is_none() && may_be_line(&column.name));
+    let is_total = |row: &usize| others.iter().any(|column| says_total(column.text(*row)));
+    let (totals, rows): (Vec<usize>, Vec<usize>) = (0..table.rows()).partition(is_total);
     let adds_up = |column: &&Column| {
         let sum: u128 = rows.iter().map(|row| u128::from(column.number(*row))).sum();
         totals.iter().filter_map(|row| whole(column, *row)).all(|total| u128::from(total) == sum)
@@ -52,10 +49,10 @@ pub(crate) fn by_place(table: &Table) -> Option<Vec<(&str, Lines)>> {
     let labels: Vec<&str> = lines.iter().map(|column| column.name.as_str()).collect();
     let of_row = |row: &usize| {
         let figures = lines.iter().map(|column| whole(column, *row)).collect::<Option<_>>()?;
-        Some((places.text(*row), add_up(&labels, figures)?))
+        Some((*row, add_up(&labels, figures)?))
     };
-    (lines.iter().all(adds_up) && repeated(labels.iter().copied()).is_empty())
-        .then(|| rows.iter().map(of_row).collect())?
+    let is_sound = lines.iter().all(adds_up) && repeated(labels.iter().copied()).is_empty();
+    Some((others, is_sound.then(|| rows.iter().map(of_row).collect::<Option<_>>())??))
 }
 
 /// Those of the `notes` around a table: labels with their figures, or a sentence about the invalid ballots.
@@ -92,7 +89,7 @@ pub(crate) fn beside(table: &Table) -> Option<usize> {
     let [votes @ .., gap, labels, figures] = &table.columns[..=end] else { return None };
     let are_lines = || {
         labels.texts.iter().filter(|label| is_protocol_line(label)).count() > 1
-            && !labels.texts.iter().any(|label| is_personal_name(label) && !is_line(label))
+            && !labels.texts.iter().any(|label| is_personal_name(label) && !may_be_line(label))
     };
     (gap.kind == Kind::Empty
         && gap.name.is_empty()

@@ -18,7 +18,7 @@ use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_ROWS;
 use crate::words::choices::heads_station;
-use crate::words::choices::sounds_like_line;
+use crate::words::choices::may_be_line;
 use crate::words::choices::{bare_name, has_capitals, is_full_name, is_personal_name, is_protocol_line, role};
 use crate::words::figures::{is_figure, labelled_figure, station_number, without_words};
 use crate::words::{Spoilt, has, has_digit, is_all, repeated, whole_number};
@@ -102,7 +102,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
 }
 
 fn is_name(label: &str) -> bool {
-    !is_line(label) && !sounds_like_line(label)
+    !may_be_line(label) && role(label).is_none()
 }
 
 fn is_line(label: &str) -> bool {
