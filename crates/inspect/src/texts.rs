@@ -2086,4 +2086,7 @@ saylau_tally::message::texts! {
     "Some sheets or files have {one}, and others {other}. Are they places of one vote?"
         "Бір парақтарда не файлдарда — {one}, басқаларында — {other}. Бұлар бір дауыс берудің учаскелері ме?"
         "На одних листах или в одних файлах — {one}, в других — {other}. Это участки одного голосования?"
+    "no, “{name}” is the runoff: name it here, and not among the other files"
+        "жоқ, «{name}» — екінші тур: оны басқа файлдардың арасында емес, осында көрсетіңіз"
+        "нет, «{name}» — второй тур: укажите его здесь, а не среди остальных файлов"
 }

@@ -1,6 +1,6 @@
 //! Workbooks of ballots: the name of a sheet says as much as that of a file.
 
-use super::{CLUB, DEPUTIES, Election, PRESIDENT, TWO_VOTES};
+use super::{CLUB, DEPUTIES, Election, MAJORITY, PRESIDENT, TWO_VOTES};
 
 const THREE: [&str; 5] = ["Ann Ash", "Bo Elm", "Ann Ash", "Cy Oak", "Bo Elm"];
 const OTHERS: [&str; 3] = ["Di Fir", "Ed Yew", "Di Fir"];
@@ -95,6 +95,24 @@ fn files_of_different_votes_are_not_added_up_unasked() {
     let votes = files(["question1.csv", "question2.csv"]).answered("one vote?", &["--column", "station=file"]);
     assert_eq!(votes, "No 23, Yes 22");
     assert_eq!(files(["office-1.csv", "office-2.csv"]).votes(&[]), votes);
+}
+
+#[test]
+fn totals_of_different_votes_are_not_added_up_unasked() {
+    let referendum = ["--kind=referendum", "--date=2024-10-06", "--amends-constitution=no", "--voters=100"];
+    let questions =
+        [("question1.csv", "Answer,Votes\nYes,30\nNo,10\n"), ("question2.csv", "Answer,Votes\nYes,5\nNo,36\n")];
+    assert_eq!(
+        Election::of_files(&referendum, &questions).answered("one vote?", &["--column", "station=file"]),
+        "No 46, Yes 35"
+    );
+    let people = |names: [&str; 2]| {
+        let tables = ["Candidate,Votes\nAnn Ash,30\nBo Elm,25\nCy Oak,20\n", "Candidate,Votes\nAnn Ash,5\nBo Elm,36\n"];
+        Election::of_files(&MAJORITY, &[(names[0], tables[0]), (names[1], tables[1])])
+    };
+    people(["chair.csv", "treasurer.csv"]).asks(&[], "count each by itself");
+    people(["round1.csv", "round2.csv"]).asks(&[], "--second-round");
+    assert_eq!(people(["round1-box1.csv", "round1-box2.csv"]).certify(&[]).votes, "Ann Ash 35, Bo Elm 61, Cy Oak 20");
 }
 
 #[test]

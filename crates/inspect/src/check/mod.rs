@@ -4,6 +4,7 @@ pub(crate) mod ballots;
 mod column;
 mod copies;
 pub(crate) mod law;
+mod named_votes;
 pub(crate) mod names;
 mod strays;
 pub(crate) mod totals;

@@ -297,6 +297,23 @@ pub(crate) fn is_second(cell: &str) -> Option<bool> {
     }
 }
 
+/// The words of the name of a file or a sheet, where `round2` is two.
+pub(crate) fn words_of_name(name: &str) -> String {
+    let letters: Vec<char> = norm(name).chars().collect();
+    let runs = letters.chunk_by(|one, next| one.is_numeric() == next.is_numeric()).map(String::from_iter);
+    runs.collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Whether the name of a file or a sheet says that it is the second round (`true`) or the first (`false`). It may go on
+/// with the number of a station.
+pub(crate) fn round_in_name(name: &str) -> Option<bool> {
+    let words = words_of_name(name);
+    let words: Vec<&str> = words.split(' ').collect();
+    let pairs = words.windows(words.len().min(2)).map(|pair| pair.join(" "));
+    let said: BTreeSet<bool> = pairs.filter(|pair| has(pair, "round")).filter_map(|pair| is_second(&pair)).collect();
+    said.first().copied().filter(|_| said.len() == 1)
+}
+
 /// Whether a cell is an e-mail address.
 pub(crate) fn is_address(cell: &str) -> bool {
     cell.split_once('@').is_some_and(|(_, host)| host.contains('.') && !host.contains(' '))
@@ -312,21 +329,6 @@ pub(crate) fn whole_number(text: &str) -> Option<u64> {
         return number;
     }
     whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
-}
-
-/// One of these `names` of sheets or files for each round and office that they speak of, and for each numbered question
-/// if they `hold_answers`.
-pub(crate) fn named_votes<'n>(names: impl Iterator<Item = &'n str>, hold_answers: bool) -> Vec<&'n str> {
-    let vote = |name: &str| {
-        let round = || is_second(name).filter(|_| has(name, "round")).map(|is_second| is_second.to_string());
-        // `question2` is two words, and `Office 2` a place.
-        let words = name.replace(char::is_numeric, " ");
-        let is_question = || hold_answers && has(&words, "motion") && !has(&words, "role") && !has(&words, "station");
-        let question = || figures::first_number(name).filter(|_| is_question()).map(|number| number.to_string());
-        round().or_else(question).or_else(|| Word::Office.is(name).then(|| norm(name)))
-    };
-    let mut seen = BTreeSet::new();
-    names.filter(|name| vote(name).is_some_and(|vote| seen.insert(vote))).collect()
 }
 
 /// Whether some of these titles name the first round, and some the second.

@@ -11,13 +11,12 @@ mod rows;
 mod total_rows;
 pub(crate) mod votes;
 
-use saylau_columns::words::norm;
 use saylau_statement::compile::visible;
 use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::{add_up_or_count_one, is_the_runoff};
+use crate::ask::common::is_the_runoff;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::BallotSet;
@@ -27,7 +26,7 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::wording::{quoted_names, range, shell_word, value_counts};
-use crate::words::{answer, has, is_second, named_votes};
+use crate::words::{answer, round_in_name};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(crate) struct LooseEnds<'l> {
@@ -42,7 +41,7 @@ pub(crate) struct LooseEnds<'l> {
 impl LooseEnds<'_> {
     /// Runs every check, and records the resulting notes, warnings and questions in the ledger.
     pub(crate) fn check(&self, ledger: &mut Ledger) {
-        self.check_named_votes(ledger);
+        let mut has_runoff = false;
         for (table, read) in self.all.iter().enumerate() {
             (0..read.files.headers.len()).for_each(|at| self.check_column(table, at, ledger));
             let file = read.table.file();
@@ -58,7 +57,7 @@ impl LooseEnds<'_> {
             }
             self.check_parties(table, ledger);
             self.check_joined_spellings(table, ledger);
-            self.check_rounds(read, ledger);
+            has_runoff |= self.check_rounds(read, ledger);
             self.check_rivals(read, ledger);
             self.check_strays(read, ledger);
             read.check_copies(&self.within[table], ledger);
@@ -69,6 +68,9 @@ impl LooseEnds<'_> {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
                 part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
             }
+        }
+        if !has_runoff {
+            self.check_named_votes(ledger);
         }
         let choices = self.asking.choices;
         let seats = match choices.rule {
@@ -142,33 +144,18 @@ impl LooseEnds<'_> {
         }
     }
 
-    /// Asks about sheets or files that are added up, although they are named as different votes.
     fn check_named_votes(&self, ledger: &mut Ledger) {
-        let choices = self.asking.choices;
-        let is_one = matches!(&self.election.contests[..], [only] if only.papers.len() == 1);
-        if !is_one || !choices.decides() || self.all.iter().any(|read| read.files.told[read.table.file()].is_some()) {
-            return;
+        if matches!(&self.election.contests[..], [only] if only.papers.len() == 1) {
+            let (choices, sets) = (self.asking.choices, || self.all.iter().map(|read| &read.files));
+            let sheets = sets().flat_map(|files| &files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
+            let paths = sets().flat_map(|files| &files.paths).map(|path| &**path);
+            super::named_votes::check(&self.asking.file, sheets, paths, choices, ledger);
         }
-        let sheets =
-            self.all.iter().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
-        let files = self.all.iter().flat_map(|read| &read.files.paths).filter_map(|path| path.file_stem()?.to_str());
-        // Files of two rounds have a question of their own.
-        let files = files.filter(|name| !has(name, "round"));
-        let (sheets, files) = (named_votes(sheets, choices.answers()), named_votes(files, choices.answers()));
-        let (names, ways) = match (sheets.len(), files.len()) {
-            (2.., _) => (quoted_names(sheets.iter().copied()), add_up_or_count_one(sheets.into_iter())),
-            (_, 2..) => {
-                let apart = Answer::advice(say!("If not, count each by itself."));
-                (quoted_names(files), [add_up_or_count_one([].into_iter()), vec![apart]].concat())
-            }
-            _ => return,
-        };
-        let question = say!("{names} are different votes by their names. Are they places of one vote?");
-        ledger.ask(&self.asking.file, question, ways);
     }
 
     /// Reports a file that may be the runoff of those that it is added to: by its name, or by having two names only.
-    fn check_rounds(&self, read: &BallotSet, ledger: &mut Ledger) {
+    /// Returns whether it asked.
+    fn check_rounds(&self, read: &BallotSet, ledger: &mut Ledger) -> bool {
         let BallotSet { table, roles, files, .. } = read;
         let (names, choices) = (&table.columns[table.file()], self.asking.choices);
         let has_runoff = choices.kind != DraftKind::Custom || choices.rule == Some(DraftRule::Majority);
@@ -181,20 +168,9 @@ impl LooseEnds<'_> {
             || roles.round.is_some()
             || self.request.hints.is_runoff
         {
-            return;
+            return false;
         }
-        let is_second = |name: &String| {
-            // The name may go on with the number of a station.
-            let words = norm(name);
-            let words: Vec<&str> = words.split(' ').collect();
-            let said = |wanted| {
-                words
-                    .windows(words.len().min(2))
-                    .map(|pair| pair.join(" "))
-                    .any(|pair| has(&pair, "round") && is_second(&pair) == Some(wanted))
-            };
-            said(true) && !said(false)
-        };
+        let is_second = |name: &String| round_in_name(name) == Some(true);
         let has_first =
             self.all.iter().flat_map(|read| &read.table.columns[read.table.file()].values).any(|name| !is_second(name));
         let has_two =
@@ -203,9 +179,11 @@ impl LooseEnds<'_> {
         if let Some(name) = names.values.iter().find(|name| has_first && is_second(name)) {
             let ways = [is_the_runoff(name), Answer::advice(say!("If not, rename it."))];
             ledger.ask(&files.display_name, say!("Is “{}” the second round?", visible(name)), ways);
+            return true;
         } else if let Some(at) = (0..2).filter(|_| is_one).find(has_two) {
             ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));
         }
+        false
     }
 }
 

@@ -79,6 +79,11 @@ pub(crate) fn check(
     if !has_runoff && !sheets::are_places(results, &request.choices) {
         files::check_single_contest(results, together, &request.choices, ledger);
     }
+    // Stations that stand in several files have a question of their own.
+    if papers.len() == 1 && !has_runoff && !results.iter().any(|taken| taken.table.has_stations()) {
+        let paths = results.iter().flat_map(|taken| &taken.open.files).map(|file| &*file.path);
+        super::named_votes::check(&results[0].open.called(), [].into_iter(), paths, &request.choices, ledger);
+    }
     for paper in papers {
         places::check(paper, request, ledger);
         outsiders::check_leader(paper, request, ledger);
