@@ -50,10 +50,14 @@ pub(crate) fn count_only(what: &'static str, name: &str) -> Answer {
     Answer::new([Argument::new(what, name)], say!("count this one"))
 }
 
-/// The answers to whether these `sheets` are places of one vote.
-pub(crate) fn add_up_or_count_one<'s>(sheets: impl Iterator<Item = &'s str>) -> Vec<Answer> {
-    let all = Answer::new([Argument::column("station", "file")], say!("yes, add them up"));
-    [all].into_iter().chain(sheets.map(|sheet| count_only("sheet", sheet))).collect()
+/// The answer that the sheets or files are places of one vote.
+pub(crate) fn add_up() -> Answer {
+    Answer::new([Argument::column("station", "file")], say!("yes, add them up"))
+}
+
+/// The advice for files that are different votes.
+pub(crate) fn count_apart() -> Answer {
+    Answer::advice(say!("If not, count each by itself."))
 }
 
 /// The answer that the ballots are rightly counted, which a control figure has to bear out.

@@ -7,7 +7,7 @@ use saylau_columns::words::{Word, norm};
 use saylau_tally::message::say;
 
 use crate::ask::Answer;
-use crate::ask::common::{add_up_or_count_one, is_the_runoff};
+use crate::ask::common::{add_up, count_apart, count_only, is_the_runoff};
 use crate::ask::ledger::Ledger;
 use crate::request::choices::DraftChoices;
 use crate::words::figures::first_number;
@@ -25,24 +25,23 @@ pub(crate) fn check<'n>(
     if !choices.decides() || choices.told().any(|told| told.columns.split(',').any(|column| column == "file")) {
         return;
     }
-    let (sheets, files) =
-        (one_of_each(sheets, choices), one_of_each(paths.filter_map(|path| path.file_stem()?.to_str()), choices));
-    let (names, ways) = match (sheets.len(), files.len()) {
-        (2.., _) => (quoted_names(sheets.iter().copied()), add_up_or_count_one(sheets.into_iter())),
-        (_, 2..) => {
-            let second = files.iter().find(|name| choices.may_have_runoff() && round_in_name(name) == Some(true));
-            let apart = second.map_or_else(
-                || Answer::advice(say!("If not, count each by itself.")),
-                |name| Answer {
-                    meaning: say!("no, “{name}” is the runoff: name it here, and not among the other files"),
-                    ..is_the_runoff(name)
-                },
-            );
-            (quoted_names(files), [add_up_or_count_one([].into_iter()), vec![apart]].concat())
-        }
+    let sheets = one_of_each(sheets, choices);
+    let files = one_of_each(paths.filter_map(|path| path.file_stem()?.to_str()), choices);
+    let (names, apart) = match (sheets.len(), files.len()) {
+        (2.., _) => (&sheets, sheets.iter().map(|sheet| count_only("sheet", sheet)).collect()),
+        (_, 2..) => (&files, vec![runoff_among(&files, choices).unwrap_or_else(count_apart)]),
         _ => return,
     };
-    ledger.ask(file, say!("{names} are different votes by their names. Are they places of one vote?"), ways);
+    let names = quoted_names(names.iter().copied());
+    let question = say!("{names} are different votes by their names. Are they places of one vote?");
+    ledger.ask(file, question, [add_up()].into_iter().chain(apart));
+}
+
+/// The answer that one of these `files` is the runoff, if its name says so.
+fn runoff_among(files: &[&str], choices: &DraftChoices) -> Option<Answer> {
+    let name = files.iter().find(|name| choices.may_have_runoff() && round_in_name(name) == Some(true))?;
+    let meaning = say!("no, “{name}” is the runoff: name it here, and not among the other files");
+    Some(Answer { meaning, ..is_the_runoff(name) })
 }
 
 /// One of these `names` for each round, office and numbered question that they speak of.

@@ -17,11 +17,10 @@ use crate::compile::options::from_names;
 use crate::compile::originals::Originals;
 use crate::open::folder::name_paths;
 use crate::propose::totals::stations::Copied;
-use crate::request::Request;
 use crate::request::choices::DraftChoices;
 
-/// States the election of copied figures, and writes their CSV file.
-pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices, request: &Request) -> Stated {
+/// States the election of copied figures, and writes their CSV file. Each contest has an entry in `blanks`.
+pub(crate) fn from_copy(copy: &Figures, blanks: &[Option<usize>], choices: &DraftChoices) -> Stated {
     let Figures { misfits, originals, .. } = copy;
     let mut paths: Vec<_> = copy.files.iter().map(|file| &*file.path).collect();
     paths.dedup();
@@ -29,9 +28,8 @@ pub(crate) fn from_copy(copy: &Figures, choices: &DraftChoices, request: &Reques
     let name = files.pop().unwrap_or_default().1;
     let mut assumed = Vec::new();
     let (mut contests, mut rows) = (Vec::new(), Vec::new());
-    for copied in &copy.contests {
+    for (copied, &blank) in copy.contests.iter().zip(blanks) {
         let mut options = from_names(copied.names.iter().map(String::as_str));
-        let blank = copy.blank(copied, request);
         rows.extend(figures(copied, &options, blank));
         rows.extend(misfits.iter().filter_map(|misfit| total(copied, &options, blank, misfit)));
         if let Some(name) = blank.map(|at| options.remove(at).name) {

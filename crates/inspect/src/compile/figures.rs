@@ -28,7 +28,6 @@ pub(crate) struct Figures<'f> {
     pub originals: Originals,
     pub remarks: Vec<Remarks>,
     pub files: Vec<&'f File>,
-    first: &'f TableReading<'f>,
 }
 
 /// The index of the abstentions among these `names`, if they answer a question or a motion that needs a majority.
@@ -82,13 +81,13 @@ impl<'f> Figures<'f> {
             originals: Originals::from_tables(results),
             remarks: results.iter().map(Remarks::from_table).collect(),
             files: tables.flat_map(|open| &open.files).collect(),
-            first: &results[0],
         }
     }
 
-    /// The index of the name in a `contest` whose votes are blank ballots.
-    pub(super) fn blank(&self, contest: &Copied, request: &Request) -> Option<usize> {
-        abstentions(&contest.names.iter().map(String::as_str).collect::<Vec<_>>(), self.first, request)
+    /// For each contest, the index of the name whose votes are blank ballots.
+    pub(crate) fn blanks(&self, first: &TableReading, request: &Request) -> Vec<Option<usize>> {
+        let names = self.contests.iter().map(|contest| contest.names.iter().map(String::as_str).collect::<Vec<_>>());
+        names.map(|names| abstentions(&names, first, request)).collect()
     }
 
     /// Merges the contests of several sheets into one. Each sheet becomes a place named by its entry in `labels`, and

@@ -134,8 +134,9 @@ pub(crate) fn count_copy(
         let labels: Vec<String> = results.iter().map(label).collect();
         figures.merge_sheets(&labels, request.choices.answers() && !are_stations(results, &request.choices));
     }
+    let blanks = figures.blanks(&results[0], request);
     let attempt = Attempt::run(
-        &|choices| Ok(from_copy(&figures, choices, request)),
+        &|choices| Ok(from_copy(&figures, &blanks, choices)),
         &request.choices.only_counting(),
         caveats,
         DraftHints::NONE,

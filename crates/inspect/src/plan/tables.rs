@@ -22,7 +22,7 @@ use super::classify::{
 use super::reading::choose_reading;
 use super::{alternatives, ballots, spellings};
 use crate::amend::plan::Plan;
-use crate::ask::common::add_up_or_count_one;
+use crate::ask::common::{add_up, count_only};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -277,12 +277,12 @@ fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledge
         ledger.ask(
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),
-            add_up_or_count_one(sheets.iter().map(String::as_str)),
+            [add_up()].into_iter().chain(sheets.iter().map(|sheet| count_only("sheet", sheet))),
         );
     } else {
         let text =
             say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
-        ledger.remark(Remark::new(&text, [Argument::column("station", "file")]));
+        ledger.remark(Remark::new(&text, add_up().arguments));
     }
 }
 

@@ -8,7 +8,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use crate::Role;
-use crate::ask::common::{add_up_or_count_one, count_only};
+use crate::ask::common::{add_up, count_apart, count_only};
 use crate::ask::{Answer, Argument};
 use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
@@ -124,9 +124,9 @@ fn check_files(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> 
         && !contest.meanings.values().any(|meaning| matches!(meaning, Meaning::Several(_)));
     let Some([one, other]) = is_open.then(|| disjoint_name_sets(contest, all)).flatten() else { return Ok(()) };
     let sheets = sets().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
-    let apart = Answer::advice(say!("If not, count each by itself."));
     // Marks under different names cannot be added up.
-    let ways = add_up_or_count_one(sheets).into_iter().skip(contest.is_closed.into()).chain([apart]);
+    let together = (!contest.is_closed).then(add_up);
+    let ways = together.into_iter().chain(sheets.map(|sheet| count_only("sheet", sheet))).chain([count_apart()]);
     Err(asking.ask(say!("Some sheets or files have {one}, and others {other}. Are they places of one vote?"), ways))
 }
 

@@ -75,7 +75,7 @@ pub(crate) struct FileSet {
     pub orders: Vec<u64>,
     /// The indices of these files among the scanner's inputs.
     pub inputs: Range<usize>,
-    /// Whether the user gave these files as the second round.
+    /// Whether an option or the names of their sheets make these files the second round.
     pub is_second: bool,
     /// Whether all ballots of their round are sheets of one workbook. A sheet's name then stands for that of a file.
     pub are_sheets: bool,
