@@ -178,8 +178,8 @@ pub(crate) fn plain_keywords(meaning: &str) -> impl Iterator<Item = &'static str
 pub(crate) fn plain_line(said: &str) -> Option<Account> {
     // The rules know the words as they are written, not as they are normalised.
     static WRITTEN: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
-        let all = HEADERS.list("line-subjects").iter().chain(HEADERS.list("line-words"));
-        all.map(|word| (words::norm(word), *word)).collect()
+        let all = HEADERS.list("line-subjects").iter().chain(HEADERS.list("line-words")).copied();
+        all.chain(keywords("handling").split(", ")).map(|word| (words::norm(word), word)).collect()
     });
     let written: Vec<&str> = said.split(' ').map(|word| WRITTEN.get(word).copied()).collect::<Option<_>>()?;
     let is_plain = written.len() > 1 && written.iter().any(|word| HEADERS.list("line-subjects").contains(word));
@@ -426,7 +426,7 @@ mod tests {
 
     #[test]
     fn every_rule_is_about_something() {
-        let lists = ["line-subjects", "line-words", "surnames", "no-first-names"];
+        let lists = ["part-of", "weights", "handling", "line-subjects", "line-words", "surnames", "no-first-names"];
         for line in RULES.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let name = line.split([' ', '=', ':', '~']).next().unwrap();
             let name = if name == "part" { line.split([':']).next().unwrap().trim() } else { name };

@@ -89,7 +89,10 @@ pub(super) static WORDS: LazyLock<Words> = LazyLock::new(|| {
     let mut words = Words { sets: vec![FxHashSet::default(); MEANINGS.len()], ..Words::default() };
     let lines = include_str!("../words.txt").lines().filter(|line| !line.starts_with('#'));
     let lines = lines.filter_map(|line| line.split_once(": "));
-    let lines = lines.map(|(said, texts)| (said.split(' ').next().unwrap_or_default(), texts));
+    let lines = lines.flat_map(|(said, texts)| {
+        let texts = texts.split(", ").map(|text| text.strip_prefix('@').map_or(text, headers::keywords));
+        texts.map(|texts| (said.split(' ').next().unwrap_or_default(), texts))
+    });
     let listed: FxHashSet<&str> = lines.clone().flat_map(|(_, texts)| texts.split(", ")).collect();
     let keywords = OF_KEYWORDS.into_iter().flat_map(|(rule, meaning)| {
         headers::plain_keywords(rule).filter(|text| !listed.contains(text)).map(move |text| (meaning, text))
