@@ -156,7 +156,7 @@ fn join(mut tables: Vec<Table>) -> Table {
         all.primary = all.primary.or(table.primary);
         all.counts = all.counts.or(table.counts);
     }
-    let names = std::iter::once("").chain(all.files.iter().map(|file| stem(&file.name)));
+    let names = std::iter::once("").chain(short_names(&all.files));
     columns.push(Column::new(
         columns.len(),
         FILE_HEADER.to_owned(),
@@ -165,6 +165,20 @@ fn join(mut tables: Vec<Table>) -> Table {
         names.map(Into::into).collect(),
     ));
     Table { columns, ..all }
+}
+
+/// The shortest names that tell files apart: `уч.1.csv` needs its number, and `north/votes.csv` its folder.
+fn short_names(files: &[File]) -> Vec<&str> {
+    let cut: [fn(&str) -> &str; 3] =
+        [stem, |name| without_ending(name.rsplit(['/', '\\']).next().unwrap_or(name)), without_ending];
+    let names = |cut: fn(&str) -> &str| files.iter().map(|file| cut(&file.name)).collect::<Vec<_>>();
+    let differ = |names: &Vec<&str>| names.iter().collect::<FxHashSet<_>>().len() == files.len();
+    // The same votes may have been saved in two formats.
+    cut.into_iter().map(names).find(differ).unwrap_or_else(|| names(stem))
+}
+
+fn without_ending(name: &str) -> &str {
+    name.rsplit_once('.').map_or(name, |(rest, _)| rest)
 }
 
 /// A file name without its directories and extensions.
