@@ -128,7 +128,7 @@ fn rounds_under_their_titles_are_never_added_up() {
         election.asks(&[], "--second-date");
         let run = election.certify(&["--second-date=1999-01-24"]).run;
         assert!(run.said().contains("Elm is elected"), "{}", run.said());
-        Election::of(&PRESIDENT, &sheet.replace("Первый тур", "Итоги")).asks(&[], "Each round is counted by itself");
+        Election::of(&PRESIDENT, &sheet.replace("Первый тур", "Итоги")).asks(&[], "are different votes");
     }
 }
 

@@ -124,7 +124,7 @@ fn the_number_of_a_list_does_not_hide_the_invalid_ballots() {
 #[test]
 fn sheets_that_are_named_as_rounds_are_rounds() {
     let election = Election::of_sheets(
-        &MAJORITY,
+        &PRESIDENT,
         &[("1-тур", "candidate,votes\nAsh,48\nElm,40\nOak,12"), ("2-тур", "candidate,votes\nAsh,47\nElm,51")],
     );
     election.asks(&[], "--second-date");

@@ -3,14 +3,14 @@
 use super::{CLUB, Election, LISTS, SENATE};
 
 #[test]
-fn sheets_with_the_same_candidates_are_added_up_or_get_a_warning() {
+fn sheets_with_the_same_candidates_are_added_up_or_doubted() {
     let named = |one, two| {
         let sheets = [(one, "Candidate,Votes\nAsh,30\nElm,11\n"), (two, "Candidate,Votes\nAsh,12\nElm,20\n")];
         Election::of_sheets(&CLUB, &sheets)
     };
     named("Урна 1", "Урна 2").finds(&[], "the sheets are added up");
     named("1-жәшік", "2-жәшік").finds(&[], "the sheets are added up");
-    named("Цех", "Склад").finds(&[], "add --column station=file");
+    named("Цех", "Склад").asks(&[], "--column station=file");
     named("Цех", "Склад").ends_in(&["--column=station=file"], "the sheets are added up", "Ash 42, Elm 31");
     assert!(!named("Chair", "Treasurer").certify(&[]).findings.contains("warning"));
 }
@@ -116,4 +116,30 @@ fn one_sheet_that_sounds_like_an_office_does_not_part_the_others() {
     let [one, two, three] = [30, 50, 70].map(|votes| format!("Candidate,Votes\nAnn Ash,{votes}\nBo Elm,20\n"));
     let election = Election::of_sheets(&CLUB, &[("Alder Court", &one), ("Birch House", &two), ("Cedar Walk", &three)]);
     assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ann Ash 150, Bo Elm 60");
+}
+
+#[test]
+fn the_same_people_before_other_voters_do_not_each_elect_unasked() {
+    let [small, large] = ["Candidate,Votes\nAsh,30\nElm,20\n", "Candidate,Votes\nAsh,40\nElm,75\n"];
+    for [one, other] in [["North", "South"], ["Grade 6", "Grade 7"]] {
+        let election = Election::of_sheets(&CLUB, &[(one, small), (other, large)]);
+        assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ash 70, Elm 95");
+    }
+    for [one, other] in [["2023", "2024"], ["AGM 2023", "AGM 2024"], ["Vote 1", "Vote 2"]] {
+        Election::of_sheets(&CLUB, &[(one, small), (other, large)]).finds(&[], "a result of its own");
+    }
+}
+
+#[test]
+fn an_option_about_the_names_of_sheets_makes_no_ballots_of_protocols() {
+    let protocol = |voters: u32, ash: u32, elm: u32| {
+        let ballots = ash + elm + 1;
+        format!(
+            "Протокол счетной комиссии\n\nЧленов профсоюза на учете,{voters}\nВыдано бюллетеней,{ballots}\nОбнаружено в урне,{ballots}\n\
+             Из них недействительных,1\n\nКандидат,Голосов\nАхметов Арман,{ash}\nКим Олег,{elm}\n"
+        )
+    };
+    let (one, other) = (protocol(338, 52, 106), protocol(188, 38, 87));
+    let election = Election::of_sheets(&super::PRESIDENT, &[("Литейный цех", &one), ("Сборочный цех", &other)]);
+    assert_eq!(election.certify(&["--column=station=file"]).votes, "issued 285, Ахметов Арман 90, Ким Олег 193");
 }

@@ -56,8 +56,8 @@ fn headings_and_sums_between_ballots_are_named() {
 }
 
 #[test]
-fn a_heading_that_may_begin_another_vote_is_a_warning() {
-    Election::of(&CLUB, &sheet(NUMBERED).replace("\n13;", "\nSecond round;\n13;")).finds(&[], DOUBT);
+fn a_heading_that_may_begin_void_ballots_is_a_warning() {
+    Election::of(&CLUB, &sheet(NUMBERED).replace("\n13;", "\nCancelled ballots;\n13;")).finds(&[], DOUBT);
 }
 
 #[test]

@@ -55,6 +55,16 @@ pub(crate) fn add_up() -> Answer {
     Answer::new([Argument::column("station", "file")], say!("yes, add them up"))
 }
 
+/// The answer that the files are constituencies.
+pub(crate) fn each_file_elects() -> Answer {
+    Answer::new([Argument::column("constituency", "file")], say!("each file is a constituency"))
+}
+
+/// The advice for constituencies that nothing in the files tells apart.
+pub(crate) fn add_constituencies() -> Answer {
+    Answer::advice(say!("Otherwise add a column of constituencies to the files."))
+}
+
 /// The advice for files that are different votes.
 pub(crate) fn count_apart() -> Answer {
     Answer::advice(say!("If not, count each by itself."))

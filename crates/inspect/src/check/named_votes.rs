@@ -1,59 +1,205 @@
-//! Asks about sheets or files that are added up, although they are named as different votes.
+//! Asks about sheets, files or rows that are added up, although they are named as different votes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use saylau_columns::words::{Word, norm};
-use saylau_tally::message::say;
+use saylau_statement::Vote;
+use saylau_statement::compile::visible;
+use saylau_tally::message::{Message, say};
 
-use crate::ask::Answer;
-use crate::ask::common::{add_up, count_apart, count_only, is_the_runoff};
+use crate::Role;
+use crate::ask::common::{add_constituencies, count_apart, count_only, each_file_elects, is_the_runoff};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::request::Request;
 use crate::request::choices::DraftChoices;
-use crate::words::figures::first_number;
+use crate::request::filters::{RowFilter, filter_option};
+use crate::words::is_named;
+use crate::words::rounds::round_named;
+use crate::words::votes::{numbered, office};
 use crate::words::wording::quoted_names;
-use crate::words::{has, round_in_name, words_of_name};
 
-/// Checks the `sheets` and `paths` that make up the only vote of an election.
-pub(crate) fn check<'n>(
-    file: &str,
-    sheets: impl Iterator<Item = &'n str>,
-    paths: impl Iterator<Item = &'n Path>,
-    choices: &DraftChoices,
-    ledger: &mut Ledger,
-) {
-    if !choices.decides() || choices.told().any(|told| told.columns.split(',').any(|column| column == "file")) {
-        return;
+/// A column with more values does not tell a few votes apart.
+pub(super) const MAX_VOTES: usize = 12;
+
+/// An office with fewer rows may be that of some voters or candidates.
+const ROWS_PER_OFFICE: u64 = 8;
+
+/// What tells votes apart.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum By {
+    Round,
+    Constituency,
+    Question,
+    Office,
+}
+
+impl By {
+    const ALL: [Self; 4] = [Self::Round, Self::Constituency, Self::Question, Self::Office];
+
+    /// The vote that a `label` names.
+    fn vote(self, label: &str, choices: &DraftChoices) -> Option<String> {
+        let number = |meaning| numbered(label, meaning).map(|number| number.to_string());
+        match self {
+            Self::Round => round_named(label).map(|is_second| is_second.to_string()),
+            Self::Constituency if choices.vote() == Vote::Constituencies => number("constituency"),
+            Self::Question if choices.answers() => number("motion"),
+            Self::Office => office(label),
+            Self::Constituency | Self::Question => None,
+        }
     }
-    let sheets = one_of_each(sheets, choices);
-    let files = one_of_each(paths.filter_map(|path| path.file_stem()?.to_str()), choices);
-    let (names, apart) = match (sheets.len(), files.len()) {
-        (2.., _) => (&sheets, sheets.iter().map(|sheet| count_only("sheet", sheet)).collect()),
-        (_, 2..) => (&files, vec![runoff_among(&files, choices).unwrap_or_else(count_apart)]),
-        _ => return,
-    };
-    let names = quoted_names(names.iter().copied());
-    let question = say!("{names} are different votes by their names. Are they places of one vote?");
-    ledger.ask(file, question, [add_up()].into_iter().chain(apart));
+
+    /// The `parts` of each vote; `None` unless there are several votes. Of a part's labels, the first that names a vote
+    /// holds. Beside a runoff, the first round needs no name.
+    fn votes<'n>(self, parts: &[Vec<&'n str>], choices: &DraftChoices) -> Option<Vec<Named<'n>>> {
+        let (mut known, mut votes) = (BTreeMap::new(), BTreeMap::<_, Named>::new());
+        for (at, labels) in parts.iter().enumerate() {
+            let mut vote = |label: &'n str| known.entry(label).or_insert_with(|| self.vote(label, choices)).clone();
+            let unnamed = || labels.first().filter(|_| self == Self::Round).map(|label| (false.to_string(), *label));
+            if let Some((vote, label)) = labels.iter().find_map(|label| Some((vote(label)?, *label))).or_else(unnamed) {
+                votes.entry(vote).or_insert(Named { label, parts: Vec::new() }).parts.push(at);
+            }
+        }
+        (votes.len() > 1).then(|| votes.into_values().collect())
+    }
 }
 
-/// The answer that one of these `files` is the runoff, if its name says so.
-fn runoff_among(files: &[&str], choices: &DraftChoices) -> Option<Answer> {
-    let name = files.iter().find(|name| choices.may_have_runoff() && round_in_name(name) == Some(true))?;
-    let meaning = say!("no, “{name}” is the runoff: name it here, and not among the other files");
-    Some(Answer { meaning, ..is_the_runoff(name) })
+/// A vote with the first label that names it, and the indices of its parts.
+struct Named<'n> {
+    label: &'n str,
+    parts: Vec<usize>,
 }
 
-/// One of these `names` for each round, office and numbered question that they speak of.
-fn one_of_each<'n>(names: impl Iterator<Item = &'n str>, choices: &DraftChoices) -> Vec<&'n str> {
-    let vote = |name: &str| {
-        // `Office 2` is a place.
-        let is_place = || ["role", "station"].iter().any(|meaning| has(&words_of_name(name), meaning));
-        let is_question = || choices.answers() && has(&words_of_name(name), "motion") && !is_place();
-        let question = || first_number(name).filter(|_| is_question()).map(|number| number.to_string());
-        let office = || Word::Office.is(name).then(|| norm(name));
-        round_in_name(name).map(|is_second| is_second.to_string()).or_else(question).or_else(office)
-    };
-    let mut seen = BTreeSet::new();
-    names.filter(|name| vote(name).is_some_and(|vote| seen.insert(vote))).collect()
+/// Whether a heading names a vote that this election would have to count by itself.
+pub(super) fn names_vote(heading: &str, choices: &DraftChoices) -> bool {
+    By::ALL.iter().any(|by| by.vote(heading, choices).is_some())
+}
+
+/// A sheet or a file whose votes are counted.
+pub(super) struct Part<'n> {
+    pub path: &'n Path,
+    pub sheet: Option<&'n str>,
+    pub titles: &'n [String],
+}
+
+impl<'n> Part<'n> {
+    fn file(&self) -> &'n str {
+        self.path.file_stem().and_then(|name| name.to_str()).unwrap_or_default()
+    }
+
+    fn folders(&self) -> impl Iterator<Item = &'n str> {
+        self.path.ancestors().skip(1).filter_map(|folder| folder.file_name()?.to_str())
+    }
+
+    /// What names its vote, from the nearest to the farthest.
+    fn labels(&self) -> Vec<&'n str> {
+        let titles = self.titles.iter().map(String::as_str);
+        self.sheet.into_iter().chain(titles).chain([self.file()]).chain(self.folders()).collect()
+    }
+}
+
+/// The sheets and files that are counted as one round.
+pub(super) struct Added<'n> {
+    pub parts: Vec<Part<'n>>,
+    /// Whether they have one ballot paper.
+    pub is_one: bool,
+    /// Whether a column names their stations.
+    pub has_stations: bool,
+}
+
+impl Added<'_> {
+    /// Returns whether there is a question.
+    pub(super) fn check(&self, file: &str, request: &Request, ledger: &mut Ledger) -> bool {
+        let choices = &request.choices;
+        let is_told = choices.told().any(|told| told.columns.split(',').any(|at| ["file", "folder"].contains(&at)));
+        if is_told || self.parts.len() < 2 {
+            return false;
+        }
+        let may_have_runoff = choices.may_have_runoff() && choices.vote() != Vote::Lists && !request.hints.is_runoff;
+        let labels: Vec<_> = self.parts.iter().map(Part::labels).collect();
+        let matters = |by: &By| (self.is_one && choices.decides()) || (*by == By::Round && may_have_runoff);
+        let found = By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, choices)?)));
+        let Some((by, votes)) = found else { return false };
+        let parts = || votes.iter().map(|vote| &self.parts[vote.parts[0]]);
+        let are_sheets = parts().map(|part| part.path).collect::<BTreeSet<_>>().len() < votes.len();
+        let role = if self.has_stations && !are_sheets { "place" } else { "station" };
+        let together = |meaning| Answer::new([Argument::column(role, "file")], meaning);
+        let apart = match (by, &votes[..]) {
+            _ if are_sheets && votes.len() == self.parts.len() => {
+                parts().filter_map(|part| Some(count_only("sheet", part.sheet?))).collect()
+            }
+            _ if are_sheets => vec![count_apart()],
+            (By::Round, [_, Named { label, parts }]) if may_have_runoff => {
+                let part = &self.parts[parts[0]];
+                let runoff = is_the_runoff(part.folders().find(|folder| folder == label).unwrap_or(part.file()));
+                let question = say!("Is “{}” the second round?", visible(label));
+                ledger.ask(file, question, [runoff, together(say!("no, add them up"))]);
+                return true;
+            }
+            (By::Constituency, _) => {
+                let names: BTreeSet<&str> = self.parts.iter().map(Part::file).collect();
+                (names.len() == self.parts.len())
+                    .then(each_file_elects)
+                    .into_iter()
+                    .chain([add_constituencies()])
+                    .collect()
+            }
+            _ => vec![count_apart()],
+        };
+        ledger.ask(file, question(&votes), [together(say!("yes, add them up"))].into_iter().chain(apart));
+        true
+    }
+}
+
+/// A column that votes are added up over.
+pub(super) struct AddedColumn<'c> {
+    pub headers: &'c [String],
+    pub at: usize,
+    /// How `--column` names it, and the role with which it stays as it is.
+    pub called: String,
+    pub role: Role,
+    /// Its values, each with the number of its rows.
+    pub values: Vec<(&'c str, u64)>,
+    /// Whether they are the titles of tables that stand one below another.
+    pub are_titles: bool,
+}
+
+impl AddedColumn<'_> {
+    /// Unless the ballot paper `is_one` and decides something, only rounds are looked for.
+    pub(super) fn check(&self, file: &str, is_one: bool, choices: &DraftChoices, ledger: &mut Ledger) {
+        let values = || self.values.iter().filter(|(value, _)| !value.is_empty());
+        let labels: Vec<_> = values().map(|(value, _)| vec![*value]).collect();
+        let is_elected = |(value, rows): &(&str, u64)| *rows >= ROWS_PER_OFFICE || is_named(value, "election");
+        let matters = |by: &By| match by {
+            // One of several stations may have had to vote again.
+            By::Round => {
+                self.are_titles || labels.len() == 2 || values().all(|(value, _)| round_named(value).is_some())
+            }
+            _ if !(is_one && choices.decides()) => false,
+            By::Office => values().all(|value| is_elected(value) && office(value.0).is_some()),
+            By::Constituency | By::Question => true,
+        };
+        let found = By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, choices)?)));
+        let Some((by, votes)) = found else { return };
+        let answer = |role, meaning| Answer::new([Argument::column(role, &self.called)], meaning);
+        let only = |vote: &Named| {
+            let filters =
+                vote.parts.iter().map(|at| filter_option(self.headers, self.at, labels[*at][0], RowFilter::only));
+            Answer::new(filters, say!("count this one"))
+        };
+        let apart = match by {
+            By::Constituency => vec![answer("constituency", say!("no, each stands alone"))],
+            _ => votes.iter().map(only).collect(),
+        };
+        ledger.ask(
+            file,
+            question(&votes),
+            [answer(self.role.option(), say!("yes, add them up"))].into_iter().chain(apart),
+        );
+    }
+}
+
+fn question(votes: &[Named]) -> Message {
+    let names = quoted_names(votes.iter().map(|vote| vote.label));
+    say!("{names} are different votes by their names. Are they places of one vote?")
 }

@@ -10,6 +10,7 @@ use saylau_statement::says_total;
 use saylau_tally::message::say;
 
 use super::ballots::LooseEnds;
+use super::named_votes::names_vote;
 use super::totals::papers::Paper;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -54,6 +55,13 @@ impl LooseEnds<'_> {
         let is_open = |stray: &&Stray| {
             !filters.iter().any(|(at, filters)| leaves_out(filters, stray.row.get(*at).map_or("", String::as_str)))
         };
+        ask_about_heading(
+            files.strays.iter().chain(&files.doubtful).filter(is_open),
+            file,
+            headers,
+            self.request,
+            ledger,
+        );
         let unlikely: Vec<_> =
             files.strays.iter().filter(|stray| stray.kind == Kind::Unlikely).filter(is_open).collect();
         let decides = |strays: &[&Stray]| self.depends_on_rows(headers, &rows(strays), u64::saturating_add);
@@ -78,6 +86,7 @@ impl LooseEnds<'_> {
             searched(files.paths.iter().map(|path| (path, &wanted)).collect(), self.request)
         {
             let decides = |strays: &[&Stray]| self.depends_on_rows(&headers, &rows(strays), u64::saturating_sub);
+            ask_about_heading(strays.iter().filter(is_counted), &files.display_name, &headers, self.request, ledger);
             doubt_counted(strays.iter().filter(is_counted), &files.display_name, &headers, &decides, ledger);
         }
     }
@@ -126,6 +135,7 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
     };
     let files = open.files.iter().filter(|_| reading.facts.ballots).map(|file| (&file.path, &file.wanted));
     for head in searched(files.collect(), request) {
+        ask_about_heading(head.strays.iter().filter(is_counted), &open.called(), &open.headers, request, ledger);
         doubt_counted(head.strays.iter().filter(is_counted), &open.called(), &open.headers, &decides, ledger);
     }
 }
@@ -146,6 +156,27 @@ fn rows<'s>(strays: &[&'s Stray]) -> Vec<&'s [String]> {
 
 fn skips(strays: &[&Stray], headers: &[String]) -> Vec<Argument> {
     strays.iter().map(|stray| filter_option(headers, stray.column, &stray.label, RowFilter::skip)).collect()
+}
+
+/// Asks about the first heading among ballots that names another vote.
+fn ask_about_heading<'s>(
+    mut strays: impl Iterator<Item = &'s Stray>,
+    file: &str,
+    headers: &[String],
+    request: &Request,
+    ledger: &mut Ledger,
+) {
+    let is_open = |stray: &&Stray| stray.divides && stray.kind != Kind::Confirmed && request.choices.decides();
+    let Some(heading) = strays.find(|stray| is_open(stray) && names_vote(&stray.label, &request.choices)) else {
+        return;
+    };
+    let ways = [
+        Answer::advice(say!(
+            "If so, save each vote as a file, and count it by itself. Name a runoff with --second-round."
+        )),
+        Answer::new(skips(&[heading], headers), say!("no, add them up")),
+    ];
+    ledger.ask(file, say!("Are the ballots below “{}” those of another vote?", visible(&heading.label)), ways);
 }
 
 /// Leaving out what could be a ballot is a guess, which `--strict` does not allow.

@@ -203,7 +203,10 @@ pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize)
         }
     };
     let heading = say!("{file}: ballots ({}) with votes for {}{more}.", export.system.name(), names.join(", "));
-    Shown::of_columns(heading, members.columns.iter().zip(&members.roles.columns).map(shown).collect())
+    // The reader numbers the ballots of a bare list in a column that the file does not have.
+    let is_bare = export.system == saylau_cvr::System::List && export.parts[0].sums.members.is_empty();
+    let columns = members.columns.iter().zip(&members.roles.columns).filter(|_| !is_bare);
+    Shown::of_columns(heading, columns.map(shown).collect())
 }
 
 /// Explains the roles that the profile `name` gave to the columns.

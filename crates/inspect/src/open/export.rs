@@ -28,6 +28,7 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::ColumnOption;
+use crate::words::choices::names_the_choice;
 use crate::words::header_role;
 use crate::words::{is_all, is_flag};
 
@@ -57,6 +58,9 @@ const STATION_HEADERS: [&str; 7] = [
     "PrecinctID",
     "PrecinctStyleName",
 ];
+
+/// A list that somebody has typed has no more columns than this.
+const MAX_LIST_COLUMNS: usize = 8;
 
 /// How many bytes of the non-vote columns are sampled to find their roles.
 const MEMBER_SAMPLE_BYTES: u64 = 256 << 10;
@@ -268,7 +272,12 @@ fn grouping_columns(headers: &[String], members: &[usize]) -> Vec<(usize, bool)>
         STATION_HEADERS.iter().any(|name| header.replace(' ', "").eq_ignore_ascii_case(name))
             || header_role(header) == Some(Role::Station)
     };
-    let is_beside = |(at, header): &(usize, &String)| members.contains(at) || is_status_header(header);
+    // Beside the only choice of a typed list, any column may tell its votes apart.
+    let is_list =
+        headers.len() <= MAX_LIST_COLUMNS && headers.iter().filter(|header| names_the_choice(header)).count() == 1;
+    let is_beside = |(at, header): &(usize, &String)| {
+        members.contains(at) || is_status_header(header) || (is_list && !names_the_choice(header))
+    };
     headers.iter().enumerate().filter(is_beside).map(|(at, header)| (at, is_place(header))).collect()
 }
 

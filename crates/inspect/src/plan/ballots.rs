@@ -205,7 +205,7 @@ fn plan_grouped(
                 .collect(),
             files: &files.iter().map(|(path, name)| (path.to_path_buf(), name.clone())).collect::<Vec<_>>(),
             others: [others.clone(), from_surveys(&election, &all, &shared)].concat(),
-            titles: if all[0].survey.is_none() { &all[0].files.titles } else { &[] },
+            titles: all[0].files.titles.first().filter(|_| all[0].survey.is_none()).map_or(&[], Vec::as_slice),
 
             names_voters,
         };

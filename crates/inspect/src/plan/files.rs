@@ -23,7 +23,7 @@ use crate::propose::sample::{ColumnMatches, FileSet};
 use crate::propose::{BallotContext, Stop};
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
-use crate::words::round_in_name;
+use crate::words::rounds::{self, round_named};
 
 /// The input files, sorted into ballots and other sources.
 #[derive(Default)]
@@ -134,8 +134,9 @@ fn sheets_by_round(sets: Vec<Vec<Head>>, are_second: bool, request: &Request) ->
     let has_both = request.choices.may_have_runoff()
         && request.hints.second_round.is_empty()
         && !request.hints.is_runoff
-        && sheets.filter_map(round_in_name).collect::<BTreeSet<_>>().len() == 2;
-    let is_runoff = |head: &Head| head.dialect.sheet.as_deref().and_then(round_in_name) == Some(true);
+        && request.joins_sheets_of_rounds()
+        && rounds::name_both(sheets);
+    let is_runoff = |head: &Head| head.dialect.sheet.as_deref().and_then(round_named) == Some(true);
     let parted = sets.into_iter().flat_map(|heads| {
         let (second, first) = heads.into_iter().partition(|head| are_second || (has_both && is_runoff(head)));
         [(first, false), (second, true)]

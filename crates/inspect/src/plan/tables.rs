@@ -53,7 +53,7 @@ use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
 use crate::state::{OpenFiles, OpenTable, open_with_options};
 use crate::words::wording::sanitized;
-use crate::words::{has, has_digit};
+use crate::words::{has_digit, is_named};
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
 ///
@@ -256,7 +256,7 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
 /// all of them have the same title too, or if the same people stand before different voters.
 fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
     let names_contest = |label: &String| {
-        Word::Office.is_in(label) || ["constituency", "round", "motion"].iter().any(|what| has(label, what))
+        Word::Office.is_in(label) || ["constituency", "round", "motion"].iter().any(|what| is_named(label, what))
     };
     let sheets: Vec<String> = results.iter().map(label).collect();
     let contests = sheets.iter().filter(|sheet| names_contest(sheet)).count();
@@ -271,9 +271,12 @@ fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledge
     }
     let titles: BTreeSet<_> = results.iter().map(|taken| Remarks::from_table(taken).above).collect();
     // Numbered sheets may be years or repeated votes, and all questions have the same answers.
-    let may_be_apart = choices.answers() || sheets.iter().any(|sheet| has_digit(sheet)) || 2 * contests >= sheets.len();
-    let have_one_title = titles.len() == 1 && !titles.contains(&Vec::new());
-    if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
+    let may_be_apart = choices.answers() || 2 * contests >= sheets.len();
+    let have_one_title =
+        titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
+    let have_own_voters =
+        sheets::have_own_voters(results) && !sheets.iter().any(|sheet| sheets::may_be_occasion(sheet));
+    if papers(results).len() == 1 && !may_be_apart && (have_one_title || have_own_voters) {
         ledger.ask(
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),

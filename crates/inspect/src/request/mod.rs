@@ -17,7 +17,7 @@ use saylau_ingest::grouped::Digests;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
 
-use self::choices::DraftChoices;
+use self::choices::{DraftChoices, DraftKind};
 use self::controls::Controls;
 use self::decisions::Decisions;
 use self::filters::RowFilter;
@@ -103,6 +103,12 @@ impl<'a> Request<'a> {
     /// Whether an outcome is wanted, and no control figure would show that ballots are missing or too many.
     pub(crate) fn is_unreconciled(&self) -> bool {
         self.choices.decides() && self.controls.is_empty()
+    }
+
+    /// Whether sheets that are named as rounds are one election. Under a society's rule, each has a result of its own
+    /// until the day of the runoff is given.
+    pub(crate) fn joins_sheets_of_rounds(&self) -> bool {
+        self.choices.sheet.is_none() && (self.choices.kind != DraftKind::Custom || self.hints.second_date.is_some())
     }
 
     /// A request to add up the votes in `paths`, with defaults for all other options.

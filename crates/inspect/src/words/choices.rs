@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::near::in_brackets;
-use super::{Spoilt, abbreviates, has, has_digit};
+use super::{Spoilt, abbreviates, has, has_digit, is};
 use crate::words::is_all;
 
 /// Whether the name of a choice means an abstention or a blank ballot.
@@ -50,6 +50,11 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
         Some(Says::No) => Some("no"),
         _ => None,
     }
+}
+
+/// Whether a heading is generic, like `Choice`: it marks the choice column without naming a contest.
+pub(crate) fn names_the_choice(heading: &str) -> bool {
+    is(heading, "chosen") || is_all(heading, "the-choice")
 }
 
 /// Whether a name is short and plain enough for an identifier.

@@ -76,9 +76,16 @@ pub(crate) fn first_number(name: &str) -> Option<u64> {
 
 /// The number of the station that a title names, as in `Polling station no. 62`. A day elsewhere in it is none.
 pub(crate) fn station_number(title: &str) -> Option<u64> {
-    let title = norm(title);
-    let all: Vec<&str> = title.split(' ').collect();
-    let at = all.iter().position(|word| Word::Poll.has(word) || has(word, "station"))?;
-    // In Kazakh the number comes first.
-    all[at..].iter().take(TITLE_WORDS).chain(all[..at].iter().rev().take(2)).find_map(|word| first_number(word))
+    let is_station = |word: &&str| Word::Poll.has(word) || has(word, "station");
+    let after = || {
+        let title = norm(title);
+        title.split(' ').skip_while(|word| !is_station(word)).take(TITLE_WORDS).find_map(first_number)
+    };
+    // In Kazakh the number comes first, within the same part of the title.
+    let before = |part: &str| {
+        let part = norm(part);
+        let words: Vec<&str> = part.split(' ').collect();
+        words[..words.iter().position(is_station)?].iter().rev().take(2).find_map(|word| first_number(word))
+    };
+    after().or_else(|| title.split(" - ").flat_map(|part| part.split([':', '–', '—'])).find_map(before))
 }

@@ -1,10 +1,13 @@
 //! Recognises the words in headers and cells, using the phrases in `words.txt`.
 
+pub(crate) mod address;
 pub(crate) mod choices;
 pub(crate) mod figures;
 pub(crate) mod near;
 pub(crate) mod neighbours;
+pub(crate) mod rounds;
 pub(crate) mod times;
+pub(crate) mod votes;
 pub(crate) mod wording;
 
 use std::collections::BTreeSet;
@@ -288,30 +291,16 @@ pub(crate) fn answer(cell: &str) -> Option<bool> {
     }
 }
 
-/// Whether a cell names the second round (`true`) or the first (`false`); `None` if it is unclear.
-pub(crate) fn is_second(cell: &str) -> Option<bool> {
-    match (has(cell, "first"), has(cell, "second")) {
-        (true, false) => Some(false),
-        (false, true) => Some(true),
-        _ => None,
-    }
-}
-
 /// The words of the name of a file or a sheet, where `round2` is two.
-pub(crate) fn words_of_name(name: &str) -> String {
+fn words_of_name(name: &str) -> String {
     let letters: Vec<char> = norm(name).chars().collect();
     let runs = letters.chunk_by(|one, next| one.is_numeric() == next.is_numeric()).map(String::from_iter);
     runs.collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Whether the name of a file or a sheet says that it is the second round (`true`) or the first (`false`). It may go on
-/// with the number of a station.
-pub(crate) fn round_in_name(name: &str) -> Option<bool> {
-    let words = words_of_name(name);
-    let words: Vec<&str> = words.split(' ').collect();
-    let pairs = words.windows(words.len().min(2)).map(|pair| pair.join(" "));
-    let said: BTreeSet<bool> = pairs.filter(|pair| has(pair, "round")).filter_map(|pair| is_second(&pair)).collect();
-    said.first().copied().filter(|_| said.len() == 1)
+/// Whether the name of a file or a sheet has a phrase listed under `meaning`, even right before its number.
+pub(crate) fn is_named(name: &str, meaning: &str) -> bool {
+    has(&words_of_name(name), meaning)
 }
 
 /// Whether a cell is an e-mail address.
@@ -331,10 +320,6 @@ pub(crate) fn whole_number(text: &str) -> Option<u64> {
     whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
-/// Whether some of these titles name the first round, and some the second.
-pub(crate) fn name_both_rounds<'t>(titles: impl Iterator<Item = &'t str>) -> bool {
-    titles.filter(|title| has(title, "round")).filter_map(is_second).collect::<BTreeSet<_>>().len() == 2
-}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -12,7 +12,8 @@ use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::open::lists::List;
 use crate::request::controls::FIGURES;
-use crate::words::{is_second, whole_number};
+use crate::words::rounds::is_second;
+use crate::words::whole_number;
 
 const HEADERS: Message =
     say!("head its columns ballots, invalid or stations, and region, constituency, station, round or contest");

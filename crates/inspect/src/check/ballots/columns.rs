@@ -81,7 +81,11 @@ impl LooseEnds<'_> {
             Some(role) if role.is_place() || matches!(role, Role::Status | Role::Contest | Role::Round) => Some(*role),
             Some(Role::Weight) => return self.check_portions(table, at, ledger),
             Some(_) => return,
-            None if is_export && !words::is_flag(&column.header) && !words::is_all(&column.header, "state") => {
+            None if is_export
+                && !read.passes_over(at)
+                && !words::is_flag(&column.header)
+                && !words::is_all(&column.header, "state") =>
+            {
                 Some(Role::Beside)
             }
             None => headed.filter(|role| {
@@ -134,7 +138,7 @@ impl LooseEnds<'_> {
         if !self.asking.choices.decides() || !is_portion {
             return;
         }
-        if files.titles.iter().any(|title| words::has(title, "one-vote") && !words::has(title, "portion")) {
+        if files.titles.iter().flatten().any(|title| words::has(title, "one-vote") && !words::has(title, "portion")) {
             ask_about_weights(read, at, ledger);
         } else if self.differs_with(&|own, group| self.all[own].table.ballots[group]) {
             let (name, unused) = (column.display_name(), Argument::column("none", at + 1));

@@ -8,7 +8,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use crate::Role;
-use crate::ask::common::{add_up, count_apart, count_only};
+use crate::ask::common::{add_constituencies, add_up, count_apart, count_only, each_file_elects};
 use crate::ask::{Answer, Argument};
 use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
@@ -52,11 +52,11 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
             let sheets = all.iter().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_ref());
             // The sheets of a workbook share its name.
             let mut apart: Vec<_> = if paths.len() > 1 {
-                vec![Answer::new([Argument::column("constituency", "file")], say!("each file is one"))]
+                vec![each_file_elects()]
             } else {
                 sheets.map(|sheet| count_only("sheet", sheet)).collect()
             };
-            apart.push(Answer::advice(say!("Otherwise add a column of constituencies to the files.")));
+            apart.push(add_constituencies());
             roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(apart).collect()
         } else {
             let kinds = ["majilis-constituency", "senate", "maslikhat"]

@@ -16,17 +16,16 @@ use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::is_the_runoff;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
+use crate::check::named_votes::{Added, AddedColumn, MAX_VOTES, Part};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
-use crate::request::choices::DraftKind;
+use crate::words::answer;
 use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::wording::{quoted_names, range, shell_word, value_counts};
-use crate::words::{answer, round_in_name};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(crate) struct LooseEnds<'l> {
@@ -41,7 +40,6 @@ pub(crate) struct LooseEnds<'l> {
 impl LooseEnds<'_> {
     /// Runs every check, and records the resulting notes, warnings and questions in the ledger.
     pub(crate) fn check(&self, ledger: &mut Ledger) {
-        let mut has_runoff = false;
         for (table, read) in self.all.iter().enumerate() {
             (0..read.files.headers.len()).for_each(|at| self.check_column(table, at, ledger));
             let file = read.table.file();
@@ -57,7 +55,6 @@ impl LooseEnds<'_> {
             }
             self.check_parties(table, ledger);
             self.check_joined_spellings(table, ledger);
-            has_runoff |= self.check_rounds(read, ledger);
             self.check_rivals(read, ledger);
             self.check_strays(read, ledger);
             read.check_copies(&self.within[table], ledger);
@@ -69,9 +66,7 @@ impl LooseEnds<'_> {
                 part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
             }
         }
-        if !has_runoff {
-            self.check_named_votes(ledger);
-        }
+        self.check_named_votes(ledger);
         let choices = self.asking.choices;
         let seats = match choices.rule {
             _ if choices.votes_each.is_some() => None,
@@ -145,45 +140,71 @@ impl LooseEnds<'_> {
     }
 
     fn check_named_votes(&self, ledger: &mut Ledger) {
-        if matches!(&self.election.contests[..], [only] if only.papers.len() == 1) {
-            let (choices, sets) = (self.asking.choices, || self.all.iter().map(|read| &read.files));
-            let sheets = sets().flat_map(|files| &files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
-            let paths = sets().flat_map(|files| &files.paths).map(|path| &**path);
-            super::named_votes::check(&self.asking.file, sheets, paths, choices, ledger);
+        let sets = || self.all.iter().filter(|read| !read.files.is_second && read.roles.round.is_none());
+        let parts = sets().flat_map(|BallotSet { files, .. }| {
+            files.paths.iter().zip(&files.dialects).enumerate().map(|(at, (path, dialect))| Part {
+                path,
+                sheet: dialect.sheet.as_deref(),
+                titles: files.titles.get(at).map_or(&[], Vec::as_slice),
+            })
+        });
+        let is_one = matches!(&self.election.contests[..], [only] if only.papers.len() == 1);
+        let added = Added { parts: parts.collect(), is_one, has_stations: false };
+        if added.check(&self.asking.file, self.request, ledger) || !is_one {
+            return;
+        }
+        for read in sets() {
+            self.check_pair(read, ledger);
+            for column in read.added_columns(self.request).iter().filter(|_| self.asking.choices.decides()) {
+                column.check(&read.files.display_name, is_one, self.asking.choices, ledger);
+            }
         }
     }
 
-    /// Reports a file that may be the runoff of those that it is added to: by its name, or by having two names only.
-    /// Returns whether it asked.
-    fn check_rounds(&self, read: &BallotSet, ledger: &mut Ledger) -> bool {
-        let BallotSet { table, roles, files, .. } = read;
-        let (names, choices) = (&table.columns[table.file()], self.asking.choices);
-        let has_runoff = choices.kind != DraftKind::Custom || choices.rule == Some(DraftRule::Majority);
-        if !has_runoff
-            || choices.answers()
-            || self.asking.elects_lists()
-            || names.is_told
-            || files.are_sheets
-            || files.is_second
-            || roles.round.is_some()
-            || self.request.hints.is_runoff
-        {
-            return false;
-        }
-        let is_second = |name: &String| round_in_name(name) == Some(true);
-        let has_first =
-            self.all.iter().flat_map(|read| &read.table.columns[read.table.file()].values).any(|name| !is_second(name));
+    /// Warns of one of two files that has two names only: it may be the runoff of the other.
+    fn check_pair(&self, BallotSet { table, roles, files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let names = &table.columns[table.file()];
+        let may_be = self.asking.choices.may_have_runoff()
+            && !(self.asking.elects_lists() || names.is_told || files.are_sheets || self.request.hints.is_runoff);
         let has_two =
             |at: &usize| names.values.len() == 2 && roles.is_runoff(table, table.file(), &[*at == 0, *at == 1]);
-        let is_one = self.election.contests.len() == 1 && self.election.contests[0].papers.len() == 1;
-        if let Some(name) = names.values.iter().find(|name| has_first && is_second(name)) {
-            let ways = [is_the_runoff(name), Answer::advice(say!("If not, rename it."))];
-            ledger.ask(&files.display_name, say!("Is “{}” the second round?", visible(name)), ways);
-            return true;
-        } else if let Some(at) = (0..2).filter(|_| is_one).find(has_two) {
+        if let Some(at) = (0..2).filter(|_| may_be).find(has_two) {
             ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));
         }
-        false
+    }
+}
+
+impl BallotSet {
+    /// The columns of a few values that hold no counted choice, and that no option speaks of.
+    fn added_columns(&self, request: &Request) -> Vec<AddedColumn<'_>> {
+        let Self { files, table, roles, survey } = self;
+        let filters = files.filters(request.filters);
+        let added = |at: usize| {
+            let column = &table.columns[at];
+            let mut passed_over = survey.iter().flat_map(|survey| &survey.passed_over);
+            let values: Vec<_> =
+                match passed_over.find(|contest| contest.name == column.header && !filters.contains_key(&at)) {
+                    Some(contest) => contest.choices.iter().map(|name| (name.as_str(), 0)).collect(),
+                    None => column
+                        .values
+                        .iter()
+                        .map(String::as_str)
+                        .zip(column.ballots.iter().copied())
+                        .take(MAX_VOTES + 1)
+                        .collect(),
+                };
+            let role = if roles.station.contains(&at) { Role::Station } else { Role::Beside };
+            let is_open = !column.is_told && !roles.choices.contains(&at);
+            (is_open && (2..=MAX_VOTES).contains(&values.len())).then(|| AddedColumn {
+                headers: &files.headers,
+                at,
+                called: column.option(),
+                role,
+                values,
+                are_titles: false,
+            })
+        };
+        (0..files.headers.len()).filter_map(added).collect()
     }
 }
 

@@ -14,8 +14,9 @@ use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election};
 use crate::propose::sample::cells::is_answer;
-use crate::propose::sample::questions::{heads_vote, names_the_choice};
-use crate::words::choices::is_personal_name;
+use crate::propose::sample::questions::heads_vote;
+use crate::words::address::addresses_voter;
+use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::wording::range;
 use crate::words::{has, has_digit, is_all};
 
@@ -66,9 +67,31 @@ impl<'v> Vote<'v> {
             && self.votes().saturating_mul(SPARSE_ONE_IN) < people.votes() / people.votes_each
     }
 
-    /// Whether it names nobody, and asks the voter about no choice: `Which wing do you live in?`.
+    /// Whether its header asks for a choice or an opinion.
+    fn is_put_to_vote(&self) -> bool {
+        self.is_told || self.columns.len() > 1 || has(self.header, "elects") || has(self.header, "opinion")
+    }
+
+    /// Whether it asks voters about themselves: `Which wing do you live in?`.
     fn is_about_voter(&self) -> bool {
-        !self.is_stated() && !self.mostly(is_personal_name) && has(self.header, "you") && !has(self.header, "elects")
+        addresses_voter(self.header)
+            && !self.is_put_to_vote()
+            && (!self.mostly(is_personal_name) || has(self.header, "of-voter"))
+    }
+
+    /// Whether it stands before all the `others`. A form asks who the voter is, and then for the vote.
+    fn precedes(&self, others: &[&Self]) -> bool {
+        others.iter().all(|vote| self.columns < vote.columns)
+    }
+
+    fn ask(&self, file: &str, ledger: &mut Ledger) {
+        let (title, columns) = (visible(self.header), range(&self.columns));
+        let answer = |role, meaning| Answer::new([Argument::column(role, &columns)], meaning);
+        ledger.ask(
+            file,
+            say!("Is “{title}” voted on? It may only describe the voter or the ballot."),
+            [answer("none", say!("no, leave it out")), answer("choice", say!("count this one"))],
+        );
     }
 
     fn warn(&self, ledger: &mut Ledger) {
@@ -81,7 +104,7 @@ impl<'v> Vote<'v> {
     /// all of its own names would be elected, or it names nobody and precedes the votes for people.
     fn is_suspect(&self, evident: &[&Self], seats: u64) -> bool {
         let are_people = evident.iter().all(|vote| vote.mostly(is_personal_name));
-        let is_first = evident.iter().all(|vote| self.columns < vote.columns);
+        let is_first = self.precedes(evident);
         matches!(evident, [only] if names_the_choice(only.header))
             || is_all(self.header, "teller")
             || (2..seats).contains(&(self.names.len() as u64))
@@ -105,23 +128,23 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
             is_vote && (vote.is_stated() || !votes.iter().any(|other| vote.may_be_comments(other)))
         });
         for vote in doubtful.into_iter().filter(|_| !evident.is_empty()) {
-            let (title, columns) = (visible(vote.header), range(&vote.columns));
-            let unused = Argument::column("none", &columns);
             if vote.is_suspect(&evident, asking.choices.seats.unwrap_or(0))
                 || evident.iter().any(|people| vote.may_be_comments(people))
             {
-                let counted = Argument::column("choice", &columns);
-                ledger.ask(
-                    &read.files.display_name,
-                    say!("Is “{title}” voted on? It may only describe the voter or the ballot."),
-                    [Answer::new([unused], say!("no, leave it out")), Answer::new([counted], say!("count this one"))],
-                );
+                vote.ask(&read.files.display_name, ledger);
             } else if has_headed {
                 vote.warn(ledger);
             }
         }
-        if evident.iter().any(|vote| vote.mostly(is_personal_name)) {
-            evident.iter().filter(|vote| vote.is_about_voter()).for_each(|vote| vote.warn(ledger));
+        let (people, others): (Vec<&Vote>, Vec<&Vote>) =
+            evident.iter().partition(|vote| vote.mostly(is_personal_name) && !vote.is_about_voter());
+        for vote in others.into_iter().filter(|vote| !people.is_empty() && !vote.is_put_to_vote()) {
+            let is_first = vote.precedes(&people) && !vote.is_stated();
+            if vote.is_about_voter() && (is_first || has(vote.header, "of-voter")) {
+                vote.ask(&read.files.display_name, ledger);
+            } else if vote.is_about_voter() || (is_first && !vote.header.ends_with('?')) {
+                vote.warn(ledger);
+            }
         }
     }
 }

@@ -54,7 +54,6 @@ pub(crate) fn check(
             rows::record_guesses(taken, ledger);
         }
         columns::check(taken, papers, request, ledger);
-        rows::check_rounds(taken, ledger);
         if request.choices.decides() && request.choices.has_one_vote() {
             sums::check_totals(taken, papers, request, ledger);
             if let Some(warning) = percentages::missing_votes(taken) {
@@ -79,10 +78,8 @@ pub(crate) fn check(
     if !has_runoff && !sheets::are_places(results, &request.choices) {
         files::check_single_contest(results, together, &request.choices, ledger);
     }
-    // Stations that stand in several files have a question of their own.
-    if papers.len() == 1 && !has_runoff && !results.iter().any(|taken| taken.table.has_stations()) {
-        let paths = results.iter().flat_map(|taken| &taken.open.files).map(|file| &*file.path);
-        super::named_votes::check(&results[0].open.called(), [].into_iter(), paths, &request.choices, ledger);
+    if !has_runoff {
+        files::check_named_votes(results, papers.len() == 1, request, ledger);
     }
     for paper in papers {
         places::check(paper, request, ledger);

@@ -25,12 +25,9 @@ use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
-use crate::state::rows::values;
 use crate::words::figures::is_figure;
 use crate::words::heads_weight;
-use crate::words::is_second;
 use crate::words::wording::sanitized;
-use crate::words::wording::value_counts;
 use crate::words::{Spoilt, has, is_address};
 
 /// The most rows for which options are suggested.
@@ -230,31 +227,6 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
         } else {
             ledger.remark(say!("{doubt}; {advice}"));
         }
-    }
-}
-
-/// Asks which of the stacked tables is meant, where a runoff would be added to its first round as a place.
-pub(super) fn check_rounds(TableReading { open, table, reading, .. }: &TableReading, ledger: &mut Ledger) {
-    let Some(column) = table.title_column().filter(|titles| !reading.roles.contests.contains(&titles.at)) else {
-        return;
-    };
-    let titles = values(column);
-    let (runoff, others): (Vec<&str>, Vec<&str>) =
-        titles.iter().map(|(title, _)| *title).partition(|title| has(title, "round") && is_second(title) == Some(true));
-
-    if others.contains(&column.text(0)) && !runoff.is_empty() {
-        let answers = [others, runoff].map(|titles| {
-            Answer::new(
-                titles.iter().map(|title| filter_option(&open.headers, column.at, title, RowFilter::only)),
-                say!("count this one"),
-            )
-        });
-        let (header, values) = (&column.name, value_counts(&titles));
-        ledger.ask(
-            &open.called(),
-            say!("“{header}” has {values}. Each round is counted by itself. Which is meant?"),
-            answers,
-        );
     }
 }
 

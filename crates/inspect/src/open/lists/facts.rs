@@ -8,8 +8,9 @@ use saylau_tally::message::say;
 
 use super::List;
 use crate::Role;
+use crate::words::rounds::is_second;
 use crate::words::times::days_in;
-use crate::words::{has, is_all, is_marked, is_second, whole};
+use crate::words::{has, is_all, is_marked, whole};
 
 /// What the table of candidates says about one candidate or list besides the name.
 #[derive(Clone, Copy, Default)]

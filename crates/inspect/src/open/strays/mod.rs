@@ -20,7 +20,9 @@ use self::looks::{
 use self::pattern::Pattern;
 use crate::request::hints::Hints;
 use crate::words::choices::is_personal_name;
-use crate::words::{has, has_digit, is_all, whole_number};
+use crate::words::rounds::round_named;
+use crate::words::votes::{numbered, office};
+use crate::words::{has, has_digit, is_all, is_named, whole_number};
 
 /// The fewest rows that show what ballots look like.
 const MIN_BALLOTS: usize = 8;
@@ -34,6 +36,8 @@ pub(crate) struct Stray {
     pub column: usize,
     pub label: String,
     pub kind: Kind,
+    /// Whether the ballots below it may be those of another vote.
+    pub divides: bool,
     pub row: Row,
 }
 
@@ -96,7 +100,7 @@ fn find(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray> {
     }
     let lines = rows[unused.clone()].iter().filter_map(|row| {
         let (column, label) = filled(row).next()?;
-        Some(Stray { column, label: label.clone(), kind: Kind::Doubtful, row: row.clone() })
+        Some(Stray { column, label: label.clone(), kind: Kind::Doubtful, divides: false, row: row.clone() })
     });
     lines.chain(unlike_ballots(headers, &[&rows[..unused.start], &rows[unused.end..]].concat(), stated)).collect()
 }
@@ -115,7 +119,7 @@ fn unlike_ballots(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray
     }
     let counted = all().filter(|(_, kind)| !kind.is_some_and(Kind::is_left_out));
     let counted: BTreeSet<_> = counted.flat_map(|(row, _)| filled(row)).chain(filled(headers)).collect();
-    let stray = |(row, kind): (&Row, &Option<Kind>)| {
+    let stray = |(at, (row, kind)): (usize, (&Row, &Option<Kind>))| {
         let (kind, cells) = ((*kind)?, || filled(row).filter(|(at, _)| *at < headers.len()));
         // Among the numbers of ballots, the scanner keeps only labels without digits. A figure outside the
         // choices may be the station of another file.
@@ -124,10 +128,11 @@ fn unlike_ballots(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray
             .filter(|cell| !counted.contains(cell))
             .min_by_key(|cell| (is_lost(cell), is_key(cell.1) && !sheet.pattern.has_choices_in(cell.0)));
         let (column, label) = own.or_else(|| cells().next())?;
-        let stray = Stray { column, label: label.clone(), kind, row: row.clone() };
+        let divides = kind != Kind::Signature && sheet.divides(at);
+        let stray = Stray { column, label: label.clone(), kind, divides, row: row.clone() };
         Some(if own.is_some() { stray } else { stray.counted() })
     };
-    all().filter_map(stray).chain(sheet.gap_like_ballot(&kinds)).collect()
+    all().enumerate().filter_map(stray).chain(sheet.gap_like_ballot(&kinds)).collect()
 }
 
 struct Sheet<'s> {
@@ -186,7 +191,7 @@ impl<'s> Sheet<'s> {
 
     /// The kind of a row, where what is `stated` overrules a guess. A candidate's sum is no vote even so.
     fn stated_kind(&self, at: usize, stated: Stated) -> Option<Kind> {
-        let (kind, row) = (self.kind(at)?, &self.rows[at]);
+        let (kind, row) = (self.kind(at).or_else(|| self.divides(at).then_some(Kind::Doubtful))?, &self.rows[at]);
         let is_sum = self.pattern.sums(row) > 0 && !is_alone(row);
         let is_confirmed = |(_, cell): (usize, &String)| stated.confirms(cell) && !self.is_chosen(cell);
         let is_vote = |(at, cell): (usize, &String)| self.pattern.may_have_choices_in(at) && stated.is_choice(cell);
@@ -221,6 +226,26 @@ impl<'s> Sheet<'s> {
         } else {
             self.below_ballots(at)
         }
+    }
+
+    /// Whether a row may head the ballots of another vote: it is named as one, and stands apart between ballots.
+    fn divides(&self, at: usize) -> bool {
+        let (row, pattern) = (&self.rows[at], &self.pattern);
+        let are_ballots = |rows: &[Row]| {
+            rows.iter().filter(|row| pattern.has_vote(row) && pattern.sums(row) == 0).nth(MIN_BALLOTS - 1).is_some()
+        };
+        // In a single column, an office may be a choice with one vote.
+        let is_apart = || self.replaces_key(row) || self.rows[..at].last().is_some_and(|above| is_empty(above));
+        let names_vote = |(_, label): (usize, &String)| {
+            round_named(label) == Some(true)
+                || ["constituency", "motion"].iter().any(|meaning| numbered(label, meaning).is_some())
+                || (office(label).is_some() && is_apart())
+        };
+        is_alone(row)
+            && !pattern.has_vote(row)
+            && filled(row).all(names_vote)
+            && are_ballots(&self.rows[..at])
+            && are_ballots(&self.rows[at..])
     }
 
     /// The kind of a row that is left out. No ballot is a total, a result or a sentence, or has a label for its number.
@@ -303,7 +328,7 @@ impl<'s> Sheet<'s> {
         // Such a heading may begin another vote, or ballots that do not count.
         let may_divide = || {
             Word::Office.is_in(label)
-                || ["round", "motion", "constituency", "void", "spoilt"].iter().any(|meaning| has(label, meaning))
+                || ["round", "motion", "constituency", "void", "spoilt"].iter().any(|meaning| is_named(label, meaning))
         };
         match () {
             () if self.pattern.has_vote(row) => None,
@@ -354,6 +379,7 @@ impl<'s> Sheet<'s> {
             column: 0,
             label: String::new(),
             kind,
+            divides: false,
             row: Row::new(),
         })
     }

@@ -23,8 +23,8 @@ use crate::request::filters::RowFilter;
 use crate::request::opening::InspectOptions;
 use crate::state::{self, OpenTable, rows};
 use crate::words::choices::role;
-use crate::words::name_both_rounds;
-use crate::words::{has, is_second, match_key};
+use crate::words::rounds::{self, is_second};
+use crate::words::{has, is_named, match_key};
 
 /// Opens the tables of one file without applying the user's column options or filters.
 pub(super) fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
@@ -50,13 +50,13 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
     let (choices, Some(path)) = (&request.choices, request.paths.first()) else { return false };
     let sheets = || open::wanted("", &request.look).map(|wanted| open::sheets(path, &wanted)).unwrap_or_default();
     let are_rounds = |sheets: Vec<String>| {
-        sheets.len() == 2 && sheets.iter().all(|sheet| has(sheet, "round")) && choices.sheet.is_none()
+        sheets.len() == 2 && sheets.iter().all(|sheet| is_named(sheet, "round")) && request.joins_sheets_of_rounds()
     };
     let has_titles = |tables: Vec<OpenTable>| tables.first().and_then(titles_of_rounds).is_some();
     let is_headed = |head: &Head| {
         head.headers.iter().any(|header| has(header, "round"))
             || (head.whole
-                && head.titles.iter().any(|title| has(title, "round"))
+                && head.titles.iter().any(|title| is_named(title, "round"))
                 && tables(path, request).is_ok_and(has_titles))
     };
     let head = || Head::open(path, &open::wanted("", &request.look).ok()?).ok().flatten();
@@ -73,7 +73,7 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
 }
 
 fn titles_of_rounds(open: &OpenTable) -> Option<&Column> {
-    open.table.title_column().filter(|titles| name_both_rounds(values(titles)))
+    open.table.title_column().filter(|titles| rounds::name_both(values(titles)))
 }
 
 /// Splits the input into the first round and the second, if any. The second may have its own files, sheet or vote
@@ -299,7 +299,7 @@ fn are_lists(open: &OpenTable, verdict: &Verdict) -> Option<Option<bool>> {
         () if has_parties && !(is_local && headed(Header::Choice)) => Some(true),
         () if is_local || has_people => Some(false),
         () if has(label, "lists") || has_areas => Some(true),
-        () if has(label, "constituency") || has(label, "candidates") => Some(false),
+        () if is_named(label, "constituency") || has(label, "candidates") => Some(false),
         () => None,
     })
 }

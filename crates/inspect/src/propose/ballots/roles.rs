@@ -605,7 +605,9 @@ fn rounds(column: &Column) -> Option<Vec<bool>> {
         [one, other] if day(one).is_some() && day(other).is_some() => {
             Some(vec![day(one) > day(other), day(other) > day(one)])
         }
-        values if values.len() < ROUND_VALUES_LIMIT => values.iter().map(|value| words::is_second(value)).collect(),
+        values if values.len() < ROUND_VALUES_LIMIT => {
+            values.iter().map(|value| words::rounds::is_second(value)).collect()
+        }
         _ => None,
     }
 }

@@ -29,6 +29,8 @@ use crate::words::{self, Spoilt};
 
 /// The summary that the reader made of a form or an export.
 pub(crate) struct Survey {
+    /// The columns of choices that have no yes or no, where only those are counted.
+    pub passed_over: Vec<FileContest>,
     pub export: Export,
     /// The metadata fields of an export's ballots, such as the precinct; `None` for a form.
     pub members: Option<Members>,
@@ -83,12 +85,21 @@ impl BallotSet {
         }
         export.contests.iter_mut().for_each(|contest| fit_paper(contest, &guess.form, &guess.votes_each));
         files.form = Some(guess);
-        Ok(Self::from_survey(files, Survey { export, members: None, grouped }, request))
+        Ok(Self::from_survey(files, Survey { passed_over: Vec::new(), export, members: None, grouped }, request))
     }
 
     /// Whether the reader of hand-typed lists made the groups.
     pub(crate) fn is_typed_list(&self) -> bool {
         self.is_export() && self.survey.as_ref().is_some_and(|survey| survey.export.system == System::List)
+    }
+
+    /// Whether the reader of lists takes column `at` neither for a vote nor for the origin of a ballot.
+    pub(crate) fn passes_over(&self, at: usize) -> bool {
+        self.survey.as_ref().filter(|_| self.is_typed_list()).is_some_and(|Survey { export, passed_over, .. }| {
+            let mut contests = export.contests.iter().chain(passed_over);
+            !export.parts[0].sums.members.contains(&at)
+                && contests.all(|contest| contest.name != self.files.headers[at])
+        })
     }
 
     /// Groups the ballots of a voting system's export, or of a hand-typed list.
@@ -134,7 +145,11 @@ impl BallotSet {
         if !wanted.is_empty() {
             export.sum_by(&wanted)?;
         }
-        Ok(Self::from_survey(files, Survey { export, members: Some(members), grouped: None }, request))
+        Ok(Self::from_survey(
+            files,
+            Survey { passed_over: Vec::new(), export, members: Some(members), grouped: None },
+            request,
+        ))
     }
 
     /// Builds the table and roles from a reader's summary, keeping only the contests that the rule can count.
@@ -145,7 +160,10 @@ impl BallotSet {
             files.voters.assumed.push(taken);
         }
         if request.choices.answers() {
-            files.voters.assumed.extend(keep_motions(&mut survey.export.contests));
+            survey.passed_over = keep_motions(&mut survey.export.contests);
+            files.voters.assumed.extend(survey.passed_over.iter().map(|other| {
+                say!("“{}” is not answered with yes or no; count it by another rule", visible(&other.name))
+            }));
         }
         if request.choices.counts_rounds() && request.choices.contest.is_none() {
             files.voters.assumed.extend(keep_ranked(&mut survey.export.contests));
@@ -254,17 +272,14 @@ fn table(files: &FileSet, export: &Export, request: &Request) -> Table {
     table
 }
 
-/// Drops the contests that are not yes/no questions, unless none is one. Returns a message for each dropped contest.
-fn keep_motions(contests: &mut Vec<FileContest>) -> Vec<Message> {
+/// Drops the contests that are not yes/no questions, unless none is one. Returns those.
+fn keep_motions(contests: &mut Vec<FileContest>) -> Vec<FileContest> {
     let is_motion = |contest: &FileContest| {
         contest.choices.iter().any(|name| words::answer(name).is_some())
             || contest.choices.iter().all(|name| words::parse_boolean(name).is_some())
     };
     let has_motions = contests.iter().any(is_motion);
-    let others = contests.extract_if(.., |contest| has_motions && !is_motion(contest));
-    others
-        .map(|other| say!("“{}” is not answered with yes or no; count it by another rule", visible(&other.name)))
-        .collect()
+    contests.extract_if(.., |contest| has_motions && !is_motion(contest)).collect()
 }
 
 /// Drops the contests without ranks, unless none has any. Returns a message for each dropped contest.

@@ -405,7 +405,7 @@ impl FileSet {
         is_header
             || self.stray_like(cells).is_some()
             || (!is_numbered
-                && ((rest.is_empty() && self.titles.contains(first))
+                && ((rest.is_empty() && self.titles.iter().take(1).any(|titles| titles.contains(first)))
                     || (rows <= self.inputs.len() as u64
                         && words::is_marked(first).is_none()
                         && !self.is_confirmed(first)

@@ -14,6 +14,7 @@ use saylau_statement::documented;
 use super::cells::is_answer;
 use super::header::{Header, Heading};
 use crate::Role;
+use crate::words::address::without_your;
 use crate::words::choices::{is_full_name, is_head_count};
 use crate::words::heads_weight;
 use crate::words::{counts, has, has_digit, is_address, is_all, is_flag, is_unanswered, suggested_role};
@@ -375,12 +376,6 @@ impl Column<'_> {
 pub(super) fn is_figure(cell: &str) -> bool {
     cell.contains(|c: char| c.is_ascii_digit())
         && cell.chars().all(|c| c.is_ascii_digit() || " \u{a0}.,%/-".contains(c))
-}
-
-/// A header without the word or the ending with which a form addresses the voter: `Your class`, `Курсыңыз`.
-fn without_your(header: &str) -> &str {
-    let rest = header.split_once(' ').filter(|(first, _)| is_all(first, "you")).map_or(header, |(_, rest)| rest);
-    ["ыңыз", "іңіз", "ңыз", "ңіз"].iter().find_map(|ending| rest.strip_suffix(ending)).unwrap_or(rest)
 }
 
 /// Whether a cell could be one person's name or id, rather than a number or a list of names.

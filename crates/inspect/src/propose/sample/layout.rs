@@ -7,10 +7,10 @@ use saylau_tally::message::say;
 
 use super::columns::{Column, Kind, Sample};
 use super::form::FormContext;
-use super::questions::names_the_choice;
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
+use crate::words::choices::names_the_choice;
 use crate::words::{has, repeated, suggested_role, whole_number};
 
 impl Sample<'_> {

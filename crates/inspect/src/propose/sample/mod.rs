@@ -80,7 +80,8 @@ pub(crate) struct FileSet {
     /// Whether all ballots of their round are sheets of one workbook. A sheet's name then stands for that of a file.
     pub are_sheets: bool,
     pub headers: Vec<String>,
-    pub titles: Vec<String>,
+    /// The lines above the header of each file.
+    pub titles: Vec<Vec<String>>,
     /// The rows around the ballots that are left out; `doubtful` has those that count.
     pub strays: BTreeSet<Stray>,
     pub doubtful: BTreeSet<Stray>,
@@ -182,9 +183,11 @@ impl FileSet {
         let needs_groups = choices.kind != DraftKind::Custom
             || [Role::Constituency, Role::Round, Role::Place, Role::Party, Role::Status].into_iter().any(has_role)
             || told.iter().flat_map(|told| &told.columns).any(|at| *at >= header.headings.len());
+        // What the name of a file is says nothing of its rows.
+        let are_rows_told = told.iter().flat_map(|told| &told.columns).any(|at| *at < header.headings.len());
         let grouped = match (&guess, records) {
             (Some(guess), _) if !(needs_groups && guess.is_plain()) => None,
-            (None, _) if told.is_empty() && !insists && are_totals(&statement, &rows) => None,
+            (None, _) if !are_rows_told && !insists && are_totals(&statement, &rows) => None,
             (guess, Ok(records)) => PlainBallots { heads, sample: &sample, guess: guess.as_ref(), records, choice }
                 .describe(asking, &asked)?,
             (_, Err(_)) => None,
@@ -209,7 +212,7 @@ impl FileSet {
             paths: heads.iter().map(|head| head.path.clone()).collect(),
             dialects: heads.iter().map(|head| head.dialect.clone()).collect(),
             orders: heads.iter().map(|head| head.order).collect(),
-            titles: first.titles.clone(),
+            titles: heads.iter().map(|head| head.titles.clone()).collect(),
             display_name,
             ..files
         }))

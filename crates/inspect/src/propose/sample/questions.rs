@@ -18,8 +18,8 @@ use super::ranks::rank_in;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
-use crate::words::choices::{has_capitals, is_personal_name};
-use crate::words::{Spoilt, counts, has, is, is_all, is_marked, is_unanswered, suggested_role};
+use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
+use crate::words::{Spoilt, counts, has, is_all, is_marked, is_unanswered, suggested_role};
 
 /// The title used for a contest that has no heading.
 pub(crate) const UNTITLED: &str = "contest";
@@ -100,11 +100,6 @@ pub(super) fn find(
         question.contest = contest;
     }
     Ok(found)
-}
-
-/// Whether a heading is generic, like `Choice`: it marks the choice column without naming a contest.
-pub(crate) fn names_the_choice(heading: &str) -> bool {
-    is(heading, "chosen") || is_all(heading, "the-choice")
 }
 
 /// Whether a heading asks a question, or names a choice or an office.

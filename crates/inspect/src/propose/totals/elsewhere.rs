@@ -35,7 +35,7 @@ impl<'t> TableReading<'t> {
     /// places.
     pub(crate) fn complete(&mut self, others: &[&'t OpenTable]) {
         let facts = &self.reading.facts;
-        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots || !self.shares_no_place() {
+        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots || !self.shares_no_station() {
             return;
         }
         let is_one_place = facts.places.count() < 2;
@@ -46,13 +46,6 @@ impl<'t> TableReading<'t> {
         });
         let mut found = in_notes.into_iter().chain(in_tables);
         self.elsewhere = found.find_map(|(places, table)| self.with_invalid(places, table)).unwrap_or_default();
-    }
-
-    /// Whether each place has one contest, so that its ballots are those of that contest.
-    fn shares_no_place(&self) -> bool {
-        let (facts, mut contests) = (&self.reading.facts, BTreeMap::new());
-        facts.contests.len() < 2
-            || facts.list.iter().all(|fact| *contests.entry(fact.place).or_insert(fact.contest) == fact.contest)
     }
 
     /// The titles and notes, and the texts that stand in place of a name with no figure beside them.

@@ -6,9 +6,9 @@ use std::path::PathBuf;
 use rustc_hash::FxHashSet;
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
+use saylau_reading::facts::Fact;
 use saylau_reading::forms::{Proof, Votes};
 use saylau_reading::grid::{Aside, Class};
-use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
 use saylau_reading::{Reading, Table};
 use saylau_sheets::alike::fold;
@@ -264,11 +264,16 @@ impl<'t> TableReading<'t> {
 
     /// Whether every station belongs to exactly one contest.
     pub(crate) fn shares_no_station(&self) -> bool {
+        let facts = &self.reading.facts;
+        if facts.contests.len() < 2 {
+            return true;
+        }
         let stations = Groups::by(&self.table.at(&self.station), self.table.rows());
-        self.table
-            .at(&self.reading.roles.contests)
-            .iter()
-            .all(|contest| stations.determines(contest, Tolerance::Exactly))
+        let mut contests = vec![None; stations.count()];
+        let is_own = |fact: &Fact| {
+            *contests[stations.of[fact.row as usize] as usize].get_or_insert(fact.contest) == fact.contest
+        };
+        facts.list.iter().all(is_own)
     }
 
     /// Whether some station or contest has not reported its figures yet.

@@ -16,8 +16,9 @@ use crate::state::OpenTable;
 use crate::words::choices::{is_personal_name, role};
 use crate::words::figures::first_number;
 use crate::words::has_digit;
+use crate::words::rounds::round_named;
 use crate::words::wording::sanitized;
-use crate::words::{has, is_second};
+use crate::words::{has, is_named};
 
 /// In any of the votes at one meeting, at least this share of the largest number of votes is cast.
 const SAME_VOTERS_PERCENT: u128 = 90;
@@ -37,7 +38,7 @@ pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
     let (own, others) = (votes(taken), votes(other));
     let [one, two] = [taken, other].map(label);
     let are_named =
-        ["station", "constituency", "region", "motion"].iter().any(|what| has(&one, what) && has(&two, what));
+        ["station", "constituency", "region", "motion"].iter().any(|what| is_named(&one, what) && is_named(&two, what));
 
     let are_two = station_in_title(taken, 0).zip(station_in_title(other, 0)).is_some_and(|(one, two)| one != two)
         || are_named && first_number(&one).zip(first_number(&two)).is_some_and(|(one, two)| one != two);
@@ -78,10 +79,21 @@ pub(crate) fn are_sheets(results: &[TableReading]) -> bool {
 /// voters, as those for several offices are.
 pub(crate) fn have_own_voters(results: &[TableReading]) -> bool {
     let sums = || results.iter().map(|taken| votes(taken).into_values().map(u128::from).sum::<u128>());
-    let options = results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options);
-    let mut names = options.map(|(_, name, _)| name).filter(|name| role(name).is_none());
-    names.all(|name| is_personal_name(name) && !has(name, "party"))
+    let are_people = |taken: &TableReading| {
+        let is_headed = taken.table.at(&taken.reading.roles.choices).iter().all(|names| has(&names.name, "candidates"));
+        let mut names = taken.contests().flat_map(|contest| &contest.options).map(|(_, name, _)| name);
+        names.all(|name| role(name).is_some() || ((is_headed || is_personal_name(name)) && !has(name, "party")))
+    };
+    results.iter().all(are_people)
         && sums().min().zip(sums().max()).is_some_and(|(least, most)| 100 * least < SAME_VOTERS_PERCENT * most)
+}
+
+/// Whether the number of a sheet may be that of a year, a day or a repeated vote. `Grade 7` is a group of voters.
+pub(crate) fn may_be_occasion(sheet: &str) -> bool {
+    has_digit(sheet)
+        && (sheet.split(|sign: char| !sign.is_ascii_digit()).any(|digits| digits.len() == "1999".len())
+            || !sheet.contains(char::is_alphabetic)
+            || ["month", "elects", "papers", "occasion"].iter().any(|meaning| is_named(sheet, meaning)))
 }
 
 /// Whether each sheet is a station by its name, or another station by its title. In a referendum, so are numbered
@@ -89,7 +101,7 @@ pub(crate) fn have_own_voters(results: &[TableReading]) -> bool {
 pub(crate) fn are_stations(results: &[TableReading], choices: &DraftChoices) -> bool {
     let voters = |taken: &TableReading| {
         let is_numbered =
-            choices.kind == DraftKind::Referendum && has_digit(&label(taken)) && !has(&label(taken), "motion");
+            choices.kind == DraftKind::Referendum && has_digit(&label(taken)) && !is_named(&label(taken), "motion");
         taken
             .contests()
             .flat_map(|contest| &contest.accounts)
@@ -97,7 +109,7 @@ pub(crate) fn are_stations(results: &[TableReading], choices: &DraftChoices) -> 
             .map(|(_, voters)| *voters)
     };
     let is_station = |label: String| {
-        Word::Poll.begins(label.trim_start_matches(|sign: char| !sign.is_alphabetic())) || has(&label, "station")
+        Word::Poll.begins(label.trim_start_matches(|sign: char| !sign.is_alphabetic())) || is_named(&label, "station")
     };
     choices.has_sheet_for_each_station()
         || results.iter().map(label).all(is_station)
@@ -117,15 +129,14 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
             let label = label(taken);
             let is_local = matches!(choices.kind, DraftKind::Maslikhat | DraftKind::MajilisConstituency);
             (are_named || is_local)
-                && !has(&label, "constituency")
+                && !is_named(&label, "constituency")
                 && title(taken) == title(&results[0])
                 && taken.district().is_none()
         });
     let is_place = |taken: &TableReading| {
         let label = label(taken);
-        let is_round = has(&label, "round") && is_second(&label).is_some();
         taken.contests().count() == 1
-            && !is_round
+            && round_named(&label).is_none()
             && !(is_referendum && !are_stations && (has(&label, "motion") || label.contains(char::is_numeric)))
     };
     let papers: Vec<BTreeSet<String>> = results.iter().map(|taken| votes(taken).into_keys().collect()).collect();

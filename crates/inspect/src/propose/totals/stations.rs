@@ -187,12 +187,22 @@ pub(crate) fn tell_stations_apart(results: &mut [TableReading]) {
     }
 }
 
+/// The lines above the first row of the table's file number `at`.
+pub(crate) fn titles_of_file(taken: &TableReading, at: usize) -> Vec<String> {
+    let table = taken.table;
+    titles_above(taken, table.lines.partition_point(|line| table.place(*line).0 < at)).unwrap_or_default()
+}
+
 /// The number of the station that the lines above a `row` name in its file, as in `Polling station no. 62`.
 pub(crate) fn station_in_title(taken: &TableReading, row: usize) -> Option<u64> {
+    titles_above(taken, row)?.iter().find_map(|title| station_number(title))
+}
+
+fn titles_above(taken: &TableReading, row: usize) -> Option<Vec<String>> {
     let (table, (file, first)) = (taken.table, taken.table.place(*taken.table.lines.get(row)?));
     let above = table
         .others
         .iter()
         .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
-    taken.open.rows(above.map(|(line, _)| *line)).into_values().find_map(|row| station_number(&row.text))
+    Some(taken.open.rows(above.map(|(line, _)| *line)).into_values().map(|row| row.text).collect())
 }

@@ -21,7 +21,7 @@ use crate::words::choices::heads_station;
 use crate::words::choices::may_be_line;
 use crate::words::choices::{bare_name, has_capitals, is_full_name, is_personal_name, is_protocol_line, role};
 use crate::words::figures::{is_figure, labelled_figure, station_number, without_words};
-use crate::words::{Spoilt, has, has_digit, is_all, repeated, whole_number};
+use crate::words::{Spoilt, has, has_digit, is_all, is_named, repeated, whole_number};
 
 /// A protocol has fewer lines and candidates.
 const MAX_ENTRIES: usize = 200;
@@ -194,7 +194,7 @@ impl<'g> Sheet<'g> {
         self.has_note_like_entry |= bare_name(text) != text || labelled_figure(text).is_some();
         let is_area = match self.choices.vote() {
             Vote::Regions => has(text, "region"),
-            Vote::Constituencies => has(text, "constituency") && has_digit(text),
+            Vote::Constituencies => is_named(text, "constituency") && has_digit(text),
             _ => false,
         } && !has(text, "station");
         if is_area && block.entries.is_empty() {
@@ -217,7 +217,7 @@ impl<'g> Sheet<'g> {
                 self.blocks.pop();
             }
             self.blocks.push(Block { station: Some(station), ..Block::default() });
-        } else if ["constituency", "round", "motion"].iter().any(|what| has(text, what)) {
+        } else if ["constituency", "round", "motion"].iter().any(|what| is_named(text, what)) {
             // Below the first figures, another such title begins another contest.
             return (!self.contests.insert(text) || self.blocks[0].entries.is_empty()).then_some(());
         } else if above == Some(line - 1) && !text.ends_with(':') {

@@ -1,0 +1,19 @@
+//! How the questions of a form address the voter.
+
+use super::{has, is_all};
+
+/// The Kazakh endings for “your”.
+const YOUR: [&str; 4] = ["ыңыз", "іңіз", "ңыз", "ңіз"];
+
+/// A header without the word or the ending with which a form addresses the voter: `Your class`, `Курсыңыз`.
+pub(crate) fn without_your(header: &str) -> &str {
+    let rest = header.split_once(' ').filter(|(first, _)| is_all(first, "you")).map_or(header, |(_, rest)| rest);
+    YOUR.iter().find_map(|ending| rest.strip_suffix(ending)).unwrap_or(rest)
+}
+
+/// Whether a header speaks to the voter. In Kazakh, the ending of a question's last word does: `Қайда тұрасыз?`.
+pub(crate) fn addresses_voter(header: &str) -> bool {
+    has(header, "you")
+        || header.split([' ', '?']).any(|word| YOUR.iter().any(|ending| word.ends_with(ending)))
+        || ["сыз?", "сіз?"].iter().any(|ending| header.ends_with(ending))
+}

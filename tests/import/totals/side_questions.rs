@@ -1,0 +1,47 @@
+//! The questions that a form asks beside the vote.
+
+use super::{CLUB, Election};
+
+const VOTES: &str = "Ann Ash 14, Bo Elm 7";
+
+/// A form with a further question before or after the vote for people.
+fn form(question: &str, answers: [&str; 2], is_first: bool) -> Election {
+    let row = |stamp: &str, further: &str, vote: &str| {
+        if is_first { format!("{stamp},{further},{vote}\n") } else { format!("{stamp},{vote},{further}\n") }
+    };
+    let rows = (0..21)
+        .map(|at| row(&format!("2025-05-01 10:{at:02}:00"), answers[at % 2], ["Ann Ash", "Bo Elm", "Ann Ash"][at % 3]));
+    Election::of(&CLUB, &rows.fold(row("Timestamp", question, "Who should be chair?"), |all, row| all + &row))
+}
+
+#[test]
+fn a_question_about_the_voter_elects_nobody_unasked() {
+    for (question, answers) in [
+        ("Which year are you in?", ["Year 10", "Year 11"]),
+        ("Which department do you work in?", ["Customer Services", "Human Resources"]),
+        ("Where are you based?", ["Leeds", "York"]),
+        ("В каком классе вы учитесь?", ["8А", "9Б"]),
+        ("Қай сыныпта оқисыз?", ["8А", "9Б"]),
+    ] {
+        assert_eq!(form(question, answers, true).answered("voted on?", &["--column", "none=2"]), VOTES, "{question}");
+    }
+}
+
+#[test]
+fn a_question_about_a_wish_is_a_vote() {
+    for question in
+        ["Which venue do you prefer?", "Where will the picnic be?", "Куда вы хотите поехать?", "Қайсысын қалайсыз?"]
+    {
+        assert_eq!(form(question, ["Leeds", "York"], true).votes(&[]), format!("{VOTES}, Leeds 11, York 10"));
+    }
+    assert_eq!(
+        form("Do you accept the minutes?", ["Yes", "No"], false).votes(&[]),
+        "Ann Ash 14, Bo Elm 7, No 10, Yes 11"
+    );
+}
+
+#[test]
+fn a_question_that_may_be_either_gets_a_warning() {
+    form("Will you be at the dinner?", ["Yes", "No"], false).finds(&[], "--column none=3");
+    form("House", ["Curie", "Darwin"], true).finds(&[], "--column none=2");
+}
