@@ -139,9 +139,15 @@ fn stations_of_one_vote_may_have_any_titles() {
         ["Выборы председателя", "Төраға сайлауы"],
         ["Election of the chair. Secretary: Kim", "Election of the chair. Treasurer: Lee"],
         ["Округ № 5 - участок 101", "Округ № 5 - участок 102"],
+        ["Медеуский округ уч. № 101", "Медеуский округ уч. № 102"],
         ["House", "Senate"],
+        ["First ballot box", "Second ballot box"],
+        ["Школа 1 тур 1", "Школа 2 тур 1"],
+        ["Ballots counted by the secretary", "Ballots counted by the treasurer"],
     ];
-    for ([one, other], kind) in pairs.into_iter().zip([&CLUB[..], &CLUB, &DEPUTIES, &MAJORITY]) {
+    for ([one, other], kind) in
+        pairs.into_iter().zip([&CLUB[..], &CLUB, &DEPUTIES, &DEPUTIES, &MAJORITY, &MAJORITY, &MAJORITY, &CLUB])
+    {
         let titled = [format!("{one}\n\n{FIRST}"), format!("{other}\n\n{LIKE_FIRST}")];
         assert_eq!(files(kind, ["a", "b"], [&titled[0], &titled[1]]).certify(&[]).votes, ADDED, "{one}");
     }

@@ -3,14 +3,14 @@
 use super::{CLUB, Election, LISTS, SENATE};
 
 #[test]
-fn sheets_with_the_same_candidates_are_added_up_or_doubted() {
+fn sheets_with_the_same_candidates_are_added_up_or_get_a_warning() {
     let named = |one, two| {
         let sheets = [(one, "Candidate,Votes\nAsh,30\nElm,11\n"), (two, "Candidate,Votes\nAsh,12\nElm,20\n")];
         Election::of_sheets(&CLUB, &sheets)
     };
     named("Урна 1", "Урна 2").finds(&[], "the sheets are added up");
     named("1-жәшік", "2-жәшік").finds(&[], "the sheets are added up");
-    named("Цех", "Склад").asks(&[], "--column station=file");
+    named("Цех", "Склад").finds(&[], "add --column station=file");
     named("Цех", "Склад").ends_in(&["--column=station=file"], "the sheets are added up", "Ash 42, Elm 31");
     assert!(!named("Chair", "Treasurer").certify(&[]).findings.contains("warning"));
 }
@@ -120,14 +120,27 @@ fn one_sheet_that_sounds_like_an_office_does_not_part_the_others() {
 
 #[test]
 fn the_same_people_before_other_voters_do_not_each_elect_unasked() {
-    let [small, large] = ["Candidate,Votes\nAsh,30\nElm,20\n", "Candidate,Votes\nAsh,40\nElm,75\n"];
-    for [one, other] in [["North", "South"], ["Grade 6", "Grade 7"]] {
-        let election = Election::of_sheets(&CLUB, &[(one, small), (other, large)]);
-        assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ash 70, Elm 95");
-    }
-    for [one, other] in [["2023", "2024"], ["AGM 2023", "AGM 2024"], ["Vote 1", "Vote 2"]] {
+    let [small, large] = ["Candidate,Votes\nAnn Ash,30\nBo Elm,20\n", "Candidate,Votes\nAnn Ash,21\nBo Elm,32\n"];
+    let election = Election::of_sheets(&CLUB, &[("Grade 6", small), ("Grade 7", large)]);
+    assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ann Ash 51, Bo Elm 52");
+    for [one, other] in [["2023", "2024"], ["AGM 2023", "AGM 2024"], ["Vote 1", "Vote 2"], ["Seat 1", "Seat 2"]] {
         Election::of_sheets(&CLUB, &[(one, small), (other, large)]).finds(&[], "a result of its own");
     }
+}
+
+#[test]
+fn spoilt_ballots_on_the_sheets_of_a_society_are_no_candidates() {
+    let sheet = |choices: &[&str]| {
+        let rows = choices.iter().cycle().zip(1..=40).map(|(choice, number)| format!("{number},{choice}\n"));
+        rows.fold("Выборы председателя\n\n№ п/п,Кандидат\n".to_owned(), |all, row| {
+            all + &row
+        }) + "\nПредседатель комиссии,____\nСекретарь,____\n"
+    };
+    let (one, other) =
+        (sheet(&["Ким О.", "Ли А.", "Ким О.", "испорчен"]), sheet(&["Ким О.", "Ли А.", "пустой", "Ким О.", "Ким О."]));
+    let election = Election::of_sheets(&CLUB, &[("Литейный цех", &one), ("Склад", &other)]);
+    election.asks(&[], "The sheets have the same candidates");
+    election.ends_in(&["--column=station=file"], "Spoilt 18", "Ким О. 44, Ли А. 18");
 }
 
 #[test]

@@ -19,6 +19,7 @@ fn a_question_about_the_voter_elects_nobody_unasked() {
     for (question, answers) in [
         ("Which year are you in?", ["Year 10", "Year 11"]),
         ("Which department do you work in?", ["Customer Services", "Human Resources"]),
+        ("Which building do you live in?", ["Ash House", "The Mews"]),
         ("Where are you based?", ["Leeds", "York"]),
         ("В каком классе вы учитесь?", ["8А", "9Б"]),
         ("Қай сыныпта оқисыз?", ["8А", "9Б"]),
@@ -38,6 +39,20 @@ fn a_question_about_a_wish_is_a_vote() {
         form("Do you accept the minutes?", ["Yes", "No"], false).votes(&[]),
         "Ann Ash 14, Bo Elm 7, No 10, Yes 11"
     );
+}
+
+#[test]
+fn a_vote_may_speak_of_the_voter() {
+    for question in ["Your class president", "Your branch delegate?", "Кто будет представлять ваш класс?"]
+    {
+        assert_eq!(
+            form(question, ["Cy Oak", "Di Fir"], true).certify(&[]).votes,
+            format!("{VOTES}, Cy Oak 11, Di Fir 10")
+        );
+    }
+    for question in ["Which charity gets your donation?", "Which name will you give the club?"] {
+        assert_eq!(form(question, ["Leeds", "York"], true).certify(&[]).run.code, Some(0), "{question}");
+    }
 }
 
 #[test]

@@ -12,12 +12,12 @@ use crate::ask::common::{add_constituencies, count_apart, count_only, each_file_
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::request::Request;
-use crate::request::choices::DraftChoices;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
-use crate::words::is_named;
 use crate::words::rounds::round_named;
-use crate::words::votes::{numbered, office};
+use crate::words::votes::{number_of, office};
 use crate::words::wording::quoted_names;
+use crate::words::{has, header_role, is_named};
 
 /// A column with more values does not tell a few votes apart.
 pub(super) const MAX_VOTES: usize = 12;
@@ -38,14 +38,15 @@ impl By {
     const ALL: [Self; 4] = [Self::Round, Self::Constituency, Self::Question, Self::Office];
 
     /// The vote that a `label` names.
-    fn vote(self, label: &str, choices: &DraftChoices) -> Option<String> {
-        let number = |meaning| numbered(label, meaning).map(|number| number.to_string());
+    fn vote(self, label: &str, choices: &DraftChoices) -> Option<Key> {
         match self {
-            Self::Round => round_named(label).map(|is_second| is_second.to_string()),
-            Self::Constituency if choices.vote() == Vote::Constituencies => number("constituency"),
-            Self::Question if choices.answers() => number("motion"),
-            Self::Office => office(label),
-            Self::Constituency | Self::Question => None,
+            Self::Round => round_named(label).map(|is_second| Key::Number(1 + u64::from(is_second))),
+            Self::Constituency if choices.vote() == Vote::Constituencies => {
+                number_of(label, "constituency").map(Key::Number)
+            }
+            Self::Question if choices.answers() => number_of(label, "question").map(Key::Number),
+            Self::Office if choices.kind == DraftKind::Custom => office(label).map(Key::Office),
+            Self::Constituency | Self::Question | Self::Office => None,
         }
     }
 
@@ -55,13 +56,20 @@ impl By {
         let (mut known, mut votes) = (BTreeMap::new(), BTreeMap::<_, Named>::new());
         for (at, labels) in parts.iter().enumerate() {
             let mut vote = |label: &'n str| known.entry(label).or_insert_with(|| self.vote(label, choices)).clone();
-            let unnamed = || labels.first().filter(|_| self == Self::Round).map(|label| (false.to_string(), *label));
+            let may_be_first = self == Self::Round && choices.may_have_runoff();
+            let unnamed = || labels.first().filter(|_| may_be_first).map(|label| (Key::Number(1), *label));
             if let Some((vote, label)) = labels.iter().find_map(|label| Some((vote(label)?, *label))).or_else(unnamed) {
                 votes.entry(vote).or_insert(Named { label, parts: Vec::new() }).parts.push(at);
             }
         }
         (votes.len() > 1).then(|| votes.into_values().collect())
     }
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Key {
+    Number(u64),
+    Office(String),
 }
 
 /// A vote with the first label that names it, and the indices of its parts.
@@ -138,7 +146,7 @@ impl Added<'_> {
             }
             (By::Constituency, _) => {
                 let names: BTreeSet<&str> = self.parts.iter().map(Part::file).collect();
-                (names.len() == self.parts.len())
+                ([names.len(), votes.len()] == [self.parts.len(); 2])
                     .then(each_file_elects)
                     .into_iter()
                     .chain([add_constituencies()])
@@ -167,7 +175,14 @@ pub(super) struct AddedColumn<'c> {
 impl AddedColumn<'_> {
     /// Unless the ballot paper `is_one` and decides something, only rounds are looked for.
     pub(super) fn check(&self, file: &str, is_one: bool, choices: &DraftChoices, ledger: &mut Ledger) {
+        let header = &self.headers[self.at];
         let values = || self.values.iter().filter(|(value, _)| !value.is_empty());
+        let empty = self.values.iter().find(|(value, _)| value.is_empty()).map_or(0, |(_, rows)| *rows);
+        // Stations and tellers may be called anything, and a remark stands in few rows.
+        let is_other = header_role(header) == Some(Role::Station) || has(header, "teller") || has(header, "aside");
+        if is_other || empty > values().map(|(_, rows)| rows).sum() {
+            return;
+        }
         let labels: Vec<_> = values().map(|(value, _)| vec![*value]).collect();
         let is_elected = |(value, rows): &(&str, u64)| *rows >= ROWS_PER_OFFICE || is_named(value, "election");
         let matters = |by: &By| match by {

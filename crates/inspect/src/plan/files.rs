@@ -86,7 +86,10 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         || described.ballots.iter().any(|(files, _)| !files.voters.columns.is_empty() || files.voters.weight.is_some());
     let has_books = heads().any(|head| is_workbook(head.text.read_as.as_ref()));
     if described.ballots.iter().all(|(files, _)| files.is_second)
-        || (!insists && has_books && !voting_sheets(paths, look, options).is_empty())
+        || (!insists
+            && has_books
+            && !choices.has_sheet_for_each_station()
+            && !voting_sheets(paths, look, options).is_empty())
     {
         return Err(Stop::NoBallots);
     }

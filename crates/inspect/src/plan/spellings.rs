@@ -17,10 +17,10 @@ use crate::open::lists::{Candidate, List};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::headers::sole_candidate;
-use crate::words::answer;
 use crate::words::choices::{AGAINST_ALL, bare_name, role};
 use crate::words::near::may_be_same_name;
 use crate::words::wording::sanitized;
+use crate::words::{Spoilt, answer};
 
 /// Each name as it is written, with the name that it stands for.
 type Spellings = BTreeMap<String, String>;
@@ -35,8 +35,17 @@ pub(super) fn propose(
     Ok(match &request.hints.candidates {
         _ if !answers.is_empty() => (answers, None),
         Some(path) => by_list(path, papers, request, ledger).map(|(all, listed)| (all, Some(listed)))?,
-        None => (look_alikes(papers, request), None),
+        None => (look_alikes(papers, request).into_iter().chain(spoilt(papers, request)).collect(), None),
     })
+}
+
+/// The words for spoilt ballots among the names of ballots that only the reader of tables could read.
+fn spoilt(papers: &[Paper], request: &Request) -> Spellings {
+    let of_ballots = papers.iter().filter(|paper| paper.places.iter().all(|place| place.taken.reading.facts.ballots));
+    let names = of_ballots.flat_map(|paper| &paper.names).filter(|name| !request.hints.explains(name));
+    let is_open = request.choices.decides() && !request.choices.answers() && request.choices.reading.is_none();
+    let spoilt = names.filter(|name| is_open && Spoilt::from_cell(name).is_some());
+    spoilt.map(|name| ((*name).to_owned(), "spoilt".to_owned())).collect()
 }
 
 /// The names that only look like another, which more places have.

@@ -270,13 +270,11 @@ fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledge
         return;
     }
     let titles: BTreeSet<_> = results.iter().map(|taken| Remarks::from_table(taken).above).collect();
-    // Numbered sheets may be years or repeated votes, and all questions have the same answers.
+    // All questions have the same answers, and numbered sheets under one title may be years or repeated votes.
     let may_be_apart = choices.answers() || 2 * contests >= sheets.len();
     let have_one_title =
         titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
-    let have_own_voters =
-        sheets::have_own_voters(results) && !sheets.iter().any(|sheet| sheets::may_be_occasion(sheet));
-    if papers(results).len() == 1 && !may_be_apart && (have_one_title || have_own_voters) {
+    if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
         ledger.ask(
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),

@@ -11,9 +11,14 @@ pub(crate) fn without_your(header: &str) -> &str {
     YOUR.iter().find_map(|ending| rest.strip_suffix(ending)).unwrap_or(rest)
 }
 
-/// Whether a header speaks to the voter. In Kazakh, the ending of a question's last word does: `Қайда тұрасыз?`.
+/// Whether a header speaks to the voter.
 pub(crate) fn addresses_voter(header: &str) -> bool {
     has(header, "you")
+        || asks_what_voter_does(header)
         || header.split([' ', '?']).any(|word| YOUR.iter().any(|ending| word.ends_with(ending)))
-        || ["сыз?", "сіз?"].iter().any(|ending| header.ends_with(ending))
+}
+
+/// Whether the voter is the subject of a question. In Kazakh, the ending of its last word says so: `Қайда тұрасыз?`.
+pub(crate) fn asks_what_voter_does(header: &str) -> bool {
+    has(header, "you-are") || ["сыз?", "сіз?"].iter().any(|ending| header.ends_with(ending))
 }

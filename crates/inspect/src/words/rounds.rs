@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::votes::TELLING_LETTERS;
-use super::{has, has_digit, header_role, words_of_name};
+use super::votes::without_ending;
+use super::{has, has_digit, header_role, is_all, words_of_name};
 use crate::Role;
 
 /// Whether a text that is known to be about a round means the second (`true`) or the first (`false`).
@@ -15,21 +15,13 @@ pub(crate) fn is_second(text: &str) -> Option<bool> {
 pub(crate) fn round_named(text: &str) -> Option<bool> {
     let text = words_of_name(text);
     if !has(&text, "round") {
-        return None;
+        return is_all(&text, "second-ballot").then_some(true);
     }
-    let is_telling = |word: &&str| {
-        has_digit(word)
-            || ordinal(word).is_some()
-            || (word.chars().count() >= TELLING_LETTERS && !has(word, "of-lines"))
-    };
-    let words: Vec<&str> = text.split(' ').filter(is_telling).collect();
+    let is_filler = |word: &str| is_all(word, "serial") || has(word, "election") || is_all(word, "before-office");
+    let words: Vec<&str> = text.split(' ').filter(|word| !is_filler(word)).collect();
     let rounds = (0..words.len()).filter(|at| has(words[*at], "round") && ordinal(words[*at]).is_none());
     let said: BTreeSet<bool> = rounds.filter_map(|at| number_beside(&words, at)).collect();
-    match said.len() {
-        0 => ordinal(&text.replace(char::is_numeric, "")),
-        1 => said.first().copied(),
-        _ => None,
-    }
+    if said.len() > 1 { None } else { said.first().copied().or(has(&text, "runoff").then_some(true)) }
 }
 
 /// Whether some of these texts name the first round, and some the second.
@@ -37,18 +29,21 @@ pub(crate) fn name_both<'t>(texts: impl Iterator<Item = &'t str>) -> bool {
     texts.filter_map(round_named).collect::<BTreeSet<_>>().len() == 2
 }
 
-/// The round that the word `at` is numbered as. Between two numbers it has the first, unless that follows a place. In
-/// English a round stands before its number anyway.
+/// The round that the word `at` is numbered as. Of two numbers around it, one belongs to a place or a day.
 fn number_beside(words: &[&str], at: usize) -> Option<bool> {
-    let after = words.get(at + 1).copied().unwrap_or_default();
-    let follows_place = |owner: &str| has_digit(after) && header_role(owner).is_some_and(Role::is_place);
-    let is_english = words[at].is_ascii() && ordinal(after).is_some();
-    let before = match words[..at] {
-        [.., owner, number] if has_digit(number) && (is_english || follows_place(owner)) => None,
-        [.., before] => ordinal(before),
-        [] => None,
-    };
-    before.or_else(|| ordinal(after))
+    let is_place = |word: Option<&&str>| word.and_then(|word| header_role(word)).is_some_and(Role::is_place);
+    let (before, has_ending) = without_ending(&words[..at]);
+    let (number, after) = (before.last().copied().unwrap_or_default(), words.get(at + 1).copied().unwrap_or_default());
+    let is_number = has_digit(after) || ordinal(after).is_some();
+    if has_ending || !has_digit(number) || !is_number {
+        ordinal(number).or_else(|| ordinal(after))
+    } else if words[at].is_ascii() || is_place(before.iter().rev().nth(1)) {
+        ordinal(after)
+    } else {
+        let next = words.get(at + 2);
+        let is_others = is_place(next) || next.is_some_and(|next| is_all(next, "month"));
+        ordinal(number).filter(|own| is_others || ordinal(after) != Some(!own))
+    }
 }
 
 fn ordinal(text: &str) -> Option<bool> {
@@ -65,12 +60,23 @@ mod tests {
         {
             assert_eq!(round_named(name), Some(true), "{name}");
         }
-        for name in
-            ["round1_station2", "1 тур 2 округ", "2 сайлау учаскесі, 1-ші кезең", "First round before the runoff"]
-        {
+        for name in [
+            "round1_station2",
+            "2_round1",
+            "1 тур 2 округ",
+            "2 сайлау учаскесі, 1-ші кезең",
+            "First round before the runoff",
+        ] {
             assert_eq!(round_named(name), Some(false), "{name}");
         }
-        for name in ["Round Rock 2", "Station 2 round 3", "Second Street", "Round 1 and round 2"] {
+        for name in [
+            "Round Rock II",
+            "Школа 2 тур 1",
+            "Second ballot box",
+            "Station 2 round 3",
+            "Second Street",
+            "Round 1 and round 2",
+        ] {
             assert_eq!(round_named(name), None, "{name}");
         }
     }

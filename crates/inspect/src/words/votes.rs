@@ -2,48 +2,64 @@
 
 use saylau_columns::words::{Word, norm};
 
-use super::{has, is_named, words_of_name};
+use super::{has, has_digit, is_all, is_named, words_of_name};
 
-/// A word of fewer letters may stand between a thing and its number, as in `Question no. 2` and `2-й тур`.
-pub(super) const TELLING_LETTERS: usize = 3;
+/// The ending of an ordinal number has fewer letters, as in `2nd` and `2-ші`.
+const ENDING_LETTERS: usize = 3;
 
 /// The offices that `words.txt` knows in every language and case.
 const OFFICES: [&str; 4] = ["president", "treasurer", "secretary", "chairperson"];
 
-/// The parts of a title that speak of no station.
-fn clauses(text: &str) -> impl Iterator<Item = &str> {
-    let parts = text.split(" - ").flat_map(|part| part.split([',', ';', '(', '\t', '–', '—']));
-    parts.filter(|part| !is_named(part, "station"))
+/// These words without the ending of a last number, and whether there is one.
+pub(super) fn without_ending<'w>(words: &'w [&'w str]) -> (&'w [&'w str], bool) {
+    match words {
+        [rest @ .., ending] if rest.last().is_some_and(|last| has_digit(last)) && is_ending(ending) => (rest, true),
+        _ => (words, false),
+    }
 }
 
-/// The number of the constituency or the question, by this `meaning`, that a text names.
-pub(crate) fn numbered(text: &str, meaning: &str) -> Option<u64> {
-    // `Office 2` is a place.
-    clauses(text).filter(|clause| !is_named(clause, "role")).find_map(|clause| {
+fn is_ending(word: &str) -> bool {
+    word.chars().count() < ENDING_LETTERS && !has_digit(word)
+}
+
+/// The number of the constituency or the question, by this `meaning`, that a text names. One elsewhere in it may be
+/// that of a station or a day.
+pub(crate) fn number_of(text: &str, meaning: &str) -> Option<u64> {
+    let has_station = is_named(text, "station");
+    let clauses = text.split(|sign| has_station && [',', ';', '(', '-', '–', '—'].contains(&sign));
+    clauses.filter(|clause| !is_named(clause, "station")).find_map(|clause| {
         let words = words_of_name(clause);
-        let is_telling = |word: &&str| word.parse::<u64>().is_ok() || word.chars().count() >= TELLING_LETTERS;
-        let words: Vec<&str> = words.split(' ').filter(is_telling).collect();
+        let words: Vec<&str> = words.split(' ').filter(|word| !is_all(word, "serial")).collect();
         // The last word of a phrase, such as `electoral district`.
         let ends_phrase = |at: &usize| {
             let before = words[..*at].last().copied().unwrap_or_default();
             has(words[*at], meaning) || (!has(before, meaning) && has(&[before, words[*at]].join(" "), meaning))
         };
         let at = (0..words.len()).rfind(ends_phrase)?;
-        let after = words.get(at + 1).and_then(|number| number.parse().ok());
+        let is_day = words.get(at + 2).is_some_and(|word| is_all(word, "month"));
+        let after = words.get(at + 1).filter(|_| !is_day).and_then(|number| number.parse().ok());
         // In Kazakh the number comes first.
-        after.or_else(|| words[0].parse().ok().filter(|_| at + 1 == words.len() && at <= 2))
+        let before: Vec<&str> = words[..at].iter().copied().filter(|word| !has(word, "election")).collect();
+        after.or_else(|| if let ([number], _) = without_ending(&before) { number.parse().ok() } else { None })
     })
 }
 
 /// The office that a text is, or whose election it speaks of. The chambers of a parliament may vote together.
 pub(crate) fn office(text: &str) -> Option<String> {
+    let words = words_of_name(text);
+    let words: Vec<&str> = words.split(' ').filter(|word| !is_all(word, "before-office")).collect();
     let is_bare = Word::Office.is(text) && !has(text, "chamber");
-    let elected = |clause: &str| {
-        let office = OFFICES.into_iter().find(|office| is_named(clause, office))?;
-        Some(if is_named(clause, "deputy") { format!("deputy {office}") } else { office.to_owned() })
+    let (is_deputy, is_election) = (|word: &str| has(word, "deputy"), |word: &&str| has(word, "election"));
+    let elected = |at: usize| {
+        let office = OFFICES.into_iter().find(|office| has(words[at], office))?;
+        let (before, of) = match words[..at].split_last() {
+            Some((last, before)) if is_deputy(last) => (before, "deputy "),
+            _ => (&words[..at], ""),
+        };
+        (is_bare || before.last().into_iter().chain(words.get(at + 1)).any(is_election))
+            .then(|| format!("{of}{office}"))
     };
-    let mut clauses = text.split(['.', ';', ',']).filter(|clause| is_bare || is_named(clause, "election"));
-    clauses.find_map(elected).or_else(|| is_bare.then(|| norm(text)))
+    (0..words.len()).find_map(elected).or_else(|| is_bare.then(|| norm(text)))
 }
 
 #[cfg(test)]
@@ -58,11 +74,15 @@ mod tests {
             "№5 сайлау округі, №101 сайлау учаскесі",
             "Выборы 10 мая по округу № 5",
         ] {
-            assert_eq!(numbered(title, "constituency"), Some(5), "{title}");
+            assert_eq!(number_of(title, "constituency"), Some(5), "{title}");
         }
-        for title in ["Округ Медеуский, школа 5", "Округ Медеуский школа 5", "Участок 5 округ Медеуский"]
-        {
-            assert_eq!(numbered(title, "constituency"), None, "{title}");
+        for title in [
+            "Округ Медеуский, школа 5",
+            "Округ Медеуский школа 5",
+            "Участок 5 округ Медеуский",
+            "Медеуский округ уч. № 101",
+        ] {
+            assert_eq!(number_of(title, "constituency"), None, "{title}");
         }
     }
 
@@ -74,7 +94,13 @@ mod tests {
             assert_eq!(office(name), office("Chair"), "{name}");
         }
         assert_ne!(office("Vice chair"), office("Chair"));
-        for name in ["President Street", "Председатель: Ким", "Senate"] {
+        for name in [
+            "President Street",
+            "Председатель: Ким",
+            "Сайлау комиссиясының төрағасы",
+            "Ballots counted by the secretary",
+            "Senate",
+        ] {
             assert_eq!(office(name), None, "{name}");
         }
     }

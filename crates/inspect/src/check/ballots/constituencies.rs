@@ -100,7 +100,10 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
                 [
                     Answer::new([Argument::column("constituency", column.option())], say!("yes, each elects its own")),
                     Answer::new(
-                        [Argument::column("none", column.option())],
+                        [Argument::column(
+                            if *area < all[*table].table.file() { "none" } else { "station" },
+                            column.option(),
+                        )],
                         say!("no, the ballots are of one constituency"),
                     ),
                     Answer::new([Argument::new("kind", "majilis-list")], say!("these are party lists")),

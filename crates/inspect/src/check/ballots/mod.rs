@@ -155,8 +155,10 @@ impl LooseEnds<'_> {
         }
         for read in sets() {
             self.check_pair(read, ledger);
-            for column in read.added_columns(self.request).iter().filter(|_| self.asking.choices.decides()) {
-                column.check(&read.files.display_name, is_one, self.asking.choices, ledger);
+            if self.asking.choices.decides() {
+                for column in read.added_columns(self.request) {
+                    column.check(&read.files.display_name, true, self.asking.choices, ledger);
+                }
             }
         }
     }

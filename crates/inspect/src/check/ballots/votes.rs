@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use saylau_columns::words::Word;
 use saylau_cvr::ballot::folded;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
@@ -15,7 +16,7 @@ use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election};
 use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::questions::heads_vote;
-use crate::words::address::addresses_voter;
+use crate::words::address::{addresses_voter, asks_what_voter_does};
 use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::wording::range;
 use crate::words::{has, has_digit, is_all};
@@ -72,11 +73,13 @@ impl<'v> Vote<'v> {
         self.is_told || self.columns.len() > 1 || has(self.header, "elects") || has(self.header, "opinion")
     }
 
-    /// Whether it asks voters about themselves: `Which wing do you live in?`.
+    /// Whether it asks voters about themselves: `Which wing do you live in?`. Buildings and departments may be written
+    /// like people, so those need the voter as the subject.
     fn is_about_voter(&self) -> bool {
         addresses_voter(self.header)
             && !self.is_put_to_vote()
-            && (!self.mostly(is_personal_name) || has(self.header, "of-voter"))
+            && (!self.mostly(is_personal_name)
+                || (asks_what_voter_does(self.header) && !Word::Office.is_in(self.header)))
     }
 
     /// Whether it stands before all the `others`. A form asks who the voter is, and then for the vote.
@@ -140,7 +143,10 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
             evident.iter().partition(|vote| vote.mostly(is_personal_name) && !vote.is_about_voter());
         for vote in others.into_iter().filter(|vote| !people.is_empty() && !vote.is_put_to_vote()) {
             let is_first = vote.precedes(&people) && !vote.is_stated();
-            if vote.is_about_voter() && (is_first || has(vote.header, "of-voter")) {
+            if vote.is_about_voter()
+                && !vote.is_stated()
+                && (has(vote.header, "of-voter") || (is_first && asks_what_voter_does(vote.header)))
+            {
                 vote.ask(&read.files.display_name, ledger);
             } else if vote.is_about_voter() || (is_first && !vote.header.ends_with('?')) {
                 vote.warn(ledger);

@@ -17,7 +17,7 @@ use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
-use crate::check::named_votes::{Added, AddedColumn, MAX_VOTES, Part};
+use crate::check::named_votes::{Added, AddedColumn, MAX_VOTES, Part, names_vote};
 use crate::open::File;
 use crate::propose::totals::reading::{self, TableReading};
 use crate::propose::totals::stations::titles_of_file;
@@ -260,7 +260,7 @@ pub(super) fn check_named_votes(results: &[TableReading], is_one: bool, request:
             is_open
                 && (titles == Some(column.at)
                     || (is_few()
-                        && column.kind == Kind::Text
+                        && column.texts.iter().any(|value| names_vote(value, &request.choices))
                         && (roles.places.contains(&column.at) || splits_votes(column))))
         };
         for column in table.columns.iter().filter(is_added) {

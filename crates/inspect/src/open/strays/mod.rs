@@ -21,7 +21,7 @@ use self::pattern::Pattern;
 use crate::request::hints::Hints;
 use crate::words::choices::is_personal_name;
 use crate::words::rounds::round_named;
-use crate::words::votes::{numbered, office};
+use crate::words::votes::{number_of, office};
 use crate::words::{has, has_digit, is_all, is_named, whole_number};
 
 /// The fewest rows that show what ballots look like.
@@ -238,7 +238,7 @@ impl<'s> Sheet<'s> {
         let is_apart = || self.replaces_key(row) || self.rows[..at].last().is_some_and(|above| is_empty(above));
         let names_vote = |(_, label): (usize, &String)| {
             round_named(label) == Some(true)
-                || ["constituency", "motion"].iter().any(|meaning| numbered(label, meaning).is_some())
+                || ["constituency", "question"].iter().any(|meaning| number_of(label, meaning).is_some())
                 || (office(label).is_some() && is_apart())
         };
         is_alone(row)

@@ -11,7 +11,7 @@ use crate::propose::BallotContext;
 use crate::request::choices::DraftKind;
 use crate::words::Spoilt;
 use crate::words::choices::role;
-use crate::words::votes::numbered;
+use crate::words::votes::number_of;
 use crate::{Role, words};
 
 /// Per mille of ballots that must choose a name found in one place only, for that place to be a constituency. The rest
@@ -51,8 +51,8 @@ pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) ->
 fn are_named_as_constituencies(all: &[BallotSet]) -> bool {
     let columns = || all.iter().map(|read| &read.table.columns[read.table.file()]);
     let names: Vec<&String> = columns().flat_map(|column| &column.values).collect();
-    let numbers: Option<BTreeSet<u64>> =
-        names.iter().map(|name| numbered(name, "constituency").filter(|_| !words::is_named(name, "station"))).collect();
+    let number = |name: &&String| number_of(name, "constituency").filter(|_| !words::is_named(name, "station"));
+    let numbers: Option<BTreeSet<u64>> = names.iter().map(number).collect();
     all.iter().all(|read| read.survey.is_none())
         && columns().all(|column| !column.is_told)
         && numbers.is_some_and(|numbers| numbers.len() == names.len().max(2))

@@ -75,25 +75,26 @@ pub(crate) fn are_sheets(results: &[TableReading]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
 }
 
-/// Whether the candidates of these sheets are people, and their votes differ too much in number to be cast by the same
-/// voters, as those for several offices are.
+/// Whether the candidates of these sheets are people, and each has voters of its own, unlike the votes for several
+/// offices: the sheets are numbered as groups are, or their votes differ too much in number.
 pub(crate) fn have_own_voters(results: &[TableReading]) -> bool {
     let sums = || results.iter().map(|taken| votes(taken).into_values().map(u128::from).sum::<u128>());
-    let are_people = |taken: &TableReading| {
-        let is_headed = taken.table.at(&taken.reading.roles.choices).iter().all(|names| has(&names.name, "candidates"));
-        let mut names = taken.contests().flat_map(|contest| &contest.options).map(|(_, name, _)| name);
-        names.all(|name| role(name).is_some() || ((is_headed || is_personal_name(name)) && !has(name, "party")))
-    };
-    results.iter().all(are_people)
-        && sums().min().zip(sums().max()).is_some_and(|(least, most)| 100 * least < SAME_VOTERS_PERCENT * most)
+    let options = results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options);
+    let mut names = options.map(|(_, name, _)| name).filter(|name| role(name).is_none());
+    names.all(|name| is_personal_name(name) && !has(name, "party"))
+        && !results.iter().any(|taken| may_be_occasion(&label(taken)))
+        && (results.iter().all(|taken| has_digit(&label(taken)))
+            || sums().min().zip(sums().max()).is_some_and(|(least, most)| 100 * least < SAME_VOTERS_PERCENT * most))
 }
 
-/// Whether the number of a sheet may be that of a year, a day or a repeated vote. `Grade 7` is a group of voters.
-pub(crate) fn may_be_occasion(sheet: &str) -> bool {
+/// Whether the number of a sheet may be that of a year, a day, a seat or a repeated vote. `Grade 7` is a group of voters.
+fn may_be_occasion(sheet: &str) -> bool {
     has_digit(sheet)
         && (sheet.split(|sign: char| !sign.is_ascii_digit()).any(|digits| digits.len() == "1999".len())
             || !sheet.contains(char::is_alphabetic)
-            || ["month", "elects", "papers", "occasion"].iter().any(|meaning| is_named(sheet, meaning)))
+            || ["month", "elects", "papers", "occasion", "senate-seat", "role"]
+                .iter()
+                .any(|meaning| is_named(sheet, meaning)))
 }
 
 /// Whether each sheet is a station by its name, or another station by its title. In a referendum, so are numbered

@@ -13,6 +13,7 @@ use saylau_tally::text::{Id, is_control};
 
 use super::accounts;
 use super::reading::TableReading;
+use crate::open::Row;
 use crate::words::figures::station_number;
 use crate::words::{place_key, repeated};
 
@@ -204,5 +205,6 @@ fn titles_above(taken: &TableReading, row: usize) -> Option<Vec<String>> {
         .others
         .iter()
         .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
-    Some(taken.open.rows(above.map(|(line, _)| *line)).into_values().map(|row| row.text).collect())
+    let text = |row: Row| row.cells.into_iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join(", ");
+    Some(taken.open.rows(above.map(|(line, _)| *line)).into_values().map(text).collect())
 }
