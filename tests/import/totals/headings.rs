@@ -183,6 +183,20 @@ fn a_column_of_any_header_may_name_the_votes() {
 }
 
 #[test]
+fn tables_of_stations_without_numbers_may_have_an_equal_figure() {
+    let tables = [("Union Hall", 23, 76, 2), ("Plant 1", 42, 135, 1), ("Plant 2", 34, 94, 1), ("Warehouse", 27, 86, 3)];
+    let table = |&(place, ash, elm, void): &(&str, u32, u32, u32)| {
+        format!(
+            "Polling place: {place},\nCandidate,Votes\nAnn Ash,{ash}\nBo Elm,{elm}\nVoid ballots,{void}\nTotal,{}\n,\n",
+            ash + elm + void
+        )
+    };
+    let all: String = tables.iter().map(table).collect();
+    Election::of(&CLUB, &all).ends_in(&[], "Ballots 524", "Ann Ash 126, Bo Elm 391");
+    assert_ne!(Election::of(&CLUB, &(all + &table(&tables[0]))).certify(&[]).run.code, Some(0));
+}
+
+#[test]
 fn a_year_in_a_title_is_no_station() {
     let titled = |table: &str| format!("Union President 2025 - station return,\n\n{table}");
     assert_eq!(files(&CLUB, ["library", "hall"], [&titled(FIRST), &titled(LIKE_FIRST)]).certify(&[]).votes, ADDED);

@@ -148,11 +148,12 @@ fn an_option_about_the_names_of_sheets_makes_no_ballots_of_protocols() {
     let protocol = |voters: u32, ash: u32, elm: u32| {
         let ballots = ash + elm + 1;
         format!(
-            "Протокол счетной комиссии\n\nЧленов профсоюза на учете,{voters}\nВыдано бюллетеней,{ballots}\nОбнаружено в урне,{ballots}\n\
-             Из них недействительных,1\n\nКандидат,Голосов\nАхметов Арман,{ash}\nКим Олег,{elm}\n"
+            "Протокол счетной комиссии\nЦех\n\nЧленов профсоюза на учете,{voters}\nВыдано бюллетеней,{ballots}\nОбнаружено в урне,{ballots}\n\
+             Из них недействительных,1\n\nКандидат,Голосов «за»\nАхметов Арман,{ash}\nКим Олег,{elm}\n\nПредседатель счетной комиссии ______\n"
         )
     };
-    let (one, other) = (protocol(338, 52, 106), protocol(188, 38, 87));
-    let election = Election::of_sheets(&super::PRESIDENT, &[("Литейный цех", &one), ("Сборочный цех", &other)]);
-    assert_eq!(election.certify(&["--column=station=file"]).votes, "issued 285, Ахметов Арман 90, Ким Олег 193");
+    let (one, other, third) = (protocol(338, 52, 106), protocol(188, 38, 87), protocol(188, 20, 61));
+    let election =
+        Election::of_sheets(&super::PRESIDENT, &[("Литейный цех", &one), ("Сборочный цех", &other), ("Склад", &third)]);
+    assert_eq!(election.certify(&["--column=station=file"]).votes, "issued 367, Ахметов Арман 110, Ким Олег 254");
 }

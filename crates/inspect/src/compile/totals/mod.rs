@@ -156,7 +156,7 @@ impl TotalsLayout {
         if one_table {
             described.drop_note_rows(taken)?;
         }
-        described.source.parts = positions(&rows::parts(taken, &counted));
+        described.source.parts = positions(&rows::parts(taken, &counted)?);
         if described.source.parts.iter().any(|part| described.source.votes.contains(part)) {
             described.says.push(say!("each candidate has several rows in a station; they are added up"));
         }

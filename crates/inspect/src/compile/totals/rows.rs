@@ -117,11 +117,11 @@ fn skip_markers(
 }
 
 /// The columns that split one figure over several rows, such as a candidate's parties or the voting method. Falls back
-/// to the vote columns if nothing else tells the rows apart.
-pub(super) fn parts(TableReading { open, table, reading, .. }: &TableReading, counted: &[bool]) -> Vec<usize> {
+/// to the vote columns if nothing else tells the rows apart; `None` if some of those figures agree by chance.
+pub(super) fn parts(TableReading { open, table, reading, .. }: &TableReading, counted: &[bool]) -> Option<Vec<usize>> {
     let roles = &reading.roles;
     if roles.votes.is_empty() {
-        return Vec::new();
+        return Some(Vec::new());
     }
     let repeats = |groups: &Groups| {
         let mut seen = vec![false; groups.count()];
@@ -130,6 +130,11 @@ pub(super) fn parts(TableReading { open, table, reading, .. }: &TableReading, co
     };
     let named = roles.places.iter().chain(&roles.contests).chain(&roles.choices);
     let mut figures = Groups::by(&named.map(|at| &table.columns[*at]).collect::<Vec<_>>(), table.rows());
+    if repeats(&figures) == 0 {
+        return Some(Vec::new());
+    }
+    let by_name = figures.several(|row| u32::try_from(row).unwrap_or(u32::MAX));
+    let are_alike = figures.of.iter().zip(counted).all(|(group, counted)| !counted || by_name[*group as usize]);
     let mut parts = Vec::new();
     let is_repeated = reading.classes.iter().any(|(_, class)| *class == Class::SetAside(Aside::Again));
     let may_split = |column: &&Column| {
@@ -144,5 +149,11 @@ pub(super) fn parts(TableReading { open, table, reading, .. }: &TableReading, co
         figures = figures.and(column);
         parts.push(column.at);
     }
-    parts
+    // The count has to object to a table that is pasted twice, and to tables that each have their own candidates.
+    let choices = reading.contests.iter().map(|contest| contest.options.len()).max().unwrap_or(0);
+    let by_chance = are_alike
+        && !is_repeated
+        && parts.iter().any(|at| roles.votes.contains(at))
+        && (1..choices).contains(&repeats(&figures));
+    (!by_chance).then_some(parts)
 }
