@@ -57,6 +57,13 @@ fn tables_under_the_titles_of_both_rounds_are_one_election() {
 }
 
 #[test]
+fn a_table_that_is_titled_as_the_runoff_is_a_question_under_any_rule() {
+    let election = Election::of(&CLUB, &format!("Итоги\n{FIRST}\nВторой тур\n{SECOND}"));
+    assert_eq!(election.answered("different votes", &["--only", "title=Второй тур"]), "Ann Ash 28, Bo Elm 45");
+    assert_eq!(election.run("tally a.csv").code, Some(2));
+}
+
+#[test]
 fn sheets_of_rounds_under_a_rule_keep_their_own_results_until_the_day_is_given() {
     for [one, other] in [["Round 1", "Round 2"], ["1-й тур", "2-й тур"]] {
         for [first, second] in [[FIRST, SECOND], [&listed(FIRST), &listed(SECOND)]] {

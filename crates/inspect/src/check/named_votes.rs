@@ -51,12 +51,12 @@ impl By {
     }
 
     /// The `parts` of each vote; `None` unless there are several votes. Of a part's labels, the first that names a vote
-    /// holds. Beside a runoff, the first round needs no name.
-    fn votes<'n>(self, parts: &[Vec<&'n str>], choices: &DraftChoices) -> Option<Vec<Named<'n>>> {
+    /// holds. Where a runoff is expected, the first round needs no name.
+    fn votes<'n>(self, parts: &[Vec<&'n str>], expects_runoff: bool, choices: &DraftChoices) -> Option<Vec<Named<'n>>> {
         let (mut known, mut votes) = (BTreeMap::new(), BTreeMap::<_, Named>::new());
         for (at, labels) in parts.iter().enumerate() {
             let mut vote = |label: &'n str| known.entry(label).or_insert_with(|| self.vote(label, choices)).clone();
-            let may_be_first = self == Self::Round && choices.may_have_runoff();
+            let may_be_first = self == Self::Round && expects_runoff;
             let unnamed = || labels.first().filter(|_| may_be_first).map(|label| (Key::Number(1), *label));
             if let Some((vote, label)) = labels.iter().find_map(|label| Some((vote(label)?, *label))).or_else(unnamed) {
                 votes.entry(vote).or_insert(Named { label, parts: Vec::new() }).parts.push(at);
@@ -126,7 +126,9 @@ impl Added<'_> {
         let may_have_runoff = choices.may_have_runoff() && choices.vote() != Vote::Lists && !request.hints.is_runoff;
         let labels: Vec<_> = self.parts.iter().map(Part::labels).collect();
         let matters = |by: &By| (self.is_one && choices.decides()) || (*by == By::Round && may_have_runoff);
-        let found = By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, choices)?)));
+        let expects_runoff = choices.may_have_runoff();
+        let found =
+            By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, expects_runoff, choices)?)));
         let Some((by, votes)) = found else { return false };
         let parts = || votes.iter().map(|vote| &self.parts[vote.parts[0]]);
         let are_sheets = parts().map(|part| part.path).collect::<BTreeSet<_>>().len() < votes.len();
@@ -194,7 +196,10 @@ impl AddedColumn<'_> {
             By::Office => values().all(|value| is_elected(value) && office(value.0).is_some()),
             By::Constituency | By::Question => true,
         };
-        let found = By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, choices)?)));
+        // A sheet that puts a runoff below another table has both rounds, whatever the rule.
+        let expects_runoff = self.are_titles || choices.may_have_runoff();
+        let found =
+            By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, expects_runoff, choices)?)));
         let Some((by, votes)) = found else { return };
         let answer = |role, meaning| Answer::new([Argument::column(role, &self.called)], meaning);
         let only = |vote: &Named| {
