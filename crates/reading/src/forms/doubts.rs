@@ -379,5 +379,12 @@ pub(super) fn shared_words(columns: &[&Column]) -> String {
     let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
     let first = words::norm(columns[0].name.split('/').next().unwrap_or_default());
     let everywhere = |word: &&str| names.iter().all(|name| name.split(' ').any(|other| other == *word));
-    first.split(' ').filter(|word| !word.is_empty()).filter(everywhere).collect::<Vec<_>>().join(" ")
+    let written = columns[0].name.to_lowercase();
+    let is_initial = |word: &str| word.chars().count() == 1 && written.contains(&format!("{word}."));
+    first
+        .split(' ')
+        .filter(|word| !word.is_empty() && !is_initial(word))
+        .filter(everywhere)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
