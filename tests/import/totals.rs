@@ -1,6 +1,7 @@
 //! Tables of totals: known headers bind, one thing has one name, and nothing that a person gives is passed over.
 
 mod answers;
+mod apart;
 mod boxes;
 mod controls;
 mod damage;
@@ -17,6 +18,7 @@ mod proposed;
 mod protocols;
 mod sheets;
 mod side_questions;
+mod stacked;
 mod stated;
 mod strict;
 mod surroundings;

@@ -3,6 +3,7 @@
 mod names;
 mod shares;
 mod sorting;
+mod titles;
 mod uneven;
 
 use std::collections::BTreeSet;

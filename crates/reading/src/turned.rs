@@ -98,10 +98,11 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
         said.map(|account| (account, *row))
     };
     let named: Vec<(Account, usize)> = rows.iter().filter_map(account).collect();
-    // If another column repeats the labels with other candidates, several tables are printed side by side.
+    // If another column repeats the labels with other candidates or another question, several tables are printed side by side.
     let is_table = |other: usize| {
+        let own = || rows.iter().map(|row| (text(*row, other), text(*row, at))).filter(|(own, first)| own != first);
         named.iter().all(|(_, row)| text(*row, other) == text(*row, at))
-            && rows.iter().filter(|row| text(**row, other) != text(**row, at)).count() > 1
+            && (own().count() > 1 || own().any(|(title, _)| headers::read(title) == Some(Says::Contest)))
     };
     if (0..grid.stores.len()).any(is_table) {
         return None;

@@ -80,7 +80,8 @@ fn regions_may_stand_one_below_the_other() {
         sitting("Akmola region", 190, ["Ann Ash", "Bo Elm"]) + &sitting("Aktobe region", 90, ["Cy Oak", "Di Yew"]);
     shows(&SENATE, &table, &["Ann Ash is elected with 168", "45.00% No quorum"]);
     shows(&SENATE, &format!("{table}Astana, Akmola region;\n"), &["Ann Ash is elected with 168"]);
-    Election::of(&SENATE, &table.replace("Invalid ballots", "Invalid ballots;2\nObservers")).stops(&[], "");
+    let observed = table.replace("Invalid ballots", "Invalid ballots;2\nObservers");
+    shows(&SENATE, &observed, &["Ann Ash is elected with 168 votes (96 needed)", "45.00% No quorum"]);
 }
 
 #[test]

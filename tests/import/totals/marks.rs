@@ -51,3 +51,24 @@ fn a_word_for_a_spoilt_ballot_may_stand_in_place_of_the_marks() {
     shows(&PRESIDENT, &(sheet(CROSSES) + "25;spoilt - two marks;\n26;blank;\n"), &[COUNT[0], "Spoilt 2", "Ballots 26"]);
     Election::of(&PRESIDENT, &(sheet(CROSSES) + "25;spoilt;x\n")).stops(&[], "mark-unknown");
 }
+
+#[test]
+fn a_row_of_totals_does_not_make_stations_of_numbered_ballots() {
+    let rows = (1..=30).map(|at| format!("{at},{}\n", ["1,1,", "1,,1", "1,1,", ",1,1", ",,"][at % 5]));
+    let table = format!("№ бюллетеня,Ann Ash,Bo Elm,Cy Oak\n{}Итого,18,18,12\n", rows.collect::<Vec<_>>().concat());
+    let election = Election::of(&["--rule=plurality", "--seats=2", "--date=1999-01-10"], &table);
+    assert_eq!(election.answered("How many votes", &["--votes-each", "2"]), "Ann Ash 18, Bo Elm 18, Cy Oak 12");
+}
+
+#[test]
+fn more_marks_than_the_header_allows_are_a_question() {
+    let cells = ["Ann Ash;Bo Elm", "Ann Ash;Cy Oak", "Ann Ash;Bo Elm", "Ann Ash;Bo Elm;Cy Oak"];
+    let rows =
+        (0..20).map(|at| format!("11.10.2024 10:{at:02}:16,\"{}\"\n", cells[at % 4])).collect::<Vec<_>>().concat();
+    for header in ["Кого вы выбираете? (не более 2)", "Кімді таңдайсыз? (2 кандидатқа дейін)"]
+    {
+        let kind = ["--rule=plurality", "--seats=2", "--date=2024-10-11"];
+        let election = Election::of(&kind, &format!("Timestamp,{header}\n{rows}"));
+        assert_eq!(election.answered("allows 2", &["--votes-each", "2"]), "Ann Ash 15, Bo Elm 10, Cy Oak 5");
+    }
+}

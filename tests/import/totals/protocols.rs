@@ -268,3 +268,37 @@ fn a_column_apart_from_the_candidates_forces_no_runoff_in_silence() {
     election.ends_in(&[], "--column none=Жалоб leaves it out", "Ash 809, Elm 785, Жалоб 19");
     election.ends_in(&["--column=none=Жалоб"], "Ash is elected", "Ash 809, Elm 785");
 }
+
+#[test]
+fn observers_who_are_present_are_no_electors() {
+    for line in ["Observers present", "Присутствовало наблюдателей"] {
+        let wide = format!("region,electors,Ann Ash,Bo Elm,invalid,{line}\nAkmola,120,70,30,2,9\n");
+        let long = format!("Electors on the list,120\nInvalid ballots,2\nAnn Ash,70\nBo Elm,30\n{line},9\n");
+        for table in [wide, long] {
+            Election::of(&super::SENATE, &table).ends_in(&[], "Ann Ash is elected", "Ann Ash 70, Bo Elm 30");
+        }
+    }
+}
+
+#[test]
+fn a_contracted_word_for_spoilt_ballots_is_a_question() {
+    let table = "Участок,Ким Е.Т.,Цой О.Г.,Недейств-х\n10,140,302,17\n11,98,208,4\n";
+    let votes = Election::of(&PRESIDENT, table).answered("“Недейств-х”", &["--invalid", "Недейств-х"]);
+    assert_eq!(votes, "Ким Е.Т. 238, Цой О.Г. 510");
+}
+
+#[test]
+fn a_shared_initial_is_no_heading() {
+    let table = ",Участок № 1,Участок № 2,Всего\nЧисло избирателей в списках,1433,1804,3237\nДорохова А.С.,202,269,471\n\
+        Ордабаева А.С.,167,182,349\nСтрижов Т.А.,930,1102,2032\nНедействительных бюллетеней,1,10,11\n";
+    let votes = "Дорохова А.С. 471, Ордабаева А.С. 349, Стрижов Т.А. 2032";
+    Election::of(&PRESIDENT, table).ends_in(&[], "Стрижов Т.А. is elected", votes);
+}
+
+#[test]
+fn protocols_that_begin_with_the_same_line_are_no_ballots() {
+    let protocol =
+        |ash: u32, elm: u32| format!("Registered voters,121\nInvalid ballots,2\nAnn Ash,{ash}\nBo Elm,{elm}\n");
+    let election = Election::of_files(&PRESIDENT, &[("a.csv", &protocol(70, 30)), ("b.csv", &protocol(20, 45))]);
+    election.ends_in(&[], "Ann Ash is elected", "Ann Ash 90, Bo Elm 75");
+}

@@ -18,7 +18,7 @@ use crate::words::wording::{truncated, value_counts};
 use crate::words::{Spoilt, has, is_all, is_flag, is_marked};
 
 /// The most distinct values that a column may have to count as a category of rows.
-const MAX_CATEGORIES: usize = 12;
+pub(super) const MAX_CATEGORIES: usize = 12;
 
 /// The most values that a suggestion lists. To exclude more, it may be shorter to name those that stay.
 const MAX_NAMED: usize = 3;

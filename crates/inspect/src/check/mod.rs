@@ -6,5 +6,6 @@ mod copies;
 pub(crate) mod law;
 mod named_votes;
 pub(crate) mod names;
+mod rivals;
 mod strays;
 pub(crate) mod totals;

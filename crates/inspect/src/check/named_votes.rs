@@ -1,29 +1,27 @@
-//! Asks about sheets, files or rows that are added up, although they are named as different votes.
+//! Asks about sheets, files or rows that are added up, although their names or figures are those of different votes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use saylau_statement::Vote;
 use saylau_statement::compile::visible;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use crate::Role;
 use crate::ask::common::{add_constituencies, count_apart, count_only, each_file_elects, is_the_runoff};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
+use crate::words::choices::role;
 use crate::words::rounds::round_named;
-use crate::words::votes::{number_of, office};
+use crate::words::votes::{names_place, number_of, office};
 use crate::words::wording::quoted_names;
-use crate::words::{has, header_role, is_named};
+use crate::words::{has, has_digit, header_role, is_named, repeated};
 
-/// A column with more values does not tell a few votes apart.
-pub(super) const MAX_VOTES: usize = 12;
-
-/// An office with fewer rows may be that of some voters or candidates.
-const ROWS_PER_OFFICE: u64 = 8;
+/// An office with fewer ballots may be that of some voters.
+const BALLOTS_PER_OFFICE: u64 = 8;
 
 /// What tells votes apart.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,7 +42,9 @@ impl By {
             Self::Constituency if choices.vote() == Vote::Constituencies => {
                 number_of(label, "constituency").map(Key::Number)
             }
-            Self::Question if choices.answers() => number_of(label, "question").map(Key::Number),
+            Self::Question if choices.answers() || choices.kind == DraftKind::Custom => {
+                number_of(label, "question").map(Key::Number)
+            }
             Self::Office if choices.kind == DraftKind::Custom => office(label).map(Key::Office),
             Self::Constituency | Self::Question | Self::Office => None,
         }
@@ -76,6 +76,72 @@ enum Key {
 struct Named<'n> {
     label: &'n str,
     parts: Vec<usize>,
+}
+
+/// Why parts may be different votes.
+#[derive(Clone, Copy)]
+pub(super) enum Sign {
+    Names,
+    /// Each has the same number of voters, as the questions of a referendum do.
+    SameVoters,
+    /// Each has its own names and its own number of ballots.
+    OwnBallots,
+    /// Places may well look the same, so it is only a warning.
+    Faint,
+}
+
+impl Sign {
+    /// That of a society's vote whose `names` are answers: all motions have the same.
+    pub(super) fn of_answers<'n>(mut names: impl Iterator<Item = &'n str>, choices: &DraftChoices) -> Option<Self> {
+        (choices.kind == DraftKind::Custom && names.any(|name| role(name) == Some("yes"))).then_some(Self::Faint)
+    }
+}
+
+/// Parts that may be different votes.
+struct Apart<'n> {
+    by: By,
+    sign: Sign,
+    votes: Vec<Named<'n>>,
+}
+
+impl<'n> Apart<'n> {
+    /// Finds them by the labels of the `parts`, in a way that `matters`. Failing that, each part is one if there is
+    /// another `sign`, unless two have one title, or one is numbered or named as a place.
+    fn find(
+        parts: &[Vec<&'n str>],
+        matters: impl Fn(&By) -> bool,
+        expects_runoff: bool,
+        sign: Option<Sign>,
+        choices: &DraftChoices,
+    ) -> Option<Self> {
+        let named = |by: By| Some(Self { by, sign: Sign::Names, votes: by.votes(parts, expects_runoff, choices)? });
+        let vote = |(at, labels): (usize, &Vec<&'n str>)| {
+            let label = *labels.first().filter(|label| !names_place(label) && !has_digit(label))?;
+            Some(Named { label, parts: vec![at] })
+        };
+        By::ALL.into_iter().filter(matters).find_map(named).or_else(|| {
+            let sign = sign.filter(|_| choices.decides())?;
+            let votes: Vec<Named> = parts.iter().enumerate().map(vote).collect::<Option<_>>()?;
+            repeated(votes.iter().map(|vote| vote.label)).is_empty().then_some(Self { by: By::Question, sign, votes })
+        })
+    }
+
+    /// Asks whether they are places of one vote, or warns. Returns whether it asked.
+    fn ask(&self, file: &str, ways: impl Iterator<Item = Answer>, ledger: &mut Ledger) -> bool {
+        let names = quoted_names(self.votes.iter().map(|vote| vote.label));
+        let question = match self.sign {
+            Sign::Names => say!("{names} are different votes by their names. Are they places of one vote?"),
+            Sign::SameVoters => say!("{names} have the same number of voters. Are they places of one vote?"),
+            Sign::OwnBallots => say!("{names} each have their own names and ballots. Are they places of one vote?"),
+            Sign::Faint => {
+                ledger
+                    .remark(say!("{names} are added up as places; if they are different votes, count each by itself"));
+                return false;
+            }
+        };
+        ledger.ask(file, question, ways);
+        true
+    }
 }
 
 /// Whether a heading names a vote that this election would have to count by itself.
@@ -113,6 +179,7 @@ pub(super) struct Added<'n> {
     pub is_one: bool,
     /// Whether a column names their stations.
     pub has_stations: bool,
+    pub sign: Option<Sign>,
 }
 
 impl Added<'_> {
@@ -126,14 +193,12 @@ impl Added<'_> {
         let may_have_runoff = choices.may_have_runoff() && choices.vote() != Vote::Lists && !request.hints.is_runoff;
         let labels: Vec<_> = self.parts.iter().map(Part::labels).collect();
         let matters = |by: &By| (self.is_one && choices.decides()) || (*by == By::Round && may_have_runoff);
-        let expects_runoff = choices.may_have_runoff();
-        let found =
-            By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, expects_runoff, choices)?)));
-        let Some((by, votes)) = found else { return false };
+        let found = Apart::find(&labels, matters, choices.may_have_runoff(), self.sign, choices);
+        let Some(found @ Apart { by, votes, .. }) = &found else { return false };
         let parts = || votes.iter().map(|vote| &self.parts[vote.parts[0]]);
         let are_sheets = parts().map(|part| part.path).collect::<BTreeSet<_>>().len() < votes.len();
-        let role = if self.has_stations && !are_sheets { "place" } else { "station" };
-        let together = |meaning| Answer::new([Argument::column(role, "file")], meaning);
+        let place = if self.has_stations && !are_sheets { "place" } else { "station" };
+        let together = |meaning| Answer::new([Argument::column(place, "file")], meaning);
         let apart = match (by, &votes[..]) {
             _ if are_sheets && votes.len() == self.parts.len() => {
                 parts().filter_map(|part| Some(count_only("sheet", part.sheet?))).collect()
@@ -156,8 +221,7 @@ impl Added<'_> {
             }
             _ => vec![count_apart()],
         };
-        ledger.ask(file, question(&votes), [together(say!("yes, add them up"))].into_iter().chain(apart));
-        true
+        found.ask(file, [together(say!("yes, add them up"))].into_iter().chain(apart), ledger)
     }
 }
 
@@ -172,21 +236,30 @@ pub(super) struct AddedColumn<'c> {
     pub values: Vec<(&'c str, u64)>,
     /// Whether they are the titles of tables that stand one below another.
     pub are_titles: bool,
+    /// For each of a few such titles, all the lines above its table.
+    pub lines_above: Vec<Vec<String>>,
+    /// Whether its rows hold totals. Only there can a column name the contests.
+    pub is_of_totals: bool,
+    pub sign: Option<Sign>,
 }
 
 impl AddedColumn<'_> {
-    /// Unless the ballot paper `is_one` and decides something, only rounds are looked for.
-    pub(super) fn check(&self, file: &str, is_one: bool, choices: &DraftChoices, ledger: &mut Ledger) {
+    /// Unless the ballot paper `is_one` and decides something, only rounds are looked for. Returns whether
+    /// there is a question.
+    pub(super) fn check(&self, file: &str, is_one: bool, choices: &DraftChoices, ledger: &mut Ledger) -> bool {
         let header = &self.headers[self.at];
         let values = || self.values.iter().filter(|(value, _)| !value.is_empty());
         let empty = self.values.iter().find(|(value, _)| value.is_empty()).map_or(0, |(_, rows)| *rows);
         // Stations and tellers may be called anything, and a remark stands in few rows.
         let is_other = header_role(header) == Some(Role::Station) || has(header, "teller") || has(header, "aside");
         if is_other || empty > values().map(|(_, rows)| rows).sum() {
-            return;
+            return false;
         }
-        let labels: Vec<_> = values().map(|(value, _)| vec![*value]).collect();
-        let is_elected = |(value, rows): &(&str, u64)| *rows >= ROWS_PER_OFFICE || is_named(value, "election");
+        let above = |at: usize| self.lines_above.get(at).into_iter().flatten().rev().map(String::as_str);
+        let labels: Vec<Vec<_>> =
+            (values().enumerate()).map(|(at, (value, _))| [*value].into_iter().chain(above(at)).collect()).collect();
+        let fewest = if self.is_of_totals { 2 } else { BALLOTS_PER_OFFICE };
+        let is_elected = |(value, rows): &(&str, u64)| *rows >= fewest || is_named(value, "election");
         let matters = |by: &By| match by {
             // One of several stations may have had to vote again.
             By::Round => {
@@ -198,9 +271,8 @@ impl AddedColumn<'_> {
         };
         // A sheet that puts a runoff below another table has both rounds, whatever the rule.
         let expects_runoff = self.are_titles || choices.may_have_runoff();
-        let found =
-            By::ALL.into_iter().filter(matters).find_map(|by| Some((by, by.votes(&labels, expects_runoff, choices)?)));
-        let Some((by, votes)) = found else { return };
+        let found = Apart::find(&labels, matters, expects_runoff, self.sign, choices);
+        let Some(found @ Apart { by, votes, .. }) = &found else { return false };
         let answer = |role, meaning| Answer::new([Argument::column(role, &self.called)], meaning);
         let only = |vote: &Named| {
             let filters =
@@ -209,17 +281,13 @@ impl AddedColumn<'_> {
         };
         let apart = match by {
             By::Constituency => vec![answer("constituency", say!("no, each stands alone"))],
+            By::Office | By::Question
+                if self.is_of_totals && !is_one_contest(choices) && !choices.kind.in_constituencies() =>
+            {
+                [answer("contest", say!("no, each stands alone"))].into_iter().chain(votes.iter().map(only)).collect()
+            }
             _ => votes.iter().map(only).collect(),
         };
-        ledger.ask(
-            file,
-            question(&votes),
-            [answer(self.role.option(), say!("yes, add them up"))].into_iter().chain(apart),
-        );
+        found.ask(file, [answer(self.role.option(), say!("yes, add them up"))].into_iter().chain(apart), ledger)
     }
-}
-
-fn question(votes: &[Named]) -> Message {
-    let names = quoted_names(votes.iter().map(|vote| vote.label));
-    say!("{names} are different votes by their names. Are they places of one vote?")
 }

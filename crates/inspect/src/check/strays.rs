@@ -16,7 +16,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::open;
 use crate::open::heads::Head;
-use crate::open::strays::{Kind, Stated, Stray};
+use crate::open::strays::{Division, Kind, Stated, Stray};
 use crate::propose::ballots::BallotSet;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -158,7 +158,7 @@ fn skips(strays: &[&Stray], headers: &[String]) -> Vec<Argument> {
     strays.iter().map(|stray| filter_option(headers, stray.column, &stray.label, RowFilter::skip)).collect()
 }
 
-/// Asks about the first heading among ballots that names another vote.
+/// Asks about the first heading among ballots that begins another vote.
 fn ask_about_heading<'s>(
     mut strays: impl Iterator<Item = &'s Stray>,
     file: &str,
@@ -166,10 +166,13 @@ fn ask_about_heading<'s>(
     request: &Request,
     ledger: &mut Ledger,
 ) {
-    let is_open = |stray: &&Stray| stray.divides && stray.kind != Kind::Confirmed && request.choices.decides();
-    let Some(heading) = strays.find(|stray| is_open(stray) && names_vote(&stray.label, &request.choices)) else {
-        return;
+    let divides = |stray: &&Stray| match stray.divides {
+        Some(Division::Named) => names_vote(&stray.label, &request.choices),
+        Some(Division::OwnNames) => true,
+        None => false,
     };
+    let is_open = |stray: &&Stray| stray.kind != Kind::Confirmed && request.choices.decides();
+    let Some(heading) = strays.find(|stray| is_open(stray) && divides(stray)) else { return };
     let ways = [
         Answer::advice(say!(
             "If so, save each vote as a file, and count it by itself. Name a runoff with --second-round."

@@ -1,5 +1,6 @@
 //! Sniffs the start of each file: its encoding, its delimiter and the position of its header.
 
+use std::collections::BTreeSet;
 use std::hash::BuildHasher;
 use std::io::{Cursor, Read};
 
@@ -166,10 +167,11 @@ impl Head {
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
         let above = usize::try_from(self.above()).unwrap_or(usize::MAX);
         let rows = rows(content, self.dialect.delimiter).skip(above).map(|(_, row)| row);
+        let is_left_out = self.left_out();
         let is_data = |row: &Vec<String>| {
             row.len() == self.headers.len()
                 && *row != self.headers
-                && !self.is_left_out(row)
+                && !is_left_out(row)
                 && row.iter().any(|cell| !cell.is_empty())
         };
         Ok((rows.filter(is_data).collect(), whole))
@@ -182,12 +184,16 @@ impl Head {
         let cut =
             |cell: String| cell.char_indices().nth(LONGEST_CELL).map(|(end, _)| cell[..end].to_owned()).unwrap_or(cell);
         let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.dialect.delimiter).take(most);
-        let is_kept = |((_, row), at): &((usize, Row), u64)| *at < self.above() || !self.is_left_out(row);
+        let is_left_out = self.left_out();
+        let is_kept = |((_, row), at): &((usize, Row), u64)| *at < self.above() || !is_left_out(row);
         Ok(rows.zip(0..).filter(is_kept).map(|((_, row), _)| row.into_iter().map(cut).collect()).collect())
     }
 
-    fn is_left_out(&self, row: &[String]) -> bool {
-        self.strays.iter().any(|stray| stray.is_left_out() && row.get(stray.column) == Some(&stray.label))
+    /// Tells the rows that are left out. A file may have a heading for each of thousands of boxes.
+    fn left_out(&self) -> impl Fn(&Row) -> bool {
+        let strays = self.strays.iter().filter(|stray| stray.is_left_out());
+        let labels: BTreeSet<(usize, &String)> = strays.map(|stray| (stray.column, &stray.label)).collect();
+        move |row| !labels.is_empty() && row.iter().enumerate().any(|cell| labels.contains(&cell))
     }
 
     /// Whether the text after the header was dropped, so that sampling has to read the file again.

@@ -266,7 +266,7 @@ fn checked_contests(
         ContestBallots { contest, all, grouped, asking }.check_names(request, ledger)?;
     }
     ledger.ensure_all_listed()?;
-    constituencies::check(&election, all, asking)?;
+    constituencies::check(&election, all, asking, ledger)?;
     for read in all.iter().filter(|read| !read.is_export()) {
         read.check_rows(grouped.filter(|_| read.survey.is_none()), request, ledger)?;
     }

@@ -10,11 +10,13 @@ use saylau_tally::count;
 use saylau_tally::message::{Message, say};
 
 use super::alternatives;
+use crate::Role;
 use crate::ask::common::is_the_runoff;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{self, Answer, Argument};
+use crate::check::totals::further_tables::{second_table_question, side_by_side_question};
 use crate::check::totals::joined::skip_duplicates_advice;
-use crate::check::totals::rows::{second_table_question, unclosed_quote_question};
+use crate::check::totals::rows::unclosed_quote_question;
 use crate::explain::{self, explain_offer, unread_columns};
 use crate::open::register::Register;
 use crate::propose::totals::accounts::{adds_up, find_accounts};
@@ -46,6 +48,9 @@ pub(crate) fn choose_reading<'t>(
         TableReading::ensure_no_duplicate_file(open, reading)?;
         ensure_obeyed(&open.given, &open.table, reading)?;
     }
+    if let Some(question) = side_by_side_question(open, &verdict, choices) {
+        return Err(question.into());
+    }
     let mut has_doubtful_leader = false;
     let reading = match (verdict, choices.reading) {
         (Verdict::Read(reading), None | Some(1)) => *reading,
@@ -56,6 +61,8 @@ pub(crate) fn choose_reading<'t>(
             reading.notes.push(say!("--reading {number} changes nothing, as this table has only one reading"));
             *reading
         }
+        // A later answer has named the column that the reading was about.
+        (Verdict::Read(reading), Some(2)) if choices.tells(&[Role::Place, Role::Contest]) => *reading,
         (Verdict::Ask(mut question), Some(number)) if (1..=question.readings.len()).contains(&number) => {
             question.readings.swap_remove(number - 1)
         }

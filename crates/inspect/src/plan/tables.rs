@@ -7,7 +7,6 @@ use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_reading::column::Kind;
 use saylau_reading::verdict::Checked;
-use saylau_reading::words::Word;
 use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::MOST_TEXT;
@@ -52,8 +51,9 @@ use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
 use crate::state::{OpenFiles, OpenTable, open_with_options};
+use crate::words::has_digit;
+use crate::words::votes::may_name_vote;
 use crate::words::wording::sanitized;
-use crate::words::{has_digit, is_named};
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
 ///
@@ -255,11 +255,8 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
 /// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
 /// all of them have the same title too, or if the same people stand before different voters.
 fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
-    let names_contest = |label: &String| {
-        Word::Office.is_in(label) || ["constituency", "round", "motion"].iter().any(|what| is_named(label, what))
-    };
     let sheets: Vec<String> = results.iter().map(label).collect();
-    let contests = sheets.iter().filter(|sheet| names_contest(sheet)).count();
+    let contests = sheets.iter().filter(|sheet| may_name_vote(sheet)).count();
     let is_doubtful = choices.rule.is_some()
         && sheets::are_sheets(results)
         && !sheets::are_places(results, choices)

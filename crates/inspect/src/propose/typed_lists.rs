@@ -83,6 +83,8 @@ pub(crate) fn are_marks(table: &Table, verdict: &Verdict) -> bool {
     };
     match verdict {
         Verdict::Read(reading) => is_marked(reading),
+        // A row of totals is no mark, and its reading has left it out.
+        Verdict::Ask(question) if has_numbers && question.readings.first().is_some_and(is_marked) => true,
         Verdict::Ask(question) => {
             let has_marks = table
                 .columns

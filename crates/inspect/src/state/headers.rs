@@ -26,6 +26,9 @@ use crate::words::{has, has_digit, is_all};
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
 const VOTES_PER_BLANK: u128 = 8;
 
+/// A column of answers has a yes among its first so many values.
+const MAX_ANSWERS: usize = 12;
+
 /// The role hints that known headers give to the columns without a `--column`. `filtered` lists the columns that
 /// `--only` or `--skip` used.
 pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &DraftChoices) -> Vec<(usize, Is)> {
@@ -48,6 +51,7 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
     let role = |column: &Column| {
         let (is_figure, says) = (column.kind == Kind::Figure, header_role(&column.name));
         let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
+        let is_line = || is_unknown && choices.decides() && is_protocol_line(&column.name);
         let describes = || matches!(documented(&column.name), Some(Role::Round | Role::Status));
         Some(match (column.account, says) {
             (Some(account @ words::Account::Electors), Some(Role::Account(Account::OnList)))
@@ -72,9 +76,8 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             _ if is_unknown && rivals > 1 && !is_long && counts_voting_method(&column.name) => {
                 Is::Account(words::Account::Other)
             }
-            (_, Some(Role::Account(account))) if is_unknown && choices.decides() && is_protocol_line(&column.name) => {
-                hint(Role::Account(account))
-            }
+            (_, Some(role @ Role::Account(_))) if is_line() => hint(role),
+            (_, Some(Role::Beside)) if is_line() => Is::Account(words::Account::Other),
             (_, Some(Role::Option))
                 if is_figure && role(&column.name) == Some("yes") && names.is_some() && !has_votes =>
             {
@@ -104,6 +107,7 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             (None, Some(Role::Station)) if is_unknown && choices.decides() && numbers_stations(table, column) => {
                 Is::Header(Header::Place)
             }
+            _ if choices.decides() && names_motions(table, column) => Is::Header(Header::Contest),
             // The electors of each region choose its senator.
             (_, Some(Role::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
                 Is::Header(Header::Contest)
@@ -140,6 +144,19 @@ fn names_of_places(table: &Table) -> Option<usize> {
     let are_people = 2 * labels.texts.iter().filter(|label| is_personal_name(label)).count() > labels.distinct;
     (!has_places && table.rows() > 2 && (table.turned || (labels.at == 0 && !are_people && has_people())))
         .then_some(labels.at)
+}
+
+/// Whether a column is headed as the motions, and another has the answers to them.
+fn names_motions(table: &Table, column: &Column) -> bool {
+    let has_yes = |column: &Column| {
+        column.kind == Kind::Text && column.texts.iter().take(MAX_ANSWERS).any(|name| role(name) == Some("yes"))
+    };
+    column.header.is_none()
+        && column.kind == Kind::Text
+        && column.distinct > 1
+        && is_all(&column.name, "question")
+        && !has_yes(column)
+        && table.columns.iter().any(has_yes)
 }
 
 /// Whether a column has remarks, which must not distinguish two rows of one station. One such as `cancelled` or `total` is

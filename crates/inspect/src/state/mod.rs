@@ -415,6 +415,13 @@ impl OpenTable {
         }
     }
 
+    /// A line of the table as messages name it: by its sheet or file, and its number there.
+    pub(crate) fn line_called(&self, line: u64) -> String {
+        let (file, line) = self.table.place(line);
+        let file = &self.files[file];
+        format!("{}:{line}", file.sheet().unwrap_or(&file.name))
+    }
+
     /// The number of rows above the data, including rows of empty cells.
     pub(crate) fn header_rows(&self) -> usize {
         let first = self.table.lines.first().copied().unwrap_or(0);

@@ -9,8 +9,8 @@ use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::near::in_brackets;
-use super::{Spoilt, abbreviates, has, has_digit, is};
-use crate::words::is_all;
+use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all};
+use crate::Role;
 
 /// Whether the name of a choice means an abstention or a blank ballot.
 pub(crate) fn abstains(name: &str) -> bool {
@@ -160,10 +160,10 @@ pub(crate) fn is_no_vote(name: &str) -> bool {
 /// The account that a header or cell names. `known` is the reader's coarser classification; without one, the text may
 /// be a candidate and the result is `None`.
 pub(crate) fn account_named_by(text: &str, known: Option<words::Account>) -> Option<Account> {
-    match (known?, headers::read(text)) {
+    match (known?, header_role(text)) {
         // `Total votes rejected` merely starts like a header for ballots cast.
-        (words::Account::Invalid, Some(Says::Account(Account::InBoxes))) => Some(Account::Invalid),
-        (_, Some(Says::Account(account) | Says::Part(account))) => Some(account),
+        (words::Account::Invalid, Some(Role::Account(Account::InBoxes))) => Some(Account::Invalid),
+        (_, Some(Role::Account(account) | Role::Part(account))) => Some(account),
         (words::Account::Electors, _) => Some(Account::OnList),
         (words::Account::Ballots, _) => Some(Account::InBoxes),
         (words::Account::Invalid, _) => Some(Account::Invalid),
@@ -227,6 +227,7 @@ pub(crate) fn bare_name(header: &str) -> &str {
 
 /// Whether a label only sounds like a line of a protocol. In a poll, `Postal voting` may be what is voted for.
 pub(crate) fn sounds_like_line(label: &str) -> bool {
+    let label = bare_name(label);
     label.len() <= LONGEST_LINE
         && is_phrase(label)
         && role(label).is_none()

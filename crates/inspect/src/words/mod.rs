@@ -93,9 +93,15 @@ pub(crate) fn phrase_index(text: &str, meaning: &str) -> Option<usize> {
     lines_of(meaning).find_map(|line| line.sought.iter().position(is_it))
 }
 
-/// Whether `text` begins with a phrase listed under `meaning` that is cut short by a full stop, as `Inv. ballots` does.
+/// Whether `text` begins with a phrase listed under `meaning` that is cut short, as in `Inv. ballots` and `Недейств-х`.
 pub(crate) fn abbreviates(text: &str, meaning: &str) -> bool {
-    let short = text.split_once('.').map(|(short, _)| short.to_lowercase()).filter(|short| short.chars().count() > 2);
+    let contracted =
+        || text.split_once('-').filter(|(_, ending)| !ending.is_ascii() && ending.starts_with(char::is_lowercase));
+    let short = text
+        .split_once('.')
+        .or_else(contracted)
+        .map(|(short, _)| short.to_lowercase())
+        .filter(|short| short.chars().count() > 2);
     short.is_some_and(|short| lines_of(meaning).flat_map(|line| &line.phrases).any(|phrase| phrase.starts_with(&short)))
 }
 
@@ -117,6 +123,7 @@ pub(crate) fn header_role(header: &str) -> Option<Role> {
         Says::Choice => Role::Choice,
         Says::Party => Role::Party,
         Says::Votes | Says::VotesInOneWay => Role::Votes,
+        Says::Account(Account::Present) if has(header, "onlookers") && !has(header, "voters") => Role::Beside,
         Says::Account(account) => Role::Account(account),
         Says::Part(account) => Role::Part(account),
         Says::AgainstAll | Says::Yes | Says::No => Role::Option,

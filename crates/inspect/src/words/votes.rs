@@ -1,8 +1,9 @@
 //! Says which vote a title, or the name of a file, a folder or a sheet, speaks of.
 
-use saylau_columns::words::{Word, norm};
+use saylau_columns::words::{Word, is_way, norm};
 
-use super::{has, has_digit, is_all, is_named, words_of_name};
+use super::{has, has_digit, header_role, is_all, is_named, words_of_name};
+use crate::Role;
 
 /// The ending of an ordinal number has fewer letters, as in `2nd` and `2-ші`.
 const ENDING_LETTERS: usize = 3;
@@ -42,6 +43,20 @@ pub(crate) fn number_of(text: &str, meaning: &str) -> Option<u64> {
         let before: Vec<&str> = words[..at].iter().copied().filter(|word| !has(word, "election")).collect();
         after.or_else(|| if let ([number], _) = without_ending(&before) { number.parse().ok() } else { None })
     })
+}
+
+/// Whether a heading names a station, an area or a way of voting. `Akmola Region` is no person here.
+pub(crate) fn names_place(heading: &str) -> bool {
+    is_way(heading)
+        || has(heading, "way")
+        || Word::Poll.is_in(heading)
+        || is_named(heading, "station")
+        || header_role(&heading.to_lowercase()).is_some_and(Role::is_place)
+}
+
+/// Whether a heading has a word for an office, a round, a motion or a constituency.
+pub(crate) fn may_name_vote(heading: &str) -> bool {
+    Word::Office.is_in(heading) || ["round", "motion", "constituency"].iter().any(|meaning| is_named(heading, meaning))
 }
 
 /// The office that a text is, or whose election it speaks of. The chambers of a parliament may vote together.

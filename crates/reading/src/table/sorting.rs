@@ -308,7 +308,7 @@ impl<'g> RowClassifier<'g> {
         head: &[usize],
         numeric: &[usize],
     ) -> (Vec<usize>, Vec<(usize, String)>) {
-        let grid = self.grid;
+        let (grid, top) = (self.grid, body.first().copied().unwrap_or(0));
         // The numbers of the columns are repeated with the header.
         let headers: Vec<usize> = self
             .others
@@ -316,25 +316,20 @@ impl<'g> RowClassifier<'g> {
             .filter(|(_, class)| *class == Class::Header)
             .map(|(line, _)| grid.row_in(*line))
             .collect();
+        let width = self.width;
         let is_head = |row: usize| {
-            let same =
-                |header: usize| (0..self.width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(header));
+            let same = |header: usize| (0..width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(header));
             // A protocol may have its voters and ballots first, and a header only above the candidates.
             let heads_votes = || {
                 numeric.iter().all(|at| !looks_like_number(grid.stores[*at].text(row)))
                     && numeric.iter().any(|at| heads_figures(grid.stores[*at].text(row)))
-                    && !grid.row(row, self.width).concat().contains(char::is_numeric)
+                    && !grid.row(row, width).concat().contains(char::is_numeric)
             };
-            self.width > 0
+            width > 0
                 && (headers.iter().any(|&header| same(header))
                     || (head.is_empty() && !numeric.is_empty() && heads_votes()))
         };
-
-        let is_above_head = |row: usize| {
-            self.filled[row] == 1
-                && may_head_part(grid, row, head)
-                && (row + 1..grid.rows()).find(|next| self.filled[*next] > 0).is_some_and(is_head)
-        };
+        let further = self.further_titles(head, top, is_head);
         // Above numbered stations, the name of a district cannot be a row that is cut short.
         let is_district = |row: usize| {
             self.filled[row] == 1
@@ -343,26 +338,25 @@ impl<'g> RowClassifier<'g> {
                 && !grid.stores[0].text(row).contains(char::is_numeric)
                 && matches!(headers::read(grid.stores[0].text(row)), Some(Says::Place | Says::Region))
         };
+        let headed = self.has_headings(head, top);
         let is_heading = |row: usize| {
-            is_above_head(row)
+            further.contains(&row)
                 || is_district(row)
-                || (self.width == 2 && self.filled[row] == 1 && grid.stores[0].text(row).ends_with(':'))
+                || (self.filled[row] == 1 && (headed || (self.width == 2 && grid.stores[0].text(row).ends_with(':'))))
         };
-        let short = self
-            .others
-            .extract_if(.., |(line, class)| *class == Class::SetAside(Aside::Cells) && is_heading(grid.row_in(*line)));
-        for row in short.map(|(line, _)| grid.row_in(line)) {
+        let (short, others): (Vec<_>, Vec<_>) = (self.others.iter().copied())
+            .partition(|(line, class)| *class == Class::SetAside(Aside::Cells) && is_heading(grid.row_in(*line)));
+        for row in short.into_iter().map(|(line, _)| grid.row_in(line)) {
             body.insert(body.partition_point(|other| *other < row), row);
         }
-        let notes = self.others.iter().filter(|(_, class)| *class == Class::Note);
+        let notes = others.iter().filter(|(_, class)| *class == Class::Note);
         let mut title = notes
             .fold(String::new(), |above, (line, _)| titled(&above, &first_cell(grid, grid.row_in(*line), self.width)));
-        let headed = self.has_headings(&body, head);
         let mut above = title.clone();
-        let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
+        let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed || !further.is_empty());
         let first = self.margin();
         let is_title = |row: usize| {
-            self.filled[row] == 1 && (self.width > 2 || headed || is_above_head(row) || introduces_lines(grid.stores[first].text(row))) && (grid.stores[first].code(row) > 0 || introduces_lines(&first_cell(grid, row, self.width)) || numeric.is_empty())
+            self.filled[row] == 1 && (self.width > 2 || headed || further.contains(&row) || introduces_lines(grid.stores[first].text(row))) && (grid.stores[first].code(row) > 0 || introduces_lines(&first_cell(grid, row, self.width)) || numeric.is_empty())
     // A lone mark is a ballot.
     && !is_mark(&first_cell(grid, row, self.width))
     // A lone number is a station without figures.
@@ -377,6 +371,7 @@ impl<'g> RowClassifier<'g> {
         };
         let odd = extract_rows(&mut body, |row| is_head(*row) || is_title(*row) || is_numbered_heading(*row));
         let (mut data, mut alone) = (0, Vec::new());
+        self.others = others;
         for (before, row) in odd.into_iter().map(|(before, row)| (before, Some(row))).chain([(body.len(), None)]) {
             if before > data {
                 if titles.last().is_none_or(|(_, last)| !above.is_empty() && *last != title) {
@@ -466,22 +461,4 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
 /// Whether a label only announces the lines below it, as `Votes for each candidate:` does.
 fn introduces_lines(label: &str) -> bool {
     label.ends_with(':') && (words::speaks_of_votes(label) || Word::Remark.begins(label))
-}
-
-/// Whether a text above a repeated header may be the title of a part of the same election: a round, or a station
-/// that has no seats or stations of its own. The first table needs a title too.
-fn may_head_part(grid: &Grid, row: usize, head: &[usize]) -> bool {
-    let text =
-        |row: usize| grid.stores.iter().map(|store| store.text(row)).find(|cell| !cell.is_empty()).unwrap_or_default();
-    // `Shift 1`, `Shift 2`.
-    let is_in_series = || {
-        let first = head[0] - 1;
-        text(first) != text(row) && text(first).replace(char::is_numeric, "") == text(row).replace(char::is_numeric, "")
-    };
-    let is_station = || {
-        (Word::Poll.is_in(text(row)) || is_in_series())
-            && !Word::Seats.is_in(text(row))
-            && !head.iter().any(|header| Word::Poll.heads(text(*header)))
-    };
-    head.first() > Some(&0) && (Word::Round.is_in(text(row)) || is_station())
 }

@@ -88,25 +88,6 @@ impl RowClassifier<'_> {
         data.sort_unstable();
     }
 
-    /// Whether the candidates come in sections, each under an office or place that is written in the candidate column.
-    pub(super) fn has_headings(&self, body: &[usize], head: &[usize]) -> bool {
-        let names_people = |row: &usize| {
-            let name = self.grid.stores[0].text(*row);
-            words::names_choice(name) || Word::Called.is(name)
-        };
-        let names_contest = |row: &usize| {
-            self.filled[*row] == 1
-                && [Word::Office, Word::Constituency, Word::District, Word::Poll]
-                    .iter()
-                    .any(|word| word.begins(self.grid.stores[0].text(*row)))
-        };
-        let mut groups = body.split(|row| self.filled[*row] == 1);
-        head.iter().any(names_people)
-            && groups.next().is_some_and(<[usize]>::is_empty)
-            && groups.filter(|rows| rows.len() > 1).count() > 1
-            && body.iter().any(names_contest)
-    }
-
     /// The number of short leading rows before an empty line and a complete header; 0 if the file does not begin so.
     pub(super) fn preamble(&self, body: &[usize]) -> usize {
         let is_header = |at: &usize| {

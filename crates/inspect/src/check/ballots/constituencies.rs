@@ -9,19 +9,25 @@ use saylau_tally::message::{Message, say};
 
 use crate::Role;
 use crate::ask::common::{add_constituencies, add_up, count_apart, count_only, each_file_elects};
+use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::rivals::{self, Rivals};
 use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
 use crate::propose::ballots::table::{ALL, NEARLY_ALL};
 use crate::propose::ballots::{BallotSet, roles};
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
-use crate::words::wording::quoted_names;
 
 /// With fewer ballots on average, two files of one vote may have no name in common by chance.
 const BALLOTS_PER_FILE: u64 = 10;
 
-pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+pub(crate) fn check(
+    election: &Election,
+    all: &[BallotSet],
+    asking: &BallotContext,
+    ledger: &mut Ledger,
+) -> Result<(), Stop> {
     for contest in &election.contests {
         if let Some(paper) = contest.papers.iter().find(|paper| paper.options.is_empty()) {
             return Err(asking.unclear(
@@ -32,7 +38,11 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
                 [],
             ));
         }
-        check_constituencies(contest, all, asking)?;
+        if asking.choices.kind == DraftKind::Custom {
+            check_society(contest, all, asking, ledger)?;
+        } else {
+            check_constituencies(contest, all, asking)?;
+        }
     }
     check_constituency_option(election, all, asking)
 }
@@ -43,8 +53,6 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
     let BallotSet { table, roles, .. } = &all[contest.parts[0].table];
     if contest.follows.is_some() {
         return Ok(());
-    } else if asking.choices.kind == DraftKind::Custom {
-        return check_files(contest, all, asking);
     }
     let offered = || -> Vec<Answer> {
         if contest.in_constituencies {
@@ -59,23 +67,11 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
             apart.push(add_constituencies());
             roles::column_suggestions(table, "constituency", &roles.places).into_iter().chain(apart).collect()
         } else {
-            let kinds = ["majilis-constituency", "senate", "maslikhat"]
-                .map(|kind| Answer::new([Argument::new("kind", kind)], say!("they are constituencies")));
-            let paper = Answer::new(
-                [Argument::new("candidates", "FILE").with_placeholder()],
-                say!("all stand on one ballot paper, which this file lists"),
-            );
-            kinds.into_iter().chain([paper]).collect()
+            rivals::other_kinds()
         }
     };
-    if let Some([one, other]) =
-        disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies)
-    {
-        let what = if contest.in_constituencies { say!("What tells them apart?") } else { say!("What is elected?") };
-        let question = say!(
-            "some stations choose among {one}, others among {other}, so these are different ballot papers. {what}"
-        );
-        return Err(asking.ask(question, offered()));
+    if let Some(sets) = disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies) {
+        return Err(asking.ask(rivals::question(&sets, contest.in_constituencies), offered()));
     }
     let is_lists = |part: &&Part| {
         let read = &all[part.table];
@@ -114,18 +110,31 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
     }
 }
 
-/// Asks about files or sheets of a society's vote that have no candidate in common, though each has enough ballots.
-fn check_files(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+/// Asks about files or sheets of a society's vote that have no candidate in common, though each has enough ballots. Of
+/// such stations it warns.
+fn check_society(
+    contest: &Contest,
+    all: &[BallotSet],
+    asking: &BallotContext,
+    ledger: &mut Ledger,
+) -> Result<(), Stop> {
     let sets = || contest.parts.iter().map(|part| &all[part.table]);
     let files: usize = sets().map(|read| read.files.paths.len()).sum();
+    let has_stations = sets().any(|read| read.roles.stations.is_some());
     let is_open = asking.choices.decides()
+        && contest.follows.is_none()
         && asking.hints.candidates.is_none()
-        && files > 1
-        && sets().all(|read| read.roles.stations.is_none() && read.files.told[read.table.file()].is_none())
-        && sets().all(|read| !read.is_export())
+        && (files > 1 || has_stations)
+        && sets().all(|read| !read.is_export() && read.files.told[read.table.file()].is_none())
         && sets().flat_map(|read| &read.table.ballots).sum::<u64>() >= BALLOTS_PER_FILE * files as u64
         && !contest.meanings.values().any(|meaning| matches!(meaning, Meaning::Several(_)));
-    let Some([one, other]) = is_open.then(|| disjoint_name_sets(contest, all)).flatten() else { return Ok(()) };
+    let Some(names @ [one, other]) = &is_open.then(|| disjoint_name_sets(contest, all)).flatten() else {
+        return Ok(());
+    };
+    if has_stations {
+        ledger.remark(rivals::warning(names));
+        return Ok(());
+    }
     let sheets = sets().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
     // Marks under different names cannot be added up.
     let together = (!contest.is_closed).then(add_up);
@@ -156,10 +165,7 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 
     });
     let options: Vec<(&str, &str)> = options.collect();
     let numbers: BTreeMap<(&str, &str), usize> = options.iter().copied().zip(0..).collect();
-    let mut sets: Vec<usize> = (0..options.len()).collect();
-    let root = |sets: &[usize], from: usize| {
-        std::iter::successors(Some(from), |at| (sets[*at] != *at).then(|| sets[*at])).last().unwrap_or(from)
-    };
+    let mut rivals = Rivals::new(options.len());
     for part in &contest.parts {
         let BallotSet { table, roles, .. } = &all[part.table];
         let choice = &table.columns[part.choice];
@@ -179,18 +185,11 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 
                     .copied()
             });
             if let Some(number) = number {
-                let (one, other) =
-                    (root(&sets, number), root(&sets, *first.entry((station(group), area)).or_insert(number)));
-                sets[one.max(other)] = one.min(other);
+                rivals.meet(number, *first.entry((station(group), area)).or_insert(number));
             }
         }
     }
-    let mut found: BTreeMap<(&str, usize), Vec<&str>> = BTreeMap::new();
-    options
-        .iter()
-        .enumerate()
-        .for_each(|(at, (constituency, name))| found.entry((constituency, root(&sets, at))).or_default().push(name));
-    let found: Vec<_> = found.iter().filter(|(_, names)| names.len() > 1).collect();
-    let pair = found.windows(2).find(|pair| pair[0].0.0 == pair[1].0.0)?;
-    Some([0, 1].map(|at| quoted_names(pair[at].1.iter().copied())))
+    let sets: Vec<_> = rivals.sets().into_iter().filter(|set| set.len() > 1).collect();
+    let pair = sets.windows(2).find(|pair| options[pair[0][0]].0 == options[pair[1][0]].0)?;
+    Some(rivals::quoted([&pair[0], &pair[1]], |name| options[name].1))
 }

@@ -18,14 +18,16 @@ use saylau_tally::message::say;
 use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
-use crate::check::named_votes::{Added, AddedColumn, MAX_VOTES, Part};
+use crate::check::column::MAX_CATEGORIES;
+use crate::check::named_votes::{Added, AddedColumn, Part, Sign};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
-use crate::words::answer;
 use crate::words::choices::{has_capitals, is_personal_name};
+use crate::words::figures::first_number;
 use crate::words::wording::{quoted_names, range, shell_word, value_counts};
+use crate::words::{answer, has};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(crate) struct LooseEnds<'l> {
@@ -67,24 +69,7 @@ impl LooseEnds<'_> {
             }
         }
         self.check_named_votes(ledger);
-        let choices = self.asking.choices;
-        let seats = match choices.rule {
-            _ if choices.votes_each.is_some() => None,
-            Some(DraftRule::Plurality) => choices.seats,
-            Some(DraftRule::Majority) => Some(1),
-            _ => None,
-        };
-        let found = self
-            .election
-            .contests
-            .iter()
-            .filter_map(|contest| contest.in_file.as_ref())
-            .filter(|contest| contest.votes_found);
-        if let Some((seats, marks)) =
-            seats.zip(found.map(|contest| contest.votes_each).max()).filter(|(seats, marks)| marks > seats)
-        {
-            ledger.warn(say!("ballots with up to {marks} marks count, although there {seats|is|are} only {seats} {seats|seat|seats}; --votes-each {seats} makes them invalid"));
-        }
+        self.check_marks(ledger);
         let is_found = |cell: &str| {
             let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
             let mut rows = self
@@ -139,6 +124,33 @@ impl LooseEnds<'_> {
         }
     }
 
+    /// Warns of ballots with more marks than seats. It is a question if their header gives the seats as a limit.
+    fn check_marks(&self, ledger: &mut Ledger) {
+        let choices = self.asking.choices;
+        let seats = match choices.rule {
+            _ if choices.votes_each.is_some() => None,
+            Some(DraftRule::Plurality) => choices.seats,
+            Some(DraftRule::Majority) => Some(1),
+            _ => None,
+        };
+        let contests = self.election.contests.iter().filter_map(|contest| contest.in_file.as_ref());
+        let most = contests.filter(|contest| contest.votes_found).max_by_key(|contest| contest.votes_each);
+        let Some((seats, contest)) = seats.zip(most).filter(|(seats, contest)| contest.votes_each > *seats) else {
+            return;
+        };
+        let marks = contest.votes_each;
+        if has(&contest.name, "at-most") && first_number(&contest.name) == Some(seats) {
+            let ways = [(seats, say!("these ballots are invalid")), (marks, say!("count all rows"))];
+            ledger.ask(
+                &self.asking.file,
+                say!("The header allows {seats}, and some ballots have more marks. Do they count?"),
+                ways.map(|(votes, meaning)| Answer::new([Argument::new("votes-each", votes)], meaning)),
+            );
+        } else {
+            ledger.warn(say!("ballots with up to {marks} marks count, although there {seats|is|are} only {seats} {seats|seat|seats}; --votes-each {seats} makes them invalid"));
+        }
+    }
+
     fn check_named_votes(&self, ledger: &mut Ledger) {
         let sets = || self.all.iter().filter(|read| !read.files.is_second && read.roles.round.is_none());
         let parts = sets().flat_map(|BallotSet { files, .. }| {
@@ -149,7 +161,10 @@ impl LooseEnds<'_> {
             })
         });
         let is_one = matches!(&self.election.contests[..], [only] if only.papers.len() == 1);
-        let added = Added { parts: parts.collect(), is_one, has_stations: false };
+        let options =
+            self.election.contests.iter().flat_map(|contest| &contest.papers).flat_map(|paper| &paper.options);
+        let sign = Sign::of_answers(options.map(|option| option.name.as_str()).filter(|_| is_one), self.asking.choices);
+        let added = Added { parts: parts.collect(), is_one, has_stations: false, sign };
         if added.check(&self.asking.file, self.request, ledger) || !is_one {
             return;
         }
@@ -183,27 +198,30 @@ impl BallotSet {
         let filters = files.filters(request.filters);
         let added = |at: usize| {
             let column = &table.columns[at];
-            let mut passed_over = survey.iter().flat_map(|survey| &survey.passed_over);
+            let mut not_motions = survey.iter().flat_map(|survey| &survey.not_motions);
             let values: Vec<_> =
-                match passed_over.find(|contest| contest.name == column.header && !filters.contains_key(&at)) {
+                match not_motions.find(|contest| contest.name == column.header && !filters.contains_key(&at)) {
                     Some(contest) => contest.choices.iter().map(|name| (name.as_str(), 0)).collect(),
                     None => column
                         .values
                         .iter()
                         .map(String::as_str)
                         .zip(column.ballots.iter().copied())
-                        .take(MAX_VOTES + 1)
+                        .take(MAX_CATEGORIES + 1)
                         .collect(),
                 };
             let role = if roles.station.contains(&at) { Role::Station } else { Role::Beside };
             let is_open = !column.is_told && !roles.choices.contains(&at);
-            (is_open && (2..=MAX_VOTES).contains(&values.len())).then(|| AddedColumn {
+            (is_open && (2..=MAX_CATEGORIES).contains(&values.len())).then(|| AddedColumn {
                 headers: &files.headers,
                 at,
                 called: column.option(),
                 role,
                 values,
                 are_titles: false,
+                lines_above: Vec::new(),
+                is_of_totals: false,
+                sign: None,
             })
         };
         (0..files.headers.len()).filter_map(added).collect()

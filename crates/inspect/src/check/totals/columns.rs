@@ -9,11 +9,11 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
-use super::slips;
+use super::{slips, titles};
 use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
-use crate::check::column::LooseColumn;
+use crate::check::column::{LooseColumn, MAX_CATEGORIES};
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -25,16 +25,15 @@ use crate::words::header_role;
 use crate::words::wording::sanitized;
 use crate::words::{has, has_digit, is_address, is_all};
 
-/// The most distinct values that a column may have to count as a category of rows. With more, the reading names the
-/// column without its values.
-const MAX_CATEGORIES: usize = 12;
-
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
 /// rows count.
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, open) = (taken.table, taken.open);
     let file = table.file_column().map(|column| column.at);
     for (column, (role, _)) in table.columns.iter().zip(taken.roles().columns) {
+        if Some(column.at) == file && role_of(&open.given, column.at).is_none() {
+            titles::check_files(column, role, request, ledger);
+        }
         if role_of(&open.given, column.at).is_some()
             || Some(column.at) == file
             || open.applied.filtered.contains(&column.at)
@@ -60,11 +59,8 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if request.choices.decides() && open.statement.is_some() && stated.is_none() {
             check_proposed(taken, column, role, ledger);
         }
-        if request.choices.decides()
-            && role.is_place()
-            && table.title_column().is_some_and(|titles| titles.at == column.at)
-        {
-            check_titles(taken, column, ledger);
+        if request.choices.decides() && table.title_column().is_some_and(|titles| titles.at == column.at) {
+            titles::check(taken, column, role, request, ledger);
         }
         if request.choices.decides() && stated.is_none() && (role.is_place() || role == Role::Beside) {
             slips::check_column(taken, column, ledger);
@@ -167,17 +163,6 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
         let text =
             say!("each “{name}” has a result of its own; if this column only describes the candidates, add {unused}");
         ledger.remark(Remark::new(&text, [unused]));
-    }
-}
-
-/// Warns if tables are added up whose titles are a numbered series that names no places: they may be repeated votes.
-fn check_titles(taken: &TableReading, titles: &Column, ledger: &mut Ledger) {
-    let [.., one, last] = &titles.texts[1..] else { return };
-    let is_place = Word::Poll.is_in(last) || header_role(last).is_some_and(Role::is_place);
-    if !is_place && one.replace(char::is_numeric, "").ends_with(&last.replace(char::is_numeric, "")) {
-        let option = Argument::new("only", format_args!("{}={last}", column_word(taken.open, titles.at)));
-        let text = say!("the tables are added up as places; if they are repeated votes, {option} counts the last");
-        ledger.remark(Remark::new(&text, [option]));
     }
 }
 

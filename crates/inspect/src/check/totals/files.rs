@@ -3,29 +3,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;
-use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::Account;
 use saylau_sheets::input::InputPath;
 use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
-use crate::Role;
 use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
-use crate::check::named_votes::{Added, AddedColumn, MAX_VOTES, Part, names_vote};
 use crate::open::File;
 use crate::propose::totals::reading::{self, TableReading};
-use crate::propose::totals::stations::titles_of_file;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
-use crate::state::columns::{column_word, role_of};
-use crate::state::rows::values;
+use crate::state::columns::column_word;
 use crate::words::choices::role;
 use crate::words::whole_number;
 use crate::words::wording::sanitized;
@@ -233,49 +228,6 @@ pub(super) fn check_single_contest(
     });
     let question = say!("The tables hold {} separate votes, and this election has one. Which is meant?", titles.len());
     ledger.ask(&results[0].open.called(), question, ways);
-}
-
-/// Checks the names of the sheets, files and places that are added up. The tables have one ballot paper, if it `is_one`.
-pub(super) fn check_named_votes(results: &[TableReading], is_one: bool, request: &Request, ledger: &mut Ledger) {
-    let all = results.iter().flat_map(|taken| taken.open.files.iter().enumerate().map(move |file| (taken, file)));
-    let files: Vec<_> = all.filter(|_| is_one).map(|(taken, (at, file))| (file, titles_of_file(taken, at))).collect();
-    let parts = files.iter().map(|(file, titles)| Part { path: &file.path, sheet: file.sheet(), titles }).collect();
-    let has_stations = results.iter().any(|taken| taken.table.has_stations());
-    if (Added { parts, is_one, has_stations }).check(&results[0].open.called(), request, ledger) {
-        return;
-    }
-    for TableReading { open, table, reading, .. } in results {
-        let (roles, titles) = (&reading.roles, table.title_column().map(|titles| titles.at));
-        // A remark such as `Runoff` may say how a candidate has fared.
-        let splits_votes = |column: &Column| {
-            !roles.votes.is_empty()
-                && column.filled == table.rows()
-                && !Groups::by(&table.at(&roles.choices), table.rows()).determines(column, Tolerance::Exactly)
-        };
-        let is_added = |column: &&Column| {
-            let is_few = || is_one && request.choices.decides() && (2..=MAX_VOTES).contains(&column.distinct);
-            let is_open = ![&roles.contests, &roles.choices].iter().any(|used| used.contains(&column.at))
-                && role_of(&open.given, column.at).is_none()
-                && table.file_column().is_none_or(|file| file.at != column.at);
-            is_open
-                && (titles == Some(column.at)
-                    || (is_few()
-                        && column.texts.iter().any(|value| names_vote(value, &request.choices))
-                        && (roles.places.contains(&column.at) || splits_votes(column))))
-        };
-        for column in table.columns.iter().filter(is_added) {
-            let (at, called) = (column.at, column_word(open, column.at));
-            let added = AddedColumn {
-                headers: &open.headers,
-                at,
-                called,
-                role: Role::Place,
-                values: values(column),
-                are_titles: titles == Some(at),
-            };
-            added.check(&open.called(), is_one, &request.choices, ledger);
-        }
-    }
 }
 
 /// Asks whether one of two files is a runoff: it has just two of the other's candidates, for the same places. Otherwise

@@ -1,4 +1,4 @@
-//! Warns of votes that may be missing from a table with a row for each choice, where the engine cannot see the gap.
+//! Warns of names without a figure in a table with a row for each choice: votes may be missing, or another vote may begin.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,9 @@ use saylau_reading::words;
 use saylau_tally::message::say;
 
 use crate::ask::ledger::Ledger;
+use crate::ask::{Argument, Remark};
 use crate::propose::totals::reading::TableReading;
+use crate::request::filters::{RowFilter, filter_option};
 use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
@@ -42,6 +44,25 @@ pub(super) fn check_empty(taken: &TableReading, ledger: &mut Ledger) {
         let rows = [line.saturating_sub(1), line + 1].map(|line| table.lines.binary_search(&line));
         rows.into_iter().flatten().any(|row| counted.contains(names.name_of(row)))
     };
+    let is_candidate = |row: usize| row < table.rows() && counted.contains(names.name_of(row));
+    let heads_group = |row: &usize| {
+        lacks_figure(row) && !counted.contains(names.name_of(*row)) && (1..=2).all(|below| is_candidate(row + below))
+    };
+    let headings: Vec<usize> = (0..table.rows()).filter(|_| roles.places.is_empty()).filter(heads_group).collect();
+    let follows_gap = |row: &&usize| {
+        (0..**row).filter(|above| is_candidate(*above)).nth(1).is_some()
+            && table.lines[**row] > table.lines[*row - 1] + 1
+    };
+    if let Some(&row) = headings.iter().find(follows_gap) {
+        let (name, place) = (names.name_of(row), taken.open.line_called(table.lines[row]));
+        let skip = |row: &usize| filter_option(&taken.open.headers, names.at, names.text(*row), RowFilter::skip);
+        let options: Vec<Argument> = headings.iter().map(skip).collect();
+        let text = say!(
+            "“{name}” in {place} has no figure. If it heads another vote, save each vote as a file; if all names stand in one, add {}",
+            Argument::typed(&options)
+        );
+        return ledger.remark(Remark::new(&text, options));
+    }
     let empty = (0..table.rows()).filter(lacks_figure).map(|row| (table.lines[row], names.name_of(row).to_owned()));
     let mut empty = empty.filter(|(line, name)| touches_candidate(line) && is_unseen(name));
     // A name alone in its row looks like a note.
@@ -50,15 +71,14 @@ pub(super) fn check_empty(taken: &TableReading, ledger: &mut Ledger) {
         let is_in_table = |line: &u64| table.head_line.or(table.lines.first().copied()) < Some(table.place(*line).1);
         let rows = taken.open.rows(notes.filter(is_in_table).filter(touches_candidate));
         let mut labels = rows.into_iter().filter_map(|(line, row)| Some((line, row.cells.get(names.at)?.clone())));
-        let titles = table.title_column().filter(|_| !table.head.is_empty());
-        labels.find(|(_, name)| {
+        labels.find(|(line, name)| {
+            let follows_row = table.lines.binary_search(&line.saturating_sub(1)).is_ok();
+            let titles = table.title_column().filter(|_| !table.head.is_empty() || !follows_row);
             is_full_name(name) && may_stand(name) && !has_digit(name) && (titles.is_none() || counted.contains(&**name))
         })
     };
     if let Some((line, name)) = empty.next().or_else(among_notes) {
-        let (file, line) = table.place(line);
-        let file = &taken.open.files[file];
-        let place = format!("{}:{line}", file.sheet().unwrap_or(&file.name));
+        let place = taken.open.line_called(line);
         ledger.remark(sanitized(&say!(
             "“{name}” has no figure in {place}, which counts as no votes; if that is right, write 0"
         )));

@@ -1,7 +1,10 @@
 //! Checks tables of totals by the ballot papers that their reading gives.
 
+mod added;
+mod apart;
 mod columns;
 mod files;
+pub(crate) mod further_tables;
 mod gaps;
 pub(crate) mod joined;
 pub(crate) mod long;
@@ -13,6 +16,7 @@ pub(crate) mod places;
 pub(crate) mod rows;
 mod slips;
 pub(crate) mod sums;
+mod titles;
 
 use saylau_tally::message::say;
 
@@ -78,10 +82,11 @@ pub(crate) fn check(
     if !has_runoff && !sheets::are_places(results, &request.choices) {
         files::check_single_contest(results, together, &request.choices, ledger);
     }
-    if !has_runoff {
-        files::check_named_votes(results, papers.len() == 1, request, ledger);
-    }
+    let are_apart = has_runoff || added::check(results, papers, request, ledger);
     for paper in papers {
+        if !are_apart {
+            apart::check_rivals(paper, request, ledger);
+        }
         places::check(paper, request, ledger);
         outsiders::check_leader(paper, request, ledger);
         outsiders::check_lines(paper, request, ledger);

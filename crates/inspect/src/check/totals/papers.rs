@@ -117,7 +117,11 @@ impl<'p> Paper<'p> {
                             let ballots = if is_among { &mut place.blank } else { &mut place.invalid };
                             *ballots = ballots.saturating_add(fact.figure);
                         }
-                        (None, Some(words::Account::Electors)) => place.on_list = place.on_list.max(Some(fact.figure)),
+                        (None, Some(words::Account::Electors))
+                            if !words::is_away(&facts.choices[fact.choice as usize].text) =>
+                        {
+                            place.on_list = place.on_list.max(Some(fact.figure));
+                        }
                         _ => {}
                     }
                 }
@@ -219,8 +223,7 @@ impl<'p> PlaceResult<'p> {
 
     /// The place's name in messages: its station, file and line.
     pub(super) fn called(&self) -> String {
-        let (file, line) = self.line();
-        let at = format!("{}:{line}", self.taken.open.files[file].name);
+        let at = self.taken.open.line_called(self.taken.table.lines[self.row]);
         let station = self.station().join(" ");
         visible(&if station.is_empty() { at } else { format!("“{station}” ({at})") })
     }

@@ -7,13 +7,12 @@ use rustc_hash::FxHashSet;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::{Aside, Class};
-use saylau_reading::words::{self};
+use saylau_reading::words;
 use saylau_sheets::error::Error;
 use saylau_statement::compile::visible;
 use saylau_statement::{Role, documented};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
-use saylau_tally::titles::seats_in;
 
 use super::papers::Paper;
 use crate::ask::common::are_weights;
@@ -32,9 +31,6 @@ use crate::words::{Spoilt, has, is_address};
 
 /// The most rows for which options are suggested.
 const MAX_OFFERED: usize = 6;
-
-/// The most characters of a row that a question quotes.
-const MAX_QUOTED_CHARS: usize = 60;
 
 /// The question to ask if a workbook has formulas without a saved value. They may be the votes of a candidate, who
 /// would then be missing altogether. It is not needed if the user names the vote columns.
@@ -77,30 +73,6 @@ pub(crate) fn unclosed_quote_question(taken: &TableReading) -> Option<TallyError
     let (line, _) = taken.open.rows(notes.map(|(line, _)| *line)).into_iter().find(|(_, row)| row.is_open)?;
     let (file, line) = taken.table.place(line);
     Some(stray_quote(&taken.open.files[file].path, line).into())
-}
-
-/// The question to ask if an uncounted row seems to start the table of another contest, whose votes would be added to
-/// the wrong candidates.
-pub(crate) fn second_table_question(taken: &TableReading) -> Option<DraftError> {
-    let begins = |cells: &[String]| match &cells.iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>()[..] {
-        [title] => seats_in(title).is_some(),
-        [first, _, _, ..] => {
-            taken.open.headers.first() == Some(first)
-                && !cells.concat().contains(|letter: char| letter.is_ascii_digit())
-        }
-        _ => false,
-    };
-    let rows = taken.open.rows(taken.set_aside().into_iter().map(|(line, _)| line));
-    let (line, row) = rows.into_iter().find(|(_, row)| begins(&row.cells))?;
-    let ((file, line), text) =
-        (taken.table.place(line), row.text.trim().chars().take(MAX_QUOTED_CHARS).collect::<String>());
-    Some(DraftError::ask(
-        taken.open.files[file].name.clone(),
-        sanitized(&say!("Another table begins at line {line}: “{text}”. Are its votes for another election?")),
-        [Answer::advice(say!(
-            "Save each table as a file of its own, and count them one at a time, or together if they are of one election."
-        ))],
-    ))
 }
 
 /// The error for a row that is so much shorter than its documented header that one of the two looks like a note.
@@ -186,10 +158,7 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
     else {
         return;
     };
-    let [one, other] = [first, second].map(|row| {
-        let (file, line) = table.place(table.lines[row]);
-        format!("{}:{line}", open.files[file].name)
-    });
+    let [one, other] = [first, second].map(|row| open.line_called(table.lines[row]));
     ledger.remark(sanitized(&say!(
         "the row in {one} is counted, and not {other}, which has other figures for the same place"
     )));

@@ -170,8 +170,8 @@ impl TotalsLayout {
         described.covers_quirks(taken).then_some(described)
     }
 
-    /// Adds drop rules for the notes among the data rows. Returns `None` if the contests are named by such title rows,
-    /// since no column holds them.
+    /// Adds drop rules for the notes among the data rows. Returns `None` if only such title rows tell the contests or
+    /// the stations apart, since no column holds them.
     fn drop_note_rows(&mut self, TableReading { open, table, .. }: &TableReading) -> Option<()> {
         let data = self.source.lines.map_or(self.source.header.1 + 1..=u64::MAX, |(first, last)| first..=last);
         let notes = table.others.iter().filter(|(line, class)| {
@@ -189,8 +189,9 @@ impl TotalsLayout {
             }
         }
         let is_title = |position: &usize| table.title_column().is_some_and(|titles| titles.at + 1 == *position);
+        let needs_titles = matches!(&self.source.station[..], [only] if is_title(only));
         self.source.station.retain(|position| !is_title(position));
-        (!self.source.contest.iter().any(is_title)).then_some(())
+        (!needs_titles && !self.source.contest.iter().any(is_title)).then_some(())
     }
 
     /// A description with only the header names and the line ranges of the header and the data.

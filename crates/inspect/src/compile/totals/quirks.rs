@@ -85,13 +85,25 @@ impl TotalsLayout {
         columns.flatten().all(|position| is_covered(&table.columns[position - 1]))
     }
 
-    /// Whether all files have their header in the same lines, and no row of percentages stands among the data.
+    /// Whether all files have their header in the same lines, and no row of percentages or empty row stands among
+    /// the data where the engine would object to it.
     fn covers_lines(&self, TableReading { table, .. }: &TableReading) -> bool {
         let is_data = |line: u64| self.source.lines.is_none_or(|(first, last)| (first..=last).contains(&line));
         let is_above_data = |line: u64| {
             let before = &table.lines[..table.lines.partition_point(|other| *other < line)];
             before.last().is_none_or(|last| table.place(*last).0 < table.place(line).0)
         };
+        // With its title, an empty row within one of several tables would be a row without figures.
+        let has_gap = |titles: &Column| {
+            let is_listed = |line: u64| table.others.binary_search_by_key(&line, |(other, _)| *other).is_ok();
+            (1..table.rows()).any(|row| {
+                titles.cells[row] == titles.cells[row - 1]
+                    && !(table.lines[row - 1] + 1..table.lines[row]).all(is_listed)
+            })
+        };
+        if self.source.tables.is_some() && table.title_column().is_some_and(has_gap) {
+            return false;
+        }
         table.others.iter().all(|&(line, class)| match class {
             Class::Shares => !is_data(line),
             // No cell tells the repeated numbers of the columns from a station.

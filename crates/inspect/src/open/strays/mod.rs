@@ -9,7 +9,6 @@ mod unused;
 
 use std::collections::BTreeSet;
 
-use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
 use saylau_statement::says_total;
 
@@ -21,7 +20,7 @@ use self::pattern::Pattern;
 use crate::request::hints::Hints;
 use crate::words::choices::is_personal_name;
 use crate::words::rounds::round_named;
-use crate::words::votes::{number_of, office};
+use crate::words::votes::{may_name_vote, number_of, office};
 use crate::words::{has, has_digit, is_all, is_named, whole_number};
 
 /// The fewest rows that show what ballots look like.
@@ -36,8 +35,8 @@ pub(crate) struct Stray {
     pub column: usize,
     pub label: String,
     pub kind: Kind,
-    /// Whether the ballots below it may be those of another vote.
-    pub divides: bool,
+    /// Why the ballots below it may be those of another vote.
+    pub divides: Option<Division>,
     pub row: Row,
 }
 
@@ -55,6 +54,14 @@ pub(crate) enum Kind {
     Confirmed,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Division {
+    /// The row is named as a round, an office, a constituency or a question.
+    Named,
+    /// The ballots above and below it have no name in common.
+    OwnNames,
+}
+
 impl Kind {
     fn is_left_out(self) -> bool {
         !matches!(self, Self::Doubtful | Self::Confirmed)
@@ -62,6 +69,11 @@ impl Kind {
 }
 
 impl Stray {
+    /// One that sorts before all others with this label.
+    pub(crate) fn first_with(column: usize, label: String) -> Self {
+        Self { column, label, kind: Kind::Signature, divides: None, row: Row::new() }
+    }
+
     pub(crate) fn is_left_out(&self) -> bool {
         self.kind.is_left_out()
     }
@@ -100,7 +112,7 @@ fn find(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray> {
     }
     let lines = rows[unused.clone()].iter().filter_map(|row| {
         let (column, label) = filled(row).next()?;
-        Some(Stray { column, label: label.clone(), kind: Kind::Doubtful, divides: false, row: row.clone() })
+        Some(Stray { column, label: label.clone(), kind: Kind::Doubtful, divides: None, row: row.clone() })
     });
     lines.chain(unlike_ballots(headers, &[&rows[..unused.start], &rows[unused.end..]].concat(), stated)).collect()
 }
@@ -128,7 +140,7 @@ fn unlike_ballots(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray
             .filter(|cell| !counted.contains(cell))
             .min_by_key(|cell| (is_lost(cell), is_key(cell.1) && !sheet.pattern.has_choices_in(cell.0)));
         let (column, label) = own.or_else(|| cells().next())?;
-        let divides = kind != Kind::Signature && sheet.divides(at);
+        let divides = sheet.divides(at).filter(|_| kind != Kind::Signature);
         let stray = Stray { column, label: label.clone(), kind, divides, row: row.clone() };
         Some(if own.is_some() { stray } else { stray.counted() })
     };
@@ -191,7 +203,7 @@ impl<'s> Sheet<'s> {
 
     /// The kind of a row, where what is `stated` overrules a guess. A candidate's sum is no vote even so.
     fn stated_kind(&self, at: usize, stated: Stated) -> Option<Kind> {
-        let (kind, row) = (self.kind(at).or_else(|| self.divides(at).then_some(Kind::Doubtful))?, &self.rows[at]);
+        let (kind, row) = (self.kind(at).or_else(|| self.divides(at).map(|_| Kind::Doubtful))?, &self.rows[at]);
         let is_sum = self.pattern.sums(row) > 0 && !is_alone(row);
         let is_confirmed = |(_, cell): (usize, &String)| stated.confirms(cell) && !self.is_chosen(cell);
         let is_vote = |(at, cell): (usize, &String)| self.pattern.may_have_choices_in(at) && stated.is_choice(cell);
@@ -228,8 +240,9 @@ impl<'s> Sheet<'s> {
         }
     }
 
-    /// Whether a row may head the ballots of another vote: it is named as one, and stands apart between ballots.
-    fn divides(&self, at: usize) -> bool {
+    /// Whether a row may head the ballots of another vote: it stands apart between ballots, and is named as one or
+    /// has other names below it.
+    fn divides(&self, at: usize) -> Option<Division> {
         let (row, pattern) = (&self.rows[at], &self.pattern);
         let are_ballots = |rows: &[Row]| {
             rows.iter().filter(|row| pattern.has_vote(row) && pattern.sums(row) == 0).nth(MIN_BALLOTS - 1).is_some()
@@ -241,11 +254,29 @@ impl<'s> Sheet<'s> {
                 || ["constituency", "question"].iter().any(|meaning| number_of(label, meaning).is_some())
                 || (office(label).is_some() && is_apart())
         };
-        is_alone(row)
-            && !pattern.has_vote(row)
-            && filled(row).all(names_vote)
-            && are_ballots(&self.rows[..at])
-            && are_ballots(&self.rows[at..])
+        if !is_alone(row) || pattern.has_vote(row) {
+            return None;
+        }
+        let division = if filled(row).all(names_vote) {
+            Division::Named
+        } else {
+            let above = is_apart().then(|| self.mixed_names(self.rows[..at].iter().rev()))??;
+            above.is_disjoint(&self.mixed_names(self.rows[at + 1..].iter())?).then_some(Division::OwnNames)?
+        };
+        (are_ballots(&self.rows[..at]) && are_ballots(&self.rows[at..])).then_some(division)
+    }
+
+    /// The names on the ballots up to the next heading; `None` if each stands in a single run, as in sorted piles.
+    fn mixed_names(&self, rows: impl Iterator<Item = &'s Row>) -> Option<BTreeSet<&'s String>> {
+        let section = rows.take_while(|row| !is_alone(row) || self.pattern.has_vote(row));
+        let cells = section.filter(|row| self.pattern.has_name(row)).flat_map(|row| filled(row));
+        let mut names: Vec<&String> = cells
+            .filter(|(at, cell)| self.pattern.has_names_in(*at) && !is_spoilt(cell))
+            .map(|(_, cell)| cell)
+            .collect();
+        names.dedup();
+        let distinct: BTreeSet<&String> = names.iter().copied().collect();
+        (names.len() > distinct.len()).then_some(distinct)
     }
 
     /// The kind of a row that is left out. No ballot is a total, a result or a sentence, or has a label for its number.
@@ -326,10 +357,7 @@ impl<'s> Sheet<'s> {
         let (_, label) = filled(row).next().filter(|_| self.pattern.key.is_some())?;
         let (is_alone, is_out_of_place) = (is_alone(row), self.is_out_of_place(row));
         // Such a heading may begin another vote, or ballots that do not count.
-        let may_divide = || {
-            Word::Office.is_in(label)
-                || ["round", "motion", "constituency", "void", "spoilt"].iter().any(|meaning| is_named(label, meaning))
-        };
+        let may_divide = || may_name_vote(label) || is_named(label, "void") || is_named(label, "spoilt");
         match () {
             () if self.pattern.has_vote(row) => None,
             () if is_out_of_place && signs(row) && (!is_alone || label.contains(['_', '.'])) => Some(Kind::Signature),
@@ -379,7 +407,7 @@ impl<'s> Sheet<'s> {
             column: 0,
             label: String::new(),
             kind,
-            divides: false,
+            divides: None,
             row: Row::new(),
         })
     }

@@ -30,7 +30,7 @@ use crate::words::{self, Spoilt};
 /// The summary that the reader made of a form or an export.
 pub(crate) struct Survey {
     /// The columns of choices that have no yes or no, where only those are counted.
-    pub passed_over: Vec<FileContest>,
+    pub not_motions: Vec<FileContest>,
     pub export: Export,
     /// The metadata fields of an export's ballots, such as the precinct; `None` for a form.
     pub members: Option<Members>,
@@ -85,7 +85,7 @@ impl BallotSet {
         }
         export.contests.iter_mut().for_each(|contest| fit_paper(contest, &guess.form, &guess.votes_each));
         files.form = Some(guess);
-        Ok(Self::from_survey(files, Survey { passed_over: Vec::new(), export, members: None, grouped }, request))
+        Ok(Self::from_survey(files, Survey { not_motions: Vec::new(), export, members: None, grouped }, request))
     }
 
     /// Whether the reader of hand-typed lists made the groups.
@@ -95,8 +95,8 @@ impl BallotSet {
 
     /// Whether the reader of lists takes column `at` neither for a vote nor for the origin of a ballot.
     pub(crate) fn passes_over(&self, at: usize) -> bool {
-        self.survey.as_ref().filter(|_| self.is_typed_list()).is_some_and(|Survey { export, passed_over, .. }| {
-            let mut contests = export.contests.iter().chain(passed_over);
+        self.survey.as_ref().filter(|_| self.is_typed_list()).is_some_and(|Survey { export, not_motions, .. }| {
+            let mut contests = export.contests.iter().chain(not_motions);
             !export.parts[0].sums.members.contains(&at)
                 && contests.all(|contest| contest.name != self.files.headers[at])
         })
@@ -147,7 +147,7 @@ impl BallotSet {
         }
         Ok(Self::from_survey(
             files,
-            Survey { passed_over: Vec::new(), export, members: Some(members), grouped: None },
+            Survey { not_motions: Vec::new(), export, members: Some(members), grouped: None },
             request,
         ))
     }
@@ -160,8 +160,8 @@ impl BallotSet {
             files.voters.assumed.push(taken);
         }
         if request.choices.answers() {
-            survey.passed_over = keep_motions(&mut survey.export.contests);
-            files.voters.assumed.extend(survey.passed_over.iter().map(|other| {
+            survey.not_motions = keep_motions(&mut survey.export.contests);
+            files.voters.assumed.extend(survey.not_motions.iter().map(|other| {
                 say!("“{}” is not answered with yes or no; count it by another rule", visible(&other.name))
             }));
         }

@@ -363,9 +363,12 @@ pub(crate) const ALL: u64 = 1000;
 impl FileSet {
     /// The stray that these cells of a group stand for. The group lacks its unique cells, which the stray has.
     fn stray_like(&self, cells: &[String]) -> Option<&Stray> {
-        let has_label = |stray: &&Stray| cells.get(stray.column).is_some_and(|cell| one_line(cell) == stray.label);
+        let with_label = |(column, cell): (usize, &String)| {
+            let first = Stray::first_with(column, one_line(cell).into_owned());
+            self.strays.range(&first..).take_while(move |stray| (stray.column, &stray.label) == (column, &first.label))
+        };
         let shared = |stray: &&Stray| stray.row.iter().zip(cells).filter(|(one, other)| one == other).count();
-        self.strays.iter().filter(has_label).max_by_key(shared)
+        cells.iter().enumerate().flat_map(with_label).max_by_key(shared)
     }
 
     /// Whether a group of rows is not ballots: empty rows, a repeated header or title, a total or a signature. A

@@ -9,6 +9,7 @@ use saylau_statement::documented;
 
 use crate::Role;
 use crate::propose::BallotContext;
+use crate::words::choices::is_protocol_line;
 use crate::words::{self, has_digit};
 
 /// With fewer rows than this, names may all differ by chance.
@@ -282,6 +283,10 @@ impl SampledRows<'_> {
 
     /// Whether the rows look like vote totals: there is a numeric column, and the other `kept` columns never repeat.
     fn look_like_totals(&self, kept: &[usize], cells: &[ColumnStats]) -> bool {
+        // Protocols without a header may all begin with the same line.
+        if matches!(self.headers, [label, figure] if is_protocol_line(label) && words::whole_number(figure).is_some()) {
+            return true;
+        }
         let is_count = |at: &usize| {
             let one = &cells[*at];
             self.told[*at].or(self.hints[*at]).is_none_or(|role| role == Role::RowNumber)

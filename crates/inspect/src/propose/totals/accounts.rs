@@ -48,6 +48,13 @@ const MIN_STATIONS: usize = 4;
 /// If more than this percentage of the stations have contradictions, the column is at fault and not its figures.
 const MAX_CONTRADICTED_PERCENT: usize = 90;
 
+/// Whether several contests share the rows of a table, so that a column of ballots may be that of any.
+pub(super) fn are_side_by_side(reading: &Reading) -> bool {
+    reading.roles.contests.is_empty()
+        && reading.contests.iter().filter(|one| !one.options.is_empty()).count() > 1
+        && reading.facts.list.windows(2).any(|pair| pair[0].row == pair[1].row && pair[0].contest != pair[1].contest)
+}
+
 /// Finds the account columns of a table: from `--column`, from the headers, and from sums that hold with the votes.
 pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTable, reading: &Reading) -> Accounts {
     let roles = &reading.roles;
@@ -65,9 +72,7 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
             && used.iter().all(|used| !used.contains(&column.at))
     };
     let free: Vec<&Column> = table.columns.iter().filter(is_free).collect();
-    let side_by_side =
-        roles.contests.is_empty() && reading.contests.iter().filter(|one| !one.options.is_empty()).count() > 1;
-    if reading.facts.ballots || side_by_side {
+    if reading.facts.ballots || are_side_by_side(reading) {
         return told;
     }
     let mut accounts = if roles.votes.is_empty() {

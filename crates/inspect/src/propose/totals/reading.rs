@@ -246,8 +246,7 @@ impl<'t> TableReading<'t> {
     /// questions share the voters.
     pub(crate) fn accounts_of(&self, contest: &saylau_reading::Contest) -> Accounts {
         let mut accounts = self.accounts.clone();
-        let are_side_by_side =
-            self.is_wide() && self.reading.roles.contests.is_empty() && self.contests().nth(1).is_some();
+        let are_side_by_side = self.is_wide() && accounts::are_side_by_side(&self.reading);
         for column in self.table.columns.iter().filter(|column| {
             are_side_by_side && column.kind == Kind::Figure && !self.reading.roles.choices.contains(&column.at)
         }) {

@@ -1,6 +1,7 @@
 //! Says which rows of a table are totals, and which hold nobody's votes. A coincidence of figures drops no row with a
 //! station's number or a candidate's name.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::numbering::Numbering;
@@ -93,8 +94,14 @@ impl Stated<'_> {
             if guess.roles.choices == roles.choices && !named.is_empty() {
                 rows.lines = self.guessed_lines(guess, &open_names);
             }
+            // A name that counts in other rows is left out here with its place.
+            let counted = LazyCell::new(|| {
+                let choices = Groups::by(&named, table.rows());
+                let kept: BTreeSet<u32> = guess.facts.list.iter().map(|fact| choices.of[fact.row as usize]).collect();
+                choices.of.iter().map(|choice| kept.contains(choice)).collect::<Vec<_>>()
+            });
             for row in self.left_out(guess) {
-                if open_names[row] {
+                if open_names[row] && !counted[row] {
                     rows.lines.insert(row, Some(Account::Other));
                 } else if has_open_places {
                     return None;

@@ -138,7 +138,7 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
         let label = label(taken);
         taken.contests().count() == 1
             && round_named(&label).is_none()
-            && !(is_referendum && !are_stations && (has(&label, "motion") || label.contains(char::is_numeric)))
+            && !(is_referendum && !are_stations && (is_named(&label, "motion") || label.contains(char::is_numeric)))
     };
     let papers: Vec<BTreeSet<String>> = results.iter().map(|taken| votes(taken).into_keys().collect()).collect();
     let all: BTreeSet<&String> = papers.iter().flatten().collect();

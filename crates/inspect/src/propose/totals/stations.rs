@@ -191,20 +191,21 @@ pub(crate) fn tell_stations_apart(results: &mut [TableReading]) {
 /// The lines above the first row of the table's file number `at`.
 pub(crate) fn titles_of_file(taken: &TableReading, at: usize) -> Vec<String> {
     let table = taken.table;
-    titles_above(taken, table.lines.partition_point(|line| table.place(*line).0 < at)).unwrap_or_default()
+    titles_above(taken, table.lines.partition_point(|line| table.place(*line).0 < at))
 }
 
-/// The number of the station that the lines above a `row` name in its file, as in `Polling station no. 62`.
+/// The number of the station that the lines above a `row` name, as in `Polling station no. 62`.
 pub(crate) fn station_in_title(taken: &TableReading, row: usize) -> Option<u64> {
-    titles_above(taken, row)?.iter().find_map(|title| station_number(title))
+    titles_above(taken, row).iter().find_map(|title| station_number(title))
 }
 
-fn titles_above(taken: &TableReading, row: usize) -> Option<Vec<String>> {
-    let (table, (file, first)) = (taken.table, taken.table.place(*taken.table.lines.get(row)?));
-    let above = table
-        .others
-        .iter()
-        .filter(|(line, class)| *class == Class::Note && ((file, 0)..(file, first)).contains(&table.place(*line)));
+/// The titles and notes between a `row` and the one before it in its file.
+pub(crate) fn titles_above(taken: &TableReading, row: usize) -> Vec<String> {
+    let table = taken.table;
+    let Some(&line) = table.lines.get(row) else { return Vec::new() };
+    let before = table.lines[..row].last().copied().unwrap_or(0).max(table.files[table.place(line).0].before);
+    let [from, to] = [before + 1, line].map(|line| table.others.partition_point(|(other, _)| *other < line));
+    let notes = table.others[from..to.max(from)].iter().filter(|(_, class)| *class == Class::Note);
     let text = |row: Row| row.cells.into_iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join(", ");
-    Some(taken.open.rows(above.map(|(line, _)| *line)).into_values().map(text).collect())
+    taken.open.rows(notes.map(|(line, _)| *line)).into_values().map(text).collect()
 }

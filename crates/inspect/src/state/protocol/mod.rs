@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use saylau_reading::Grid;
-use saylau_reading::column::{Column, Figure, Groups, Kind};
+use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::table::Table;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::Vote;
@@ -20,10 +20,12 @@ use crate::request::choices::DraftChoices;
 use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
-use crate::words::choices::{account_named_by, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role};
+use crate::words::choices::{
+    account_named_by, has_capitals, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role,
+};
 use crate::words::figures::is_figure;
 use crate::words::header_role;
-use crate::words::{answer, has, repeated};
+use crate::words::{answer, has, is_named};
 
 /// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
 /// `None` if an option says that the sheet is something else.
@@ -48,7 +50,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
 
 /// Completes the statement of a table, if that is a protocol.
 pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
-    let file = table.file_column().map(|file| file.at);
+    let (part, parts) = parts(table).map_or((None, 1), |parts| (Some(parts.at), parts.distinct));
     let has_people =
         statement.vote() != Vote::Lists && table.columns.iter().any(|column| column.header == Some(Header::Choice));
     let is_beside = |column: &&Column| {
@@ -59,7 +61,7 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
                 && (has(&column.name, "other-day") || (has_people && column.header == Some(Header::Party))))
     };
     let used: Vec<&Column> =
-        table.columns.iter().filter(|column| Some(column.at) != file && !is_beside(column)).collect();
+        table.columns.iter().filter(|column| Some(column.at) != part && !is_beside(column)).collect();
     let [labels, figures, ref remarks @ ..] = used[..] else { return None };
     // A figure may be followed by the same in words.
     let is_remark =
@@ -69,9 +71,13 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     if !is_free || !remarks.iter().all(is_remark) || labels.kind != Kind::Text || figures.kind != Kind::Figure {
         return None;
     }
+    // Under a rule, the guesser says whether each title has a vote of its own.
+    if table.file_column().is_none() && part.is_some() && statement.vote() == Vote::Open {
+        return None;
+    }
     let lines = lines(statement, labels);
     let are_apart = have_own_candidates(statement, table, labels, &lines);
-    if labels.distinct * table.files.len() != table.rows() && !are_apart {
+    if labels.distinct * parts.max(table.files.len()) != table.rows() && !are_apart {
         return None;
     }
     let listed: Vec<&str> = names(labels).filter(|name| statement.meaning(name) == Some(Meaning::Listed)).collect();
@@ -83,21 +89,37 @@ pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     let are_votes = figures.header == Some(Header::Votes) || words::speaks_of_votes(&figures.name);
     let signs = lines.len() + usize::from(are_votes) + usize::from(listed.len() > 1);
     let is_plain = statement.shape() == Some(Shape::Long) || (are_votes && labels.header.is_some());
-    if signs < 2 || lines.len() == labels.distinct || ((is_plain || !remarks.is_empty()) && !has_sentences) {
+    let needs_statement = has_sentences || (are_apart && table.file_column().is_none());
+    if signs < 2 || lines.len() == labels.distinct || ((is_plain || !remarks.is_empty()) && !needs_statement) {
         return None;
     }
     propose(statement, table, [labels.at, figures.at])
 }
 
-/// Whether the law elects by constituencies, and each of several files has its own candidates.
+/// The column that tells several protocols apart: by their files, or by their titles in one.
+fn parts(table: &Table) -> Option<&Column> {
+    table.file_column().or_else(|| table.title_column())
+}
+
+/// Whether the law elects by constituencies, and each of several protocols has its own candidates. A phrase that all of
+/// them have is none of those. Stations may only spell the same names differently.
 fn have_own_candidates(statement: &Statement, table: &Table, labels: &Column, lines: &[&str]) -> bool {
-    let Some(files) = table.file_column() else { return false };
-    let all = || (0..table.rows()).map(|row| labels.name_of(row));
-    let is_candidate = |name: &&str| !lines.contains(name) && role(name).is_none();
-    matches!(statement.vote(), Vote::Constituencies | Vote::Regions)
-        && statement.constituency().is_empty()
-        && Groups::by(&[labels, files], table.rows()).count() == table.rows()
-        && repeated(all().filter(is_candidate)).is_empty()
+    let Some(parts) = parts(table).filter(|parts| !parts.texts.iter().any(|part| is_named(part, "station"))) else {
+        return false;
+    };
+    if !matches!(statement.vote(), Vote::Constituencies | Vote::Regions) || !statement.constituency().is_empty() {
+        return false;
+    }
+    let mut homes: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
+    (0..table.rows()).for_each(|row| homes.entry(labels.name_of(row)).or_default().push(parts.cells[row]));
+    let rows_differ = homes.values().all(|own| own.is_sorted_by(|one, next| one < next));
+    let is_own = |(name, homes): (&&str, &Vec<u32>)| {
+        homes.len() == 1
+            || lines.contains(name)
+            || role(name).is_some()
+            || (homes.len() == parts.distinct && !has_capitals(name))
+    };
+    rows_differ && homes.iter().all(is_own) && homes.values().filter(|own| own.len() == 1).count() >= parts.distinct
 }
 
 /// The labels, in the order of their first rows.
@@ -171,14 +193,14 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
     let all = accounts(&lines)?.into_iter().chain(headings).collect();
-    if let Some(files) = table.file_column().filter(|_| have_own_candidates(statement, table, labels, &lines)) {
-        statement.propose(files.at, Role::Constituency);
+    if let Some(parts) = parts(table).filter(|_| have_own_candidates(statement, table, labels, &lines)) {
+        statement.propose(parts.at, Role::Constituency);
     }
     statement.propose_protocol(all);
     statement.propose(labels.at, Role::Choice);
     statement.propose(figures.at, Role::Votes);
-    let file = table.file_column().map(|file| file.at);
-    for column in table.columns.iter().filter(|column| Some(column.at) != file) {
+    let part = parts(table).map(|parts| parts.at);
+    for column in table.columns.iter().filter(|column| Some(column.at) != part) {
         statement.propose(column.at, Role::Beside);
     }
     Some(())

@@ -1,0 +1,151 @@
+//! Checks that the sheets, files and rows which are added up are places of one vote.
+
+use std::collections::BTreeMap;
+
+use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::tolerance::Tolerance;
+
+use super::papers::{Paper, PlaceResult};
+use crate::Role;
+use crate::ask::ledger::Ledger;
+use crate::check::column::MAX_CATEGORIES;
+use crate::check::named_votes::{Added, AddedColumn, Part, Sign, names_vote};
+use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::stations::{titles_above, titles_of_file};
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::state::columns::{column_word, role_of};
+use crate::state::rows::values;
+use crate::words::choices::role;
+use crate::words::header_role;
+
+/// Returns whether there is a question.
+pub(super) fn check(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) -> bool {
+    let paper = if let [only] = papers { Some(only) } else { None };
+    if paper.is_some_and(|paper| check_files(results, paper, request, ledger)) {
+        return true;
+    }
+    let columns = results.iter().flat_map(|taken| taken.table.columns.iter().map(move |column| (taken, column)));
+    columns.fold(false, |has_asked, (taken, column)| {
+        let added = added_column(taken, column, paper, request);
+        added.is_some_and(|added| added.check(&taken.open.called(), paper.is_some(), &request.choices, ledger))
+            || has_asked
+    })
+}
+
+fn check_files(results: &[TableReading], paper: &Paper, request: &Request, ledger: &mut Ledger) -> bool {
+    let all = results.iter().flat_map(|taken| taken.open.files.iter().enumerate().map(move |file| (taken, file)));
+    if all.clone().nth(1).is_none() {
+        return false;
+    }
+    let files: Vec<_> = all.map(|(taken, (at, file))| (file, titles_of_file(taken, at))).collect();
+    let added = Added {
+        parts: files.iter().map(|(file, titles)| Part { path: &file.path, sheet: file.sheet(), titles }).collect(),
+        is_one: true,
+        has_stations: results.iter().any(|taken| taken.table.has_stations()),
+        sign: is_question(paper)
+            .then(|| sign_of_places(paper, |place| (std::ptr::from_ref(place.taken), place.line().0), request))
+            .flatten(),
+    };
+    added.check(&results[0].open.called(), request, ledger)
+}
+
+/// A column whose rows are added up, if they may be different votes. `paper` is the only one of all tables.
+fn added_column<'t>(
+    taken: &'t TableReading,
+    column: &'t Column,
+    paper: Option<&Paper>,
+    request: &Request,
+) -> Option<AddedColumn<'t>> {
+    let TableReading { open, table, reading, .. } = taken;
+    let (roles, are_titles) = (&reading.roles, table.title_column().is_some_and(|titles| titles.at == column.at));
+    let is_open = ![&roles.contests, &roles.choices].iter().any(|used| used.contains(&column.at))
+        && role_of(&open.given, column.at).is_none()
+        && table.file_column().is_none_or(|file| file.at != column.at);
+    let paper =
+        paper.filter(|_| is_open && request.choices.decides() && (2..=MAX_CATEGORIES).contains(&column.distinct));
+    let is_place = roles.places.contains(&column.at);
+    let is_filled = !roles.votes.is_empty() && column.filled == table.rows();
+    let sign = paper.filter(|_| !header_role(&column.name).is_some_and(Role::is_place)).and_then(|paper| {
+        if !is_place {
+            return (is_filled && has_own_ballots(taken, column)).then_some(Sign::OwnBallots);
+        }
+        let is_own = paper.places.iter().all(|place| std::ptr::eq(place.taken, taken));
+        let sign = (is_own && (are_titles || is_question(paper)))
+            .then(|| sign_of_places(paper, |place| column.name_code(place.row), request))?;
+        // Titles have a warning of their own.
+        sign.filter(|sign| !are_titles || matches!(sign, Sign::SameVoters))
+    });
+    // A remark such as `Runoff` may say how a candidate has fared, but it follows the name.
+    let splits_votes = || {
+        is_filled
+            && (roles.choices.iter().all(|names| column.at < *names)
+                || !Groups::by(&table.at(&roles.choices), table.rows()).determines(column, Tolerance::Exactly))
+    };
+    let is_named =
+        || column.texts.iter().any(|value| names_vote(value, &request.choices)) && (is_place || splits_votes());
+    let above = |(title, _): &(&str, u64)| {
+        (0..table.rows())
+            .find(|row| column.text(*row) == *title)
+            .map(|row| titles_above(taken, row))
+            .unwrap_or_default()
+    };
+    ((is_open && are_titles) || sign.is_some() || (paper.is_some() && is_named())).then(|| AddedColumn {
+        lines_above: (values(column).iter())
+            .filter(|(title, _)| are_titles && paper.is_some() && !title.is_empty())
+            .map(above)
+            .collect(),
+        headers: &open.headers,
+        at: column.at,
+        called: column_word(open, column.at),
+        role: Role::Place,
+        values: values(column),
+        are_titles,
+        is_of_totals: true,
+        sign,
+    })
+}
+
+fn is_question(paper: &Paper) -> bool {
+    paper.names.iter().any(|name| role(name) == Some("yes"))
+}
+
+/// The sign that parts are different votes; `part` gives that of a place. Buildings may be alike, so the same number of
+/// voters is telling only under the law, and until the user picks a reading. A round one may be an estimate, except in
+/// the protocols of a referendum that stand in one sheet.
+fn sign_of_places<'p, P: Ord>(
+    paper: &Paper<'p>,
+    part: impl Fn(&PlaceResult<'p>) -> P,
+    request: &Request,
+) -> Option<Sign> {
+    let choices = &request.choices;
+    let mut parts: BTreeMap<P, u64> = BTreeMap::new();
+    for place in &paper.places {
+        let voters = parts.entry(part(place)).or_default();
+        *voters = voters.saturating_add(place.on_list.unwrap_or(0));
+    }
+    let voters = parts.pop_first()?.1;
+    let taken = paper.places[0].taken;
+    let are_protocols = is_question(paper) && taken.table.title_column().is_some() && !taken.is_wide();
+    if voters == 0 || parts.is_empty() || parts.values().any(|other| *other != voters) {
+        Sign::of_answers(paper.names.iter().copied(), choices)
+    } else if choices.kind == DraftKind::Custom || choices.reading.is_some() || (voters % 10 == 0 && !are_protocols) {
+        Some(Sign::Faint)
+    } else {
+        Some(Sign::SameVoters)
+    }
+}
+
+/// Whether a column divides the names of a table without places into groups, and each has its own number of ballots.
+fn has_own_ballots(TableReading { table, reading, .. }: &TableReading, column: &Column) -> bool {
+    let counts = |other: &&Column| {
+        other.kind == Kind::Figure && other.distinct > 1 && header_role(&other.name).and_then(Role::account).is_some()
+    };
+    column.kind == Kind::Text
+        && reading.roles.places.is_empty()
+        && 2 * column.distinct <= table.rows()
+        && table.columns.iter().filter(counts).any(|ballots| {
+            !reading.roles.votes.contains(&ballots.at)
+                && Groups::by(&[column], table.rows()).determines(ballots, Tolerance::Exactly)
+        })
+}

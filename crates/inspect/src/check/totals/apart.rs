@@ -1,0 +1,87 @@
+//! Checks that the places which are added up have one ballot paper.
+
+use std::collections::BTreeMap;
+
+use saylau_reading::column::{Column, Kind};
+use saylau_tally::message::say;
+
+use super::papers::{Paper, PlaceResult};
+use crate::Role;
+use crate::ask::common::{add_constituencies, count_apart};
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::check::rivals::{self, Rivals};
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::state::columns::{column_word, role_of};
+use crate::words::choices::role;
+
+/// With fewer votes, a name may meet no other by chance.
+const MIN_VOTES_ALONE: u64 = 20;
+
+/// Asks about places that fall into sets with no candidate in common. Under a rule, voters may have spent their votes on
+/// rival slates, so it is a warning unless a column tells the sets apart.
+pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let (choices, taken) = (&request.choices, paper.places[0].taken);
+    let in_constituencies = choices.kind.in_constituencies();
+    if !choices.decides() || taken.reading.facts.ballots || (request.hints.candidates.is_some() && !in_constituencies) {
+        return;
+    }
+    let is_rival: Vec<bool> = paper.names.iter().map(|name| role(name).is_none()).collect();
+    let mut rivals = Rivals::new(paper.names.len());
+    let mut places = Vec::new();
+    for place in &paper.places {
+        let mut names = place.figures.iter().filter(|one| one.votes > 0 && is_rival[one.name]).map(|one| one.name);
+        let Some(first) = names.next() else { continue };
+        names.for_each(|name| rivals.meet(first, name));
+        places.push((place, first));
+    }
+    let mut sets = rivals.sets();
+    sets.retain(|set| set.len() > 1 || (is_rival[set[0]] && paper.votes[set[0]] >= MIN_VOTES_ALONE));
+    let [one, other, ..] = &sets[..] else { return };
+    if sets.iter().all(|set| set.len() == 1) && !(in_constituencies && sets.len() > 2) {
+        return;
+    }
+    let places: Vec<_> = places.into_iter().map(|(place, name)| (place, rivals.first(name))).collect();
+    let column = coarsest_column(&places);
+    if column.is_some_and(|(column, _)| role_of(&taken.open.given, column.at) == Some(Role::Place)) {
+        return;
+    }
+    let answer = |role, meaning| {
+        column.map(|(column, _)| Answer::new([Argument::column(role, column_word(taken.open, column.at))], meaning))
+    };
+    let (alone, together) = (say!("no, each stands alone"), answer("place", say!("yes, add them up")));
+    let quoted @ [first, second] = &rivals::quoted([one, other], |name| paper.names[name]);
+    let question = say!("Some places have {first}, and others {second}. Are they places of one vote?");
+    match choices.kind {
+        DraftKind::Custom if column.is_some_and(|(_, values)| values <= sets.len()) && !taken.is_chosen => {
+            let apart = answer("contest", alone).filter(|_| choices.splits()).unwrap_or_else(count_apart);
+            ledger.ask(&paper.file(), question, [apart].into_iter().chain(together));
+        }
+        DraftKind::Custom => ledger.remark(rivals::warning(quoted)),
+        _ if in_constituencies => {
+            let apart = answer("constituency", alone).unwrap_or_else(add_constituencies);
+            ledger.ask(&paper.file(), question, [apart].into_iter().chain(together));
+        }
+        _ => ledger.ask(&paper.file(), rivals::question(quoted, false), rivals::other_kinds()),
+    }
+}
+
+/// Of the columns whose every value stays within one set, that with the fewest values, and their number. Each of the
+/// `places` has its set.
+fn coarsest_column<'p>(places: &[(&PlaceResult<'p>, usize)]) -> Option<(&'p Column, usize)> {
+    let taken = places[0].0.taken;
+    let roles = &taken.reading.roles;
+    let may_name = |column: &&Column| {
+        roles.places.contains(&column.at) || (column.kind == Kind::Text && !roles.choices.contains(&column.at))
+    };
+    let values = |column: &'p Column| {
+        let mut sets = BTreeMap::new();
+        let stays = |(place, set): &(&PlaceResult, usize)| {
+            std::ptr::eq(place.taken, taken) && *sets.entry(column.name_code(place.row)).or_insert(*set) == *set
+        };
+        places.iter().all(stays).then_some((column, sets.len()))
+    };
+    let all = taken.table.columns.iter().filter(may_name).filter_map(values);
+    all.min_by_key(|(column, values)| (*values, !roles.places.contains(&column.at)))
+}

@@ -1,0 +1,86 @@
+//! Doubts whether stacked tables or files are places or votes, where their titles do not bear the reading out.
+
+use saylau_reading::column::Column;
+use saylau_reading::grid::Class;
+use saylau_reading::words::Word;
+use saylau_tally::message::say;
+
+use crate::Role;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
+use crate::check::named_votes::names_vote;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::state::columns::column_word;
+use crate::words::is_named;
+use crate::words::votes::names_place;
+
+pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: &Request, ledger: &mut Ledger) {
+    let [_, .., last] = &titles.texts[..] else { return };
+    let called = column_word(taken.open, titles.at);
+    let elect = matches!(role, Role::Contest | Role::Constituency);
+    if matches!(role, Role::Station | Role::Region | Role::Place)
+        && !titles.texts.iter().any(|title| names_place(title))
+    {
+        let option = Argument::new("only", format_args!("{called}={last}"));
+        let text = say!("the tables are added up as places; if they are repeated votes, {option} counts the last");
+        ledger.remark(Remark::new(&text, [option]));
+    } else if elect && are_stations(titles, request) {
+        let ways = [("place", say!("yes, add them up")), ("constituency", say!("no, each stands alone"))];
+        ledger.ask(
+            &taken.open.called(),
+            say!("The titles name stations, and each has its own candidates. Are they places of one vote?"),
+            ways.map(|(role, meaning)| Answer::new([Argument::column(role, &called)], meaning)),
+        );
+    } else if elect
+        && (has_sequel(titles)
+            || (!(names_vote(last, &request.choices) || Word::Office.begins(last)) && may_be_one_list(taken)))
+    {
+        let [unused, used] = ["none", "contest"].map(|role| Argument::column(role, &called));
+        if taken.contests().any(|contest| Some(contest.options.len() as u64) < request.choices.seats) {
+            ledger.ask(
+                &taken.open.called(),
+                say!("Some headings have fewer candidates than there are seats. Does each head a vote of its own?"),
+                [Answer::new([unused], say!("no, all of them stand in one vote")), Answer::new([used], say!("yes"))],
+            );
+        } else {
+            let text = say!("each heading has a result of its own; if all candidates stand in one vote, add {unused}");
+            ledger.remark(Remark::new(&text, [unused]));
+        }
+    }
+}
+
+/// Warns of files that each elect a deputy, though they are named as stations. An observer's may well be of different
+/// constituencies.
+pub(super) fn check_files(files: &Column, role: Role, request: &Request, ledger: &mut Ledger) {
+    if matches!(role, Role::Contest | Role::Constituency) && are_stations(files, request) {
+        let option = Argument::column("place", "file");
+        let text = say!("each file elects its own deputy; if they are stations of one constituency, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
+    }
+}
+
+/// Whether the law elects by constituencies, and these `names` are those of stations alone.
+fn are_stations(names: &Column, request: &Request) -> bool {
+    request.choices.kind.in_constituencies()
+        && names.texts[1..].iter().all(|name| is_named(name, "station") && !is_named(name, "constituency"))
+}
+
+/// Whether a title repeats the one above it with more words, as `Board (continued)` does.
+fn has_sequel(titles: &Column) -> bool {
+    titles.texts[1..]
+        .windows(2)
+        .any(|pair| pair[1].strip_prefix(&*pair[0]).is_some_and(|more| more.starts_with([' ', ','])))
+}
+
+/// Whether the groups of names may be one list: they have one header or one numbering, and not each its own ballots.
+fn may_be_one_list(taken @ TableReading { table, .. }: &TableReading) -> bool {
+    let headers = table.others.iter().filter(|(_, class)| *class == Class::Header).count();
+    let numbers = (0..table.rows()).map(|row| table.columns[0].number(row)).filter(|number| *number > 0);
+    (headers == table.head.len() || numbers.zip(1..).filter(|(number, next)| number == next).count() == standing(taken))
+        && taken.contests().any(|contest| contest.accounts.is_empty())
+}
+
+fn standing(taken: &TableReading) -> usize {
+    taken.contests().map(|contest| contest.options.len()).sum()
+}
