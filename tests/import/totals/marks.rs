@@ -54,10 +54,12 @@ fn a_word_for_a_spoilt_ballot_may_stand_in_place_of_the_marks() {
 
 #[test]
 fn a_row_of_totals_does_not_make_stations_of_numbered_ballots() {
-    let rows = (1..=30).map(|at| format!("{at},{}\n", ["1,1,", "1,,1", "1,1,", ",1,1", ",,"][at % 5]));
-    let table = format!("№ бюллетеня,Ann Ash,Bo Elm,Cy Oak\n{}Итого,18,18,12\n", rows.collect::<Vec<_>>().concat());
-    let election = Election::of(&["--rule=plurality", "--seats=2", "--date=1999-01-10"], &table);
-    assert_eq!(election.answered("How many votes", &["--votes-each", "2"]), "Ann Ash 18, Bo Elm 18, Cy Oak 12");
+    let marks = ["1,1,,1,", "1,,1,,1", "1,1,,,1", ",1,1,1,", "1,,,,1", ",,,,"];
+    let rows = (1..=72).map(|at| format!("{at},{}\n", marks[at % 6])).collect::<Vec<_>>().concat();
+    let table = format!("№ бюллетеня,Ann Ash,Bo Elm,Cy Oak,Di Yew,Ed Fir\n{rows}Итого,48,36,24,24,36\n");
+    let election = Election::of(&["--rule=plurality", "--seats=3", "--date=1999-01-10"], &table);
+    let votes = election.answered("How many votes", &["--votes-each", "3"]);
+    assert_eq!(votes, "Ann Ash 48, Bo Elm 36, Cy Oak 24, Di Yew 24, Ed Fir 36");
 }
 
 #[test]

@@ -147,9 +147,9 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
             return Err(question.into());
         }
     }
-    if choices.reading.is_none()
-        && lists.is_empty()
-        && typed_lists::are_marks(table, &verdict)
+    let are_marks = || choices.reading.is_none() && typed_lists::are_marks(table, &verdict);
+    if lists.is_empty()
+        && are_marks()
         && let Some(plan) = ballots::plan(request, true)?
     {
         return Ok(plan);
@@ -175,6 +175,14 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     } else if !lists.is_empty() && !choices.columns.is_empty() {
         // Reopen the files as a table, so that the `--column` options apply to it.
         return plan_as_table(request);
+    }
+    // The reader of lists has found no votes in the marks, and the table would be a question.
+    if !lists.is_empty()
+        && matches!(verdict, Verdict::Ask(_))
+        && are_marks()
+        && let Some(plan) = ballots::plan(request, true)?
+    {
+        return Ok(plan);
     }
     if !lists.is_empty() && !open.is_whole() {
         return plan_as_table(request);
