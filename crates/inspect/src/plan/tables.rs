@@ -178,6 +178,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     }
     // The reader of lists has found no votes in the marks, and the table would be a question.
     if !lists.is_empty()
+        && choices.decides()
         && matches!(verdict, Verdict::Ask(_))
         && are_marks()
         && let Some(plan) = ballots::plan(request, true)?

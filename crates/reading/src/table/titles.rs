@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::headers::{self, Says};
+use saylau_tally::titles::seats_in;
 
 use super::sorting::{RowClassifier, looks_like_number};
 use crate::letterhead::is_account;
@@ -25,7 +26,10 @@ impl RowClassifier<'_> {
         let begins = |row: usize| is_head(row) || (head.is_empty() && self.label(row) == self.label(top));
         let table_below = |row: usize| {
             let below = (row + 1..self.grid.rows()).take(MAX_TITLE_ROWS).find(|next| self.filled[*next] > 1)?;
-            (begins(below) && words::account(self.label(row)).is_none()).then_some((row, below))
+            // Places are never added up over tables that have seats of their own.
+            let has_seats =
+                self.width > 2 && seats_in(self.label(row)).is_some() && !Word::Round.is_in(self.label(row));
+            (begins(below) && !has_seats && words::account(self.label(row)).is_none()).then_some((row, below))
         };
         let above: Vec<(usize, usize)> =
             (top..self.grid.rows()).filter(|row| self.filled[*row] == 1).filter_map(table_below).collect();
