@@ -22,6 +22,8 @@
 mod checks;
 pub mod column;
 mod counts;
+#[doc(hidden)]
+pub mod disjoint;
 pub mod facts;
 mod files;
 pub mod forms;

@@ -1,41 +1,10 @@
 //! Checks that the names of one vote meet each other. Where they fall into sets that share no place, there are several
 //! ballot papers.
 
-use std::collections::BTreeMap;
-
 use saylau_tally::message::{Message, say};
 
 use crate::ask::{Answer, Argument};
 use crate::words::wording::quoted_names;
-
-/// The sets of names that have votes in the same places. A name is known by its index.
-pub(super) struct Rivals {
-    /// For each name, an earlier one of its set, or else itself.
-    links: Vec<usize>,
-}
-
-impl Rivals {
-    pub(super) fn new(names: usize) -> Self {
-        Self { links: (0..names).collect() }
-    }
-
-    /// The first name in the set of this one.
-    pub(super) fn first(&self, name: usize) -> usize {
-        std::iter::successors(Some(name), |at| (self.links[*at] != *at).then(|| self.links[*at])).last().unwrap_or(name)
-    }
-
-    /// Records that two names have votes in one place.
-    pub(super) fn meet(&mut self, one: usize, other: usize) {
-        let (one, other) = (self.first(one), self.first(other));
-        self.links[one.max(other)] = one.min(other);
-    }
-
-    pub(super) fn sets(&self) -> Vec<Vec<usize>> {
-        let mut sets: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-        (0..self.links.len()).for_each(|name| sets.entry(self.first(name)).or_default().push(name));
-        sets.into_values().collect()
-    }
-}
 
 /// Two `sets` as a question quotes them.
 pub(super) fn quoted<'n>(sets: [&[usize]; 2], name: impl Fn(usize) -> &'n str) -> [Message; 2] {
@@ -46,6 +15,11 @@ pub(super) fn quoted<'n>(sets: [&[usize]; 2], name: impl Fn(usize) -> &'n str) -
 pub(super) fn question([one, other]: &[Message; 2], in_constituencies: bool) -> Message {
     let what = if in_constituencies { say!("What tells them apart?") } else { say!("What is elected?") };
     say!("some stations choose among {one}, others among {other}, so these are different ballot papers. {what}")
+}
+
+/// The question where an option can add them up, or keep them apart.
+pub(super) fn are_places([first, second]: &[Message; 2]) -> Message {
+    say!("Some places have {first}, and others {second}. Are they places of one vote?")
 }
 
 /// The warning under a rule, where voters may have spent their votes on rival slates.

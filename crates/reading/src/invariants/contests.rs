@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use saylau_tally::message::say;
 
 use super::{Change, Doubt, Judged};
+use crate::disjoint::DisjointSets;
+use crate::index;
 use crate::sums::{BIT, Marks, bits, of_runs};
 use crate::words::Word;
 
@@ -38,8 +40,7 @@ impl Judged<'_> {
     /// Asks whether a single contest is really several, if its places form groups that have no candidate in common.
     pub(crate) fn never_meet(&self) -> Option<Doubt> {
         let ([contest], facts) = (&self.contests[..], &self.facts) else { return None };
-        // Union-find over places: each points towards the first place of its group.
-        let mut first: Vec<u32> = (0..).take(facts.places.count()).collect();
+        let mut places = DisjointSets::new(facts.places.count());
         let everywhere: Vec<bool> = facts.choices.iter().map(|choice| Word::Unnamed.is(&choice.text)).collect();
         let mut homes = vec![None; facts.choices.len()];
         for fact in facts
@@ -47,11 +48,9 @@ impl Judged<'_> {
             .iter()
             .filter(|fact| fact.figure > 0 && facts.is_choice(fact) && !everywhere[fact.choice as usize])
         {
-            let [one, other] = [*homes[fact.choice as usize].get_or_insert(fact.place), fact.place]
-                .map(|place| find_root(&mut first, place));
-            first[one.max(other) as usize] = one.min(other);
+            places.meet(*homes[fact.choice as usize].get_or_insert(fact.place) as usize, fact.place as usize);
         }
-        let groups: Vec<u32> = (0..).take(first.len()).map(|place| find_root(&mut first, place)).collect();
+        let groups: Vec<u32> = (0..facts.places.count()).map(|place| index(places.first(place))).collect();
         let home = |choice: u32| homes[choice as usize].map(|place| groups[place as usize]);
         let (leader, most) = *contest.options.iter().max_by_key(|(_, votes)| *votes)?;
         let others =
@@ -64,13 +63,4 @@ impl Judged<'_> {
             answers: vec![(say!("no"), Change::None), (say!("yes"), Change::PlacesApart(groups))],
         })
     }
-}
-
-/// The root of a place in the union-find forest `first`, with path halving.
-fn find_root(first: &mut [u32], mut place: u32) -> u32 {
-    while first[place as usize] != place {
-        first[place as usize] = first[first[place as usize] as usize];
-        place = first[place as usize];
-    }
-    place
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
+use saylau_reading::disjoint::DisjointSets;
 use saylau_statement::compile::visible;
 use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
@@ -11,7 +12,7 @@ use crate::Role;
 use crate::ask::common::{add_constituencies, add_up, count_apart, count_only, each_file_elects};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::check::rivals::{self, Rivals};
+use crate::check::rivals;
 use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
 use crate::propose::ballots::table::{ALL, NEARLY_ALL};
@@ -128,7 +129,7 @@ fn check_society(
         && sets().all(|read| !read.is_export() && read.files.told[read.table.file()].is_none())
         && sets().flat_map(|read| &read.table.ballots).sum::<u64>() >= BALLOTS_PER_FILE * files as u64
         && !contest.meanings.values().any(|meaning| matches!(meaning, Meaning::Several(_)));
-    let Some(names @ [one, other]) = &is_open.then(|| disjoint_name_sets(contest, all)).flatten() else {
+    let Some(names) = &is_open.then(|| disjoint_name_sets(contest, all)).flatten() else {
         return Ok(());
     };
     if has_stations {
@@ -139,7 +140,7 @@ fn check_society(
     // Marks under different names cannot be added up.
     let together = (!contest.is_closed).then(add_up);
     let ways = together.into_iter().chain(sheets.map(|sheet| count_only("sheet", sheet))).chain([count_apart()]);
-    Err(asking.ask(say!("Some sheets or files have {one}, and others {other}. Are they places of one vote?"), ways))
+    Err(asking.ask(rivals::are_places(names), ways))
 }
 
 /// Fails if the user named a constituency column although every contest is counted nationwide.
@@ -165,7 +166,7 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 
     });
     let options: Vec<(&str, &str)> = options.collect();
     let numbers: BTreeMap<(&str, &str), usize> = options.iter().copied().zip(0..).collect();
-    let mut rivals = Rivals::new(options.len());
+    let mut rivals = DisjointSets::new(options.len());
     for part in &contest.parts {
         let BallotSet { table, roles, .. } = &all[part.table];
         let choice = &table.columns[part.choice];

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_reading::column::{Column, Kind};
+use saylau_reading::disjoint::DisjointSets;
 use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
@@ -10,7 +11,7 @@ use crate::Role;
 use crate::ask::common::{add_constituencies, count_apart};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::check::rivals::{self, Rivals};
+use crate::check::rivals;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::columns::{column_word, role_of};
@@ -28,7 +29,7 @@ pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger
         return;
     }
     let is_rival: Vec<bool> = paper.names.iter().map(|name| role(name).is_none()).collect();
-    let mut rivals = Rivals::new(paper.names.len());
+    let mut rivals = DisjointSets::new(paper.names.len());
     let mut places = Vec::new();
     for place in &paper.places {
         let mut names = place.figures.iter().filter(|one| one.votes > 0 && is_rival[one.name]).map(|one| one.name);
@@ -51,8 +52,8 @@ pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger
         column.map(|(column, _)| Answer::new([Argument::column(role, column_word(taken.open, column.at))], meaning))
     };
     let (alone, together) = (say!("no, each stands alone"), answer("place", say!("yes, add them up")));
-    let quoted @ [first, second] = &rivals::quoted([one, other], |name| paper.names[name]);
-    let question = say!("Some places have {first}, and others {second}. Are they places of one vote?");
+    let quoted = &rivals::quoted([one, other], |name| paper.names[name]);
+    let question = rivals::are_places(quoted);
     match choices.kind {
         DraftKind::Custom if column.is_some_and(|(_, values)| values <= sets.len()) && !taken.is_chosen => {
             let apart = answer("contest", alone).filter(|_| choices.splits()).unwrap_or_else(count_apart);
