@@ -80,7 +80,19 @@ pub fn account(text: &str) -> Option<Account> {
         let (one, other) = text.split_once('/')?;
         account(one).filter(|said| account(other) == Some(*said))
     };
-    account_of(&said).or_else(joined).or_else(in_two_languages)
+    account_of(&said)
+        .or_else(joined)
+        .or_else(in_two_languages)
+        .or_else(|| joins_invalid(&said).then_some(Account::Invalid))
+}
+
+/// Whether a text names two kinds of invalid ballots, with at most a word between them: `blank or spoilt`.
+fn joins_invalid(said: &str) -> bool {
+    let is_invalid = |part: &str| account_of(part) == Some(Account::Invalid);
+    said.split_once(' ').is_some_and(|(first, rest)| {
+        let mut tails = rest.splitn(2, ' ').skip(1).chain([rest]);
+        WORDS.accounts.get(first) == Some(&Account::Invalid) && tails.any(is_invalid)
+    })
 }
 
 fn account_of(said: &str) -> Option<Account> {
