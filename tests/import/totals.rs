@@ -4,6 +4,7 @@ mod answers;
 mod apart;
 mod boxes;
 mod controls;
+mod cut;
 mod damage;
 mod documents;
 mod doubts;

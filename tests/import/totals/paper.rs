@@ -1,6 +1,6 @@
 //! The ballot paper, given or as found, and what a result says of it.
 
-use super::{Election, LISTS, PRESIDENT};
+use super::{Election, LISTS, PRESIDENT, SHARES};
 
 /// Numbered ballots, so many of each choice.
 pub(super) fn ballots(votes: &[(&str, usize)]) -> String {
@@ -66,4 +66,28 @@ fn a_status_that_is_called_invalid_is_not_said_to_change_nothing() {
         election.votes(&["--column=status=flag", "--invalid=F7", "--strict", "--candidates=Ash,Elm"]),
         "Ash 1, Elm 3"
     );
+}
+
+#[test]
+fn two_words_for_invalid_ballots_name_no_list() {
+    for line in ["Blank or spoilt", "Spoilt and blank papers", "Void & blank"] {
+        let table = format!(
+            "List,Library,Online,Total\nRed,21,29,50\nBlue,17,13,30\n{line},4,3,7\nTotal votes cast,42,45,87\n"
+        );
+        Election::of(&[&SHARES[..], &["--threshold=5"]].concat(), &table).ends_in(&[], "Red wins", "Blue 30, Red 50");
+    }
+}
+
+#[test]
+fn a_sum_of_invalid_ballots_is_not_added_to_its_parts() {
+    let rows = "Candidate,Votes\nAsh,30\nElm,20\nBlank,2\nInvalid,3\nBlank + invalid,5\n";
+    let election = Election::of(&PRESIDENT, rows);
+    election.asks(&[], "--skip Candidate=Blank --skip Candidate=Invalid");
+    election.ends_in(
+        &["--skip=Candidate=Blank", "--skip=Candidate=Invalid", "--expect=invalid=5"],
+        "Ash",
+        "Ash 30, Elm 20",
+    );
+    Election::of(&PRESIDENT, "Station,Ash,Elm,Blank,Void,Blank or void\n1,30,20,1,2,3\n2,40,25,2,3,5\n")
+        .asks(&[], "sum of other lines");
 }

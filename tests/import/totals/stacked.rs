@@ -77,17 +77,6 @@ fn headings_within_one_list_are_doubted() {
 }
 
 #[test]
-fn tables_side_by_side_are_a_question() {
-    let offices = "Candidate,Votes,,Candidate,Votes\nAnn Ash,70,,Cy Oak,20\nBo Elm,30,,Di Yew,60\n";
-    for sheet in [offices.to_owned(), format!("Chair,,,Treasurer,\n{offices}")] {
-        Election::of(&CLUB, &sheet).asks(&[], "side by side");
-    }
-    let questions = "Question 1,,,Question 2,\nItem,Votes,,Item,Votes\nRegistered voters,220,,Registered voters,220\n\
-        Invalid ballots,2,,Invalid ballots,5\nYes,58,,Yes,113\nNo,124,,No,58\n";
-    Election::of(&["--kind=referendum", "--date=2022-06-05"], questions).asks(&[], "side by side");
-}
-
-#[test]
 fn a_list_that_goes_on_under_another_title_is_one_vote() {
     for [one, other] in [["Board", "Board (continued)"], ["Nominated", "From the floor"], ["Page 1", "Page 2"]] {
         let sheet = format!("{one},\nCandidate,Votes\n{},\n{other},\nCandidate,Votes\n{}", OWN[0], OWN[1]);

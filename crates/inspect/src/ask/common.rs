@@ -55,6 +55,11 @@ pub(crate) fn add_up() -> Answer {
     Answer::new([Argument::column("station", "file")], say!("yes, add them up"))
 }
 
+/// The answer that the sheets are different votes.
+pub(crate) fn each_sheet_alone() -> Answer {
+    Answer::new([Argument::column("contest", "file")], say!("no, each stands alone"))
+}
+
 /// The answer that the files are constituencies.
 pub(crate) fn each_file_elects() -> Answer {
     Answer::new([Argument::column("constituency", "file")], say!("each file is a constituency"))

@@ -13,12 +13,10 @@ use crate::ask::{Answer, Argument, Remark};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
+use crate::state::MAX_CATEGORIES;
 use crate::words::times::days_in;
 use crate::words::wording::{truncated, value_counts};
 use crate::words::{Spoilt, has, is_all, is_flag, is_marked};
-
-/// The most distinct values that a column may have to count as a category of rows.
-pub(super) const MAX_CATEGORIES: usize = 12;
 
 /// The most values that a suggestion lists. To exclude more, it may be shorter to name those that stay.
 const MAX_NAMED: usize = 3;

@@ -5,18 +5,20 @@ use std::path::Path;
 
 use saylau_statement::Vote;
 use saylau_statement::compile::visible;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use crate::Role;
-use crate::ask::common::{add_constituencies, count_apart, count_only, each_file_elects, is_the_runoff};
+use crate::ask::common::{
+    add_constituencies, count_apart, count_only, each_file_elects, each_sheet_alone, is_the_runoff, leave_out,
+};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
-use crate::words::choices::role;
+use crate::words::choices::has_yes;
 use crate::words::rounds::round_named;
-use crate::words::votes::{names_place, number_of, office};
+use crate::words::votes::{names_place, number_of, office, without_stage};
 use crate::words::wording::quoted_names;
 use crate::words::{has, has_digit, header_role, is_named, repeated};
 
@@ -92,8 +94,8 @@ pub(super) enum Sign {
 
 impl Sign {
     /// That of a society's vote whose `names` are answers: all motions have the same.
-    pub(super) fn of_answers<'n>(mut names: impl Iterator<Item = &'n str>, choices: &DraftChoices) -> Option<Self> {
-        (choices.kind == DraftKind::Custom && names.any(|name| role(name) == Some("yes"))).then_some(Self::Faint)
+    pub(super) fn of_answers<'n>(names: impl Iterator<Item = &'n str>, choices: &DraftChoices) -> Option<Self> {
+        (choices.kind == DraftKind::Custom && has_yes(names)).then_some(Self::Faint)
     }
 }
 
@@ -149,6 +151,13 @@ pub(super) fn names_vote(heading: &str, choices: &DraftChoices) -> bool {
     By::ALL.iter().any(|by| by.vote(heading, choices).is_some())
 }
 
+/// Whether each of these labels names another vote.
+pub(super) fn name_different_votes(labels: &[String], choices: &DraftChoices) -> bool {
+    let vote = |label: &String| By::ALL.map(|by| by.vote(label, choices));
+    let named = labels.iter().map(vote).filter(|keys| keys.iter().any(Option::is_some));
+    named.collect::<BTreeSet<_>>().len() == labels.len()
+}
+
 /// A sheet or a file whose votes are counted.
 pub(super) struct Part<'n> {
     pub path: &'n Path,
@@ -179,6 +188,7 @@ pub(super) struct Added<'n> {
     pub is_one: bool,
     /// Whether a column names their stations.
     pub has_stations: bool,
+    pub are_totals: bool,
     pub sign: Option<Sign>,
 }
 
@@ -190,6 +200,9 @@ impl Added<'_> {
         if is_told || self.parts.len() < 2 {
             return false;
         }
+        if self.is_one && choices.decides() && self.ask_about_recount(file, ledger) {
+            return true;
+        }
         let may_have_runoff = choices.may_have_runoff() && choices.vote() != Vote::Lists && !request.hints.is_runoff;
         let labels: Vec<_> = self.parts.iter().map(Part::labels).collect();
         let matters = |by: &By| (self.is_one && choices.decides()) || (*by == By::Round && may_have_runoff);
@@ -197,11 +210,11 @@ impl Added<'_> {
         let Some(found @ Apart { by, votes, .. }) = &found else { return false };
         let parts = || votes.iter().map(|vote| &self.parts[vote.parts[0]]);
         let are_sheets = parts().map(|part| part.path).collect::<BTreeSet<_>>().len() < votes.len();
-        let place = if self.has_stations && !are_sheets { "place" } else { "station" };
-        let together = |meaning| Answer::new([Argument::column(place, "file")], meaning);
+        let together = |meaning| self.together(are_sheets, meaning);
         let apart = match (by, &votes[..]) {
             _ if are_sheets && votes.len() == self.parts.len() => {
-                parts().filter_map(|part| Some(count_only("sheet", part.sheet?))).collect()
+                let alone = (self.are_totals && *by != By::Round && !is_one_contest(choices)).then(each_sheet_alone);
+                alone.into_iter().chain(parts().filter_map(|part| Some(count_only("sheet", part.sheet?)))).collect()
             }
             _ if are_sheets => vec![count_apart()],
             (By::Round, [_, Named { label, parts }]) if may_have_runoff => {
@@ -223,6 +236,33 @@ impl Added<'_> {
         };
         found.ask(file, [together(say!("yes, add them up"))].into_iter().chain(apart), ledger)
     }
+
+    fn together(&self, are_sheets: bool, meaning: Message) -> Answer {
+        let place = if self.has_stations && !are_sheets { "place" } else { "station" };
+        Answer::new([Argument::column(place, "file")], meaning)
+    }
+
+    /// Asks about two parts whose names differ only in the stage of the count. Ballots may come in a final batch, so
+    /// there both have to name one. Returns whether it asked.
+    fn ask_about_recount(&self, file: &str, ledger: &mut Ledger) -> bool {
+        let are_sheets = self.parts.iter().all(|part| part.path == self.parts[0].path);
+        let mut counts: BTreeMap<_, BTreeMap<_, &str>> = BTreeMap::new();
+        for part in &self.parts {
+            let name = part.sheet.filter(|_| are_sheets).unwrap_or(part.file());
+            let (subject, is_final) = without_stage(name);
+            // Provisional ballots are further ones.
+            let are_further = is_final == Some(false) && has(&subject, "papers");
+            if (self.are_totals || is_final.is_some()) && !are_further {
+                counts.entry((part.path.parent(), subject)).or_default().insert(is_final, name);
+            }
+        }
+        let pair = |mut stages: BTreeMap<_, _>| Some((stages.pop_first()?.1, stages.pop_last()?.1));
+        let Some((first, last)) = counts.into_values().find_map(pair) else { return false };
+        let skips = [first, last].map(|name| leave_out(if are_sheets { "sheet" } else { "file" }, name));
+        let question = say!("Are “{}” and “{}” two counts of the same ballots?", visible(first), visible(last));
+        ledger.ask(file, question, skips.into_iter().chain([self.together(are_sheets, say!("no, add them up"))]));
+        true
+    }
 }
 
 /// A column that votes are added up over.
@@ -234,13 +274,17 @@ pub(super) struct AddedColumn<'c> {
     pub role: Role,
     /// Its values, each with the number of its rows.
     pub values: Vec<(&'c str, u64)>,
-    /// Whether they are the titles of tables that stand one below another.
-    pub are_titles: bool,
-    /// For each of a few such titles, all the lines above its table.
-    pub lines_above: Vec<Vec<String>>,
-    /// Whether its rows hold totals. Only there can a column name the contests.
-    pub is_of_totals: bool,
+    pub rows: AddedRows,
     pub sign: Option<Sign>,
+}
+
+/// What a column tells apart. Only among totals can it name the contests.
+#[derive(PartialEq)]
+pub(super) enum AddedRows {
+    Ballots,
+    Totals,
+    /// Tables that stand one below another. If they are few, each has all the lines above it here.
+    Tables(Vec<Vec<String>>),
 }
 
 impl AddedColumn<'_> {
@@ -255,22 +299,23 @@ impl AddedColumn<'_> {
         if is_other || empty > values().map(|(_, rows)| rows).sum() {
             return false;
         }
-        let above = |at: usize| self.lines_above.get(at).into_iter().flatten().rev().map(String::as_str);
+        let tables = if let AddedRows::Tables(above) = &self.rows { Some(above) } else { None };
+        let above = |at: usize| tables.and_then(|above| above.get(at)).into_iter().flatten().rev().map(String::as_str);
         let labels: Vec<Vec<_>> =
             (values().enumerate()).map(|(at, (value, _))| [*value].into_iter().chain(above(at)).collect()).collect();
-        let fewest = if self.is_of_totals { 2 } else { BALLOTS_PER_OFFICE };
+        let fewest = if self.rows == AddedRows::Ballots { BALLOTS_PER_OFFICE } else { 2 };
         let is_elected = |(value, rows): &(&str, u64)| *rows >= fewest || is_named(value, "election");
         let matters = |by: &By| match by {
             // One of several stations may have had to vote again.
             By::Round => {
-                self.are_titles || labels.len() == 2 || values().all(|(value, _)| round_named(value).is_some())
+                tables.is_some() || labels.len() == 2 || values().all(|(value, _)| round_named(value).is_some())
             }
             _ if !(is_one && choices.decides()) => false,
             By::Office => values().all(|value| is_elected(value) && office(value.0).is_some()),
             By::Constituency | By::Question => true,
         };
         // A sheet that puts a runoff below another table has both rounds, whatever the rule.
-        let expects_runoff = self.are_titles || choices.may_have_runoff();
+        let expects_runoff = tables.is_some() || choices.may_have_runoff();
         let found = Apart::find(&labels, matters, expects_runoff, self.sign, choices);
         let Some(found @ Apart { by, votes, .. }) = &found else { return false };
         let answer = |role, meaning| Answer::new([Argument::column(role, &self.called)], meaning);
@@ -282,7 +327,7 @@ impl AddedColumn<'_> {
         let apart = match by {
             By::Constituency => vec![answer("constituency", say!("no, each stands alone"))],
             By::Office | By::Question
-                if self.is_of_totals && !is_one_contest(choices) && !choices.kind.in_constituencies() =>
+                if self.rows != AddedRows::Ballots && !is_one_contest(choices) && !choices.kind.in_constituencies() =>
             {
                 [answer("contest", say!("no, each stands alone"))].into_iter().chain(votes.iter().map(only)).collect()
             }

@@ -58,8 +58,11 @@ impl<'f> Figures<'f> {
                 own = own.remove(0).split(&areas(taken, at - 1));
             }
             for (contest, number) in own.into_iter().zip(1..) {
-                let title =
-                    if results.len() > 1 { format!("{} {}", label(taken), contest.id) } else { contest.id.clone() };
+                let title = if results.len() > 1 || (taken.open.is_cut_out() && choices.splits()) {
+                    format!("{} {}", label(taken), contest.id)
+                } else {
+                    contest.id.clone()
+                };
                 let title = identifier(&title).unwrap_or_else(|| "contest".to_owned());
                 // Two contests may share a title. No title ends in such a number by chance.
                 let id = if ids.insert(title.clone()) { title } else { format!("{title} ({number})") };
@@ -90,17 +93,28 @@ impl<'f> Figures<'f> {
         names.map(|names| abstentions(&names, first, request)).collect()
     }
 
-    /// Merges the contests of several sheets into one. Each sheet becomes a place named by its entry in `labels`, and
-    /// also a region if `are_regions`.
-    pub(crate) fn merge_sheets(&mut self, labels: &[String], are_regions: bool) {
-        let votes_each = self.contests.iter().map(|sheet| sheet.votes_each).max().unwrap_or(1);
-        let mut all = Copied { id: "contest".to_owned(), votes_each, names: Vec::new(), stations: Vec::new() };
+    /// Merges the contests of several sheets into one, or into their `constituencies`. Each sheet becomes a place named
+    /// by its entry in `labels`, and also a region if `are_regions`.
+    pub(crate) fn merge_sheets(&mut self, labels: &[String], constituencies: Option<&[String]>, are_regions: bool) {
+        let mut votes: BTreeMap<String, Vec<_>> = BTreeMap::new();
+        for (at, sheet) in std::mem::take(&mut self.contests).into_iter().zip(labels).enumerate() {
+            let id = constituencies.and_then(|all| identifier(&all[at])).unwrap_or_else(|| "contest".to_owned());
+            votes.entry(id).or_default().push(sheet);
+        }
+        for (id, sheets) in votes {
+            self.add_merged(id, sheets, are_regions);
+        }
+    }
+
+    fn add_merged(&mut self, id: String, sheets: Vec<(Copied, &String)>, are_regions: bool) {
+        let votes_each = sheets.iter().map(|(sheet, _)| sheet.votes_each).max().unwrap_or(1);
+        let mut all = Copied { id, votes_each, names: Vec::new(), stations: Vec::new() };
         let place =
             |names: &[String], name: &String| names.iter().position(|other| words::key(other) == words::key(name));
-        for name in self.contests.iter().flat_map(|sheet| &sheet.names) {
+        for name in sheets.iter().flat_map(|(sheet, _)| &sheet.names) {
             all.names.extend(place(&all.names, name).is_none().then(|| name.clone()));
         }
-        for (sheet, label) in std::mem::take(&mut self.contests).into_iter().zip(labels) {
+        for (sheet, label) in sheets {
             let label = identifier(label).unwrap_or_default();
             for (station, count) in sheet.stations {
                 let votes =

@@ -20,8 +20,7 @@ use crate::compile::totals::contests::from_sources;
 use crate::count::Attempt;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
-use crate::propose::totals::sheets::are_places;
-use crate::propose::totals::sheets::are_stations;
+use crate::propose::totals::sheets::{are_places, are_stations, constituencies};
 use crate::request::Request;
 
 /// Drafts and counts an election that reads the tables in place; `None` if `election.toml` cannot describe them.
@@ -132,7 +131,11 @@ pub(crate) fn count_copy(
     let mut figures = Figures::from_tables(results, &request.choices);
     if are_places(results, &request.choices) {
         let labels: Vec<String> = results.iter().map(label).collect();
-        figures.merge_sheets(&labels, request.choices.answers() && !are_stations(results, &request.choices));
+        figures.merge_sheets(
+            &labels,
+            constituencies(results, &request.choices).as_deref(),
+            request.choices.answers() && !are_stations(results, &request.choices),
+        );
     }
     let blanks = figures.blanks(&results[0], request);
     let attempt = Attempt::run(

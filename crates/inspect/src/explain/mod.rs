@@ -125,7 +125,7 @@ pub(crate) fn explain_table(taken: &TableReading, counted: Option<&Loaded>, choi
     shown.shorten(
         shown.lines.len(),
         table_name(taken),
-        uses.filter(|_| !taken.table.turned && !taken.open.is_rearranged),
+        uses.filter(|_| !taken.table.turned && !taken.open.is_rearranged && !taken.open.is_cut_out()),
     );
     let lines = &mut shown.lines;
     lines.extend(uncounted_row_lines(taken));
@@ -232,7 +232,8 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
 
 /// The display name of a table: its file and sheet, or the first and last of several files.
 fn table_name(taken: &TableReading) -> String {
-    visible(&match (&taken.open.files[..], taken.open.files[0].wanted.sheet.as_ref()) {
+    let files = &taken.open.files[..];
+    visible(&match (files, files[0].cut.as_ref().map(|table| &table.title).or(files[0].wanted.sheet.as_ref())) {
         ([only], Some(sheet)) => format!("{}, {sheet}", only.name),
         ([first, .., last], _) => format!("{} … {}", first.name, last.name),
         (files, _) => files[0].name.clone(),

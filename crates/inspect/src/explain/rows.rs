@@ -84,7 +84,7 @@ impl ShownRows {
                 cells: (0..table.columns.len()).map(|at| cell(at).to_owned()).collect(),
             }
         };
-        let sheet = open.files[0].sheet().map(str::to_owned);
+        let sheet = open.files[0].worksheet().map(str::to_owned);
         Self { sheet, is_turned: table.turned, rows: rows.into_iter().map(shown).collect(), more }
     }
 }

@@ -1,9 +1,11 @@
 //! Opens files, sheets, exports and side tables.
 
+pub(crate) mod cut;
 pub(crate) mod export;
 pub(crate) mod files;
 pub(crate) mod first_rows;
 pub(crate) mod folder;
+pub(crate) mod grids;
 pub(crate) mod heads;
 pub(crate) mod lists;
 pub(crate) mod register;
@@ -53,6 +55,20 @@ pub(crate) struct File {
     pub beginning: Arc<[u8]>,
     /// The cells of a long file, for the engine to count.
     pub coded: Option<Arc<CodedFile>>,
+    /// Set if the text is only one table of the file or sheet.
+    pub cut: Option<CutTable>,
+}
+
+/// One of several tables in a sheet. It is read as a sheet that has its title for a name.
+#[derive(Clone)]
+pub(crate) struct CutTable {
+    pub title: String,
+    /// If not, its number stands for the title.
+    pub is_titled: bool,
+    /// Whether all stand one below another with the same header. The engine can count those where they are, as one table.
+    pub is_section: bool,
+    /// The zero-based column of the sheet in which it begins.
+    pub column: usize,
 }
 
 /// A row as it is written in a file: its raw text and its cells.
@@ -129,8 +145,12 @@ pub(crate) fn wanted(name: &str, options: &InspectOptions) -> Result<Wanted, Err
 }
 
 impl File {
-    /// The sheet name, if the file is a workbook.
+    /// The name of the sheet, or the title of the table that is cut from one.
     pub(crate) fn sheet(&self) -> Option<&str> {
+        self.cut.as_ref().map(|table| table.title.as_str()).or_else(|| self.worksheet())
+    }
+
+    pub(crate) fn worksheet(&self) -> Option<&str> {
         self.read_as.as_ref().filter(|read_as| is_workbook(Some(read_as)))?.part.as_deref()
     }
 
@@ -138,7 +158,7 @@ impl File {
     pub(crate) fn unseen(&self) -> Unseen {
         self.digest
             .as_ref()
-            .zip(self.sheet())
+            .zip(self.worksheet())
             .map(|(digest, sheet)| Unseen::of(&self.path, &digest.sha256, sheet))
             .unwrap_or_default()
     }

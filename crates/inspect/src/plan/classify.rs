@@ -7,6 +7,7 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 
 use super::reading::{self, choose_reading};
+use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError};
 use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
@@ -36,6 +37,8 @@ pub(super) struct ClassifiedTables<'t> {
     pub doubtful: Vec<Message>,
     /// The tables that have no reading, each with its note.
     pub unread: Vec<(&'t OpenTable, Option<Message>)>,
+    /// What is assumed of several tables in one sheet.
+    pub warning: Option<Remark>,
 }
 
 pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
@@ -69,7 +72,7 @@ pub(super) fn classify_sheets<'t>(
         let has_twin = || models.iter().copied().any(is_like);
         let is_meant = || at == 0 || is_like(&opened.tables[0]) || has_twin();
         let has_reading = checked.verdict.first().is_some();
-        if choices.reading.is_some() && !(has_reading && is_meant()) {
+        if choices.reading.is_some() && !open.is_cut_out() && !(has_reading && is_meant()) {
             sorted.unread.push((open, None));
             continue;
         }
@@ -81,15 +84,15 @@ pub(super) fn classify_sheets<'t>(
             let chosen = sorted.results.iter().find(|taken| taken.is_chosen).map(|taken| &taken.reading.says);
             let same = question.readings.iter().position(|reading| Some(&reading.says) == chosen);
             let reading = same.map(|at| at + 1).or(choices.reading);
-            sorted.add(choose_reading(open, checked, &DraftChoices { reading, ..choices.clone() })?);
+            sorted.add(choose_reading(open, checked, &DraftChoices { reading, ..choices.clone() })?, choices);
             continue;
         }
-        if !open.given.is_empty() && has_reading {
-            sorted.add(choose_reading(open, checked, choices)?);
+        if open.is_cut_out() || (!open.given.is_empty() && has_reading) {
+            sorted.add(choose_reading(open, checked, choices)?, choices);
             continue;
         }
         match checked.verdict {
-            Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false)),
+            Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false), choices),
             Verdict::Ask(question) => unclear.push((open, question)),
         }
     }
@@ -133,7 +136,7 @@ pub(super) fn classify<'t>(
                 first_without.get_or_insert((open, question, check));
             }
             verdict => match choose_reading(open, Checked { verdict, check }, &told) {
-                Ok(taken) => sorted.add(taken),
+                Ok(taken) => sorted.add(taken, choices),
                 Err(error @ TallyError::Draft(DraftError::NoContest { .. } | DraftError::UnnamedContest(_))) => {
                     lacking = Some(error);
                 }
@@ -175,10 +178,11 @@ impl<'t> ClassifiedTables<'t> {
     }
 
     /// Adds a table, unless it may be a copy or a summary of another one with the same votes.
-    fn add(&mut self, taken: TableReading<'t>) {
+    fn add(&mut self, taken: TableReading<'t>, choices: &DraftChoices) {
         let votes = |taken: &TableReading| expected_votes(std::slice::from_ref(taken), false);
+        let (own, is_open) = (votes(&taken), !taken.open.is_cut_out() && !choices.has_sheet_for_each_vote());
         if let Some(other) =
-            self.results.iter().find(|other| votes(other) == votes(&taken) && sheets::may_repeat(&taken, other))
+            self.results.iter().find(|other| is_open && votes(other) == own && sheets::may_repeat(&taken, other))
         {
             let label = label(&taken);
             let note = sanitized(&say!("“{label}” has the votes of another table and is not counted again"));

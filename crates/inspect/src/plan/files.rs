@@ -96,7 +96,9 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     if let Some(error) = met.into_iter().flatten().find_map(Result::err) {
         // The column may be in a sheet of totals, beside one that merely lists people.
         let may_be_elsewhere = has_books && !others.is_empty() && choices.tells(&[Role::Votes]);
-        return Err(if may_be_elsewhere { Stop::NoBallots } else { error.into() });
+        // Of a single sheet, the option can only mean its tables of totals.
+        let means_tables = choices.has_sheet_for_each_vote() && heads().count() == 1;
+        return Err(if may_be_elsewhere || means_tables { Stop::NoBallots } else { error.into() });
     }
     for file in empty {
         let name = visible(&file.file_name().unwrap_or_default().to_string_lossy());

@@ -8,6 +8,7 @@ mod alternatives;
 mod ballots;
 pub(crate) mod classify;
 mod codes;
+mod cut;
 mod files;
 mod parts;
 mod reading;

@@ -1,13 +1,11 @@
 //! Plans files other than plain ballots. Each table gets a reading, which becomes a description in `election.toml` or,
 //! failing that, a copy of the figures.
 
-use std::collections::BTreeSet;
-
 use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
+use saylau_reading::Verdict;
 use saylau_reading::column::Kind;
 use saylau_reading::verdict::Checked;
-use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::Caveats;
@@ -19,9 +17,8 @@ use super::classify::{
     ClassifiedTables, check_sources, classify, classify_sheets, not_counted, voters_with_invalid, voting_sheets,
 };
 use super::reading::choose_reading;
-use super::{alternatives, ballots, spellings};
+use super::{alternatives, ballots, cut, spellings};
 use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, count_only};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -31,6 +28,7 @@ use crate::check::totals::long;
 use crate::check::totals::places::without_vote;
 use crate::check::totals::refuse_unusable;
 use crate::check::totals::rows::{formulas_question, lost_cells, weights_question};
+use crate::check::totals::sheets::are_explained;
 use crate::compile::figures::has_abstentions;
 use crate::compile::source::Source;
 use crate::compile::totals::contests::from_blank_form;
@@ -38,11 +36,14 @@ use crate::count::Attempt;
 use crate::count::totals::{coded_files, count_copy, count_in_place};
 use crate::explain::evidence::assumed_contests;
 use crate::explain::{self, Shown, explain_table};
+use crate::open::File;
+use crate::open::cut::are_sections;
 use crate::open::export::Export;
+use crate::open::grids::Grids;
 use crate::open::lists::List;
 use crate::open::register::Register;
-use crate::propose::totals::reading::{TableReading, TableRoles, label};
-use crate::propose::totals::remarks::Remarks;
+use crate::propose::totals::reading::{TableReading, TableRoles};
+use crate::propose::totals::sheets::{may_be_parts, papers};
 use crate::propose::totals::stations::tell_stations_apart;
 use crate::propose::totals::{self, sheets};
 use crate::propose::typed_lists;
@@ -50,9 +51,7 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
-use crate::state::{OpenFiles, OpenTable, open_with_options};
-use crate::words::has_digit;
-use crate::words::votes::may_name_vote;
+use crate::state::{self, OpenFiles, OpenTable};
 use crate::words::wording::sanitized;
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
@@ -64,9 +63,29 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let paper =
         request.hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?.map(|list| list.paper());
     let said = RowOptions { paper: paper.as_ref(), ..RowOptions::from_request(request) };
-    let opened = open_with_options(paths, look, choices, said, may_be_long, request.held_bytes)?;
+    let open = |look: &InspectOptions| Grids::open(paths, look, choices, may_be_long, request.held_bytes);
+    let mut grids = open(look);
+    if let Ok(grids) = &mut grids {
+        grids.keep_sheets(request.sheets);
+    }
+    let sheets = match &grids {
+        _ if !choices.decides() => None,
+        Ok(grids) => grids.cut(),
+        // `--sheet` may give the title of a table.
+        Err(_) => look.sheet.and_then(|title| {
+            let sheets = open(&InspectOptions { sheet: None, ..*look }).ok()?.cut()?;
+            Some(vec![sheets.into_iter().find(|file| file.sheet() == Some(title))?])
+        }),
+    };
+    let opened = grids.map_err(TallyError::from).and_then(|grids| state::tables(grids, choices, said));
+    if let Some(sheets) = sheets
+        && let Some(plan) = plan_cut(sheets, opened.as_ref().ok(), said, request)?
+    {
+        return Ok(plan);
+    }
+    let opened = opened?;
     let most = look.max_bytes.unwrap_or(MOST_TEXT);
-    if !opened.is_cut || request.held_bytes >= most {
+    if !opened.is_partial || request.held_bytes >= most {
         return plan_opened(opened, request);
     }
     // The readings that `--reading` numbers are those of the whole table.
@@ -78,19 +97,64 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     plan(&Request { held_bytes: most, ..request.clone() })
 }
 
-fn plan_opened(mut opened: OpenFiles, request: &Request) -> Result<Plan, TallyError> {
-    let Request { look, choices, .. } = request;
-    let is_meant = |sheet: &str| request.sheets.is_empty() || request.sheets.iter().any(|meant| meant == sheet);
-    opened.tables.retain(|open| open.files[0].sheet().is_none_or(is_meant));
-    if opened.exports.is_empty() && !opened.tables.is_empty() {
-        RowOptions::from_request(request).ensure_matched(&opened.tables.iter().collect::<Vec<_>>())?;
+/// Plans the `sheets` that a file is cut into; `None` if it is to be read `whole`.
+fn plan_cut(
+    sheets: Vec<File>,
+    whole: Option<&OpenFiles>,
+    said: RowOptions,
+    request: &Request,
+) -> Result<Option<Plan>, TallyError> {
+    let is_meant = cut::are_meant(&sheets, request);
+    let are_sections = are_sections(&sheets);
+    let is_one = |whole: &OpenFiles| whole.tables.iter().all(is_document) || (are_sections && !cut::has_misfits(whole));
+    if !is_meant && whole.map_or(are_sections, is_one) {
+        return Ok(None);
     }
+    let opened = state::tables(Grids::of_sheets(sheets)?, &request.choices, said);
+    if is_meant {
+        let opened = opened?;
+        cut::ensure_rest_is_explained(&opened, request)?;
+        return plan_opened(opened, request).map(Some);
+    }
+    let Ok(opened) = opened else { return Ok(None) };
+    let Some(mut sorted) = cut::proposed(&opened, request) else { return Ok(None) };
+    let is_sound = |taken: &TableReading| taken.set_aside().is_empty() && taken.reading.missing.1.is_none();
+    if are_sections && !(sorted.results.iter().all(is_sound) && are_explained(&sorted.results, &request.choices)) {
+        return Ok(None);
+    }
+    ensure_no_cell_is_lost(&opened, request)?;
+    let mut request = request.clone();
+    if let Some((options, warning)) = cut::assumption(&sorted.results, whole, &request)? {
+        request.choices.columns.extend(options.into_iter().map(|option| option.value));
+        sorted.warning = Some(warning);
+    }
+    plan_classified(sorted, &[], &request).map(Some)
+}
+
+/// Whether a table was gathered from protocols, in which every row is explained.
+fn is_document(open: &OpenTable) -> bool {
+    open.is_rearranged && open.statement.as_ref().is_some_and(Statement::is_protocol)
+}
+
+fn ensure_no_cell_is_lost(opened: &OpenFiles, Request { look, choices, .. }: &Request) -> Result<(), TallyError> {
     if let Some(question) = opened.tables.iter().filter(|_| !look.described).find_map(formulas_question) {
         return Err(question.into());
     }
     if let Some(error) = opened.tables.iter().filter(|_| choices.decides()).find_map(lost_cells) {
         return Err(error.into());
     }
+    Ok(())
+}
+
+fn plan_opened(mut opened: OpenFiles, request: &Request) -> Result<Plan, TallyError> {
+    let Request { look, choices, .. } = request;
+    let is_meant = |sheet: &str| request.sheets.is_empty() || request.sheets.iter().any(|meant| meant == sheet);
+    let has = |file: &File| file.sheet().is_none_or(is_meant) || file.worksheet().is_some_and(is_meant);
+    opened.tables.retain(|open| has(&open.files[0]));
+    if opened.exports.is_empty() && !opened.tables.is_empty() {
+        RowOptions::from_request(request).ensure_matched(&opened.tables.iter().collect::<Vec<_>>())?;
+    }
+    ensure_no_cell_is_lost(&opened, request)?;
     let (lists, exports): (Vec<_>, Vec<_>) =
         std::mem::take(&mut opened.exports).into_iter().partition(Export::lacks_votes);
     if let Some(list) = lists.first().filter(|_| exports.is_empty() && opened.tables.is_empty()) {
@@ -100,8 +164,6 @@ fn plan_opened(mut opened: OpenFiles, request: &Request) -> Result<Plan, TallyEr
         return Err(unknown_markup(file).into());
     }
     // Some protocols of a set may look like lists of ballots.
-    let is_document =
-        |open: &OpenTable| open.is_rearranged && open.statement.as_ref().is_some_and(Statement::is_protocol);
     if !opened.tables.is_empty()
         && opened.tables.iter().all(is_document)
         && !look.described
@@ -261,38 +323,6 @@ fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> 
     })
 }
 
-/// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
-/// all of them have the same title too, or if the same people stand before different voters.
-fn check_separate_sheets(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
-    let sheets: Vec<String> = results.iter().map(label).collect();
-    let contests = sheets.iter().filter(|sheet| may_name_vote(sheet)).count();
-    let is_doubtful = choices.rule.is_some()
-        && sheets::are_sheets(results)
-        && !sheets::are_places(results, choices)
-        && results.iter().all(|taken| taken.contests().count() == 1)
-        && contests < sheets.len()
-        && may_be_parts(results);
-    if !is_doubtful {
-        return;
-    }
-    let titles: BTreeSet<_> = results.iter().map(|taken| Remarks::from_table(taken).above).collect();
-    // All questions have the same answers, and numbered sheets under one title may be years or repeated votes.
-    let may_be_apart = choices.answers() || 2 * contests >= sheets.len();
-    let have_one_title =
-        titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
-    if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
-        ledger.ask(
-            &results[0].open.called(),
-            say!("The sheets have the same candidates. Are they places of one vote?"),
-            [add_up()].into_iter().chain(sheets.iter().map(|sheet| count_only("sheet", sheet))),
-        );
-    } else {
-        let text =
-            say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
-        ledger.remark(Remark::new(&text, add_up().arguments));
-    }
-}
-
 /// Plans classified tables: checks the results for loose ends, then counts them with the remaining warnings.
 fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
     let completes = request.choices.decides() && exports.is_empty() && sorted.registers.is_empty();
@@ -300,6 +330,7 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     let mut sorted = sorted;
     tell_stations_apart(&mut sorted.results);
     let summary = sheets::remove_summary(&mut sorted.results, &request.choices)?;
+    sheets::name_constituencies(&mut sorted.results, &request.choices);
     if completes {
         sorted.complete(&voters);
     }
@@ -331,7 +362,12 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     check::totals::check(&sorted.results, &papers, together, &sorted.unread(), request, &mut ledger);
     // They hold every figure, and the count needs the room.
     drop(papers);
-    check_separate_sheets(&sorted.results, &request.choices, &mut ledger);
+    if sorted.warning.is_none() || request.choices.kind != DraftKind::Custom {
+        check::totals::sheets::check(&sorted.results, request, &mut ledger);
+    }
+    if let Some(warning) = sorted.warning.take() {
+        ledger.remark(warning);
+    }
     if let Some(warning) = other_sheets_warning(first.open, request).filter(|_| sorted.results.len() == 1) {
         ledger.warn(warning);
     }
@@ -496,26 +532,6 @@ fn belong_together(results: &[TableReading], choices: &DraftChoices) -> bool {
     let have_districts = choices.kind.in_constituencies() && results.iter().all(|taken| taken.district().is_some());
     let are_alike = results.iter().all(|taken| taken.contests().count() == 1) && papers(results).len() == 1;
     !are_sheets && (have_titles || have_districts || are_alike)
-}
-
-/// The distinct ballot papers of all contests, each as its set of normalised option names.
-fn papers(results: &[TableReading]) -> BTreeSet<BTreeSet<String>> {
-    let paper =
-        |contest: &saylau_reading::Contest| contest.options.iter().map(|(_, name, _)| words::key(name)).collect();
-    results.iter().flat_map(TableReading::contests).map(paper).collect()
-}
-
-/// Whether two tables may be parts of one contest: they have the same title, or none, and share two choices.
-fn may_be_parts(results: &[TableReading]) -> bool {
-    let share = |one: &TableReading, other: &TableReading| {
-        let choices: BTreeSet<(&str, String)> = one.contests().flat_map(titled_choices).collect();
-        other.contests().any(|contest| titled_choices(contest).filter(|choice| choices.contains(choice)).count() > 1)
-    };
-    results.iter().enumerate().any(|(at, one)| results[..at].iter().any(|other| share(one, other)))
-}
-
-fn titled_choices(contest: &saylau_reading::Contest) -> impl Iterator<Item = (&str, String)> {
-    contest.options.iter().map(|(_, name, _)| (contest.title.as_str(), words::key(name)))
 }
 
 fn have_same_choices(results: &[TableReading]) -> bool {

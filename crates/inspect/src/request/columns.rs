@@ -29,9 +29,9 @@ impl<'t> ColumnOption<'t> {
         })
     }
 
-    /// Whether this is `station=file`, which in a workbook means its sheets.
+    /// Whether this is `station=file` or `contest=file`, which in a workbook means its sheets.
     pub(crate) fn names_sheets(&self) -> bool {
-        self.role == Role::Station && self.columns == "file"
+        matches!(self.role, Role::Station | Role::Contest) && self.columns == "file"
     }
 
     /// The error for when this option cannot be applied.
@@ -53,7 +53,12 @@ impl DraftChoices {
 
     /// Whether the user says that each sheet of a workbook is a station.
     pub(crate) fn has_sheet_for_each_station(&self) -> bool {
-        self.told().any(|told| told.names_sheets())
+        self.told().any(|told| told.names_sheets() && told.role == Role::Station)
+    }
+
+    /// Whether the user says that each sheet of a workbook is a vote of its own.
+    pub(crate) fn has_sheet_for_each_vote(&self) -> bool {
+        self.told().any(|told| told.names_sheets() && told.role == Role::Contest)
     }
 
     /// Whether a `--column` gives one of these roles.

@@ -17,7 +17,7 @@ use super::rows::values;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::choices::{
-    counts_invalid, counts_voting_method, is_personal_name, is_protocol_line, may_count_votes, role,
+    counts_invalid, counts_voting_method, has_yes, is_personal_name, is_protocol_line, may_count_votes, role,
 };
 use crate::words::header_role;
 use crate::words::place_key;
@@ -25,9 +25,6 @@ use crate::words::{has, has_digit, is_all};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
 const VOTES_PER_BLANK: u128 = 8;
-
-/// A column of answers has a yes among its first so many values.
-const MAX_ANSWERS: usize = 12;
 
 /// The role hints that known headers give to the columns without a `--column`. `filtered` lists the columns that
 /// `--only` or `--skip` used.
@@ -148,15 +145,15 @@ fn names_of_places(table: &Table) -> Option<usize> {
 
 /// Whether a column is headed as the motions, and another has the answers to them.
 fn names_motions(table: &Table, column: &Column) -> bool {
-    let has_yes = |column: &Column| {
-        column.kind == Kind::Text && column.texts.iter().take(MAX_ANSWERS).any(|name| role(name) == Some("yes"))
+    let has_answers = |column: &Column| {
+        column.kind == Kind::Text && has_yes(column.texts.iter().take(super::MAX_CATEGORIES).map(AsRef::as_ref))
     };
     column.header.is_none()
         && column.kind == Kind::Text
         && column.distinct > 1
         && is_all(&column.name, "question")
-        && !has_yes(column)
-        && table.columns.iter().any(has_yes)
+        && !has_answers(column)
+        && table.columns.iter().any(has_answers)
 }
 
 /// Whether a column has remarks, which must not distinguish two rows of one station. One such as `cancelled` or `total` is

@@ -8,21 +8,14 @@ pub(crate) mod rows;
 pub(crate) mod statement;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::Read;
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use saylau_columns::words;
-use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
 use saylau_reading::column::Groups;
 use saylau_reading::grid::Class;
 use saylau_reading::hints::Is;
-use saylau_reading::{Grid, Table, grid};
-use saylau_sheets::coded::CodedFile;
-use saylau_sheets::error::Error;
+use saylau_reading::{Grid, Table};
 use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::{Members, Opened, Wanted, explain, is_workbook};
-use saylau_sheets::width::refuse_wide;
 use saylau_statement::{Paper, Statement};
 
 use self::cells::{without_columns_from, without_shares};
@@ -33,18 +26,17 @@ use self::statement::{applies, may_split_figures, name_lines_of_lists};
 use crate::Role;
 use crate::ask::error::{TallyError, stray_quote};
 use crate::open::export::Export;
+use crate::open::grids::Grids;
 use crate::open::register::Register;
-use crate::open::{File, HEAD_BYTES, Row, files, is_markup, read_head, read_sample, sheets, wanted};
+use crate::open::{File, Row};
 use crate::request::choices::DraftChoices;
-use crate::request::opening::{BYTES, InspectOptions, LONG_TABLE_SAMPLE_BYTES};
-use crate::request::profiles::with_display_names;
+use crate::request::opening::{BYTES, InspectOptions};
 
 /// A sheet with more rows was written by a program, and is a table.
 const MAX_ROWS: usize = 20_000;
 
-/// The size in bytes above which only the start of a ballot list is parsed to see whether it is really a table of
-/// results.
-const LONG_LIST_BYTES: u64 = 2 << 20;
+/// The most distinct values that a column may have to count as a category of rows.
+pub(crate) const MAX_CATEGORIES: usize = 12;
 
 /// A table parsed from one or more files with the same columns.
 pub(crate) struct OpenTable {
@@ -82,7 +74,7 @@ pub(crate) struct OpenFiles {
     /// Whether the tables are the sheets of one workbook.
     pub are_sheets: bool,
     /// Whether a table was too long to be held.
-    pub is_cut: bool,
+    pub is_partial: bool,
 }
 
 /// Opens files and folders. `may_be_long` allows a table too long for memory, of which only the start is read: that
@@ -93,43 +85,14 @@ pub(crate) fn open(
     choices: &DraftChoices,
     may_be_long: bool,
 ) -> Result<OpenFiles, TallyError> {
-    open_with_options(paths, look, choices, RowOptions::default(), may_be_long, BYTES)
+    tables(Grids::open(paths, look, choices, may_be_long, BYTES)?, choices, RowOptions::default())
 }
 
-/// Like [`open`], but also applies the row filters and name replacements in `said`, and holds `held_bytes`.
-pub(crate) fn open_with_options(
-    paths: &[InputPath],
-    look: &InspectOptions,
-    choices: &DraftChoices,
-    said: RowOptions,
-    may_be_long: bool,
-    held_bytes: u64,
-) -> Result<OpenFiles, TallyError> {
-    let files = with_display_names(&files::expand(paths)?);
-    let left = look.max_bytes.map_or(held_bytes, |most| most.min(held_bytes));
-    let mut opener = Opener {
-        look,
-        may_be_long,
-        left,
-        sample_bytes: held_bytes.min(LONG_TABLE_SAMPLE_BYTES),
-        grids: Vec::new(),
-        opened: OpenFiles::default(),
-    };
-    let first = sets_of(&files.iter().map(|(path, _)| path.clone()).collect::<Vec<_>>())
-        .into_iter()
-        .try_for_each(|set| opener.add_files(&set.into_iter().map(|at| &files[at]).collect::<Vec<_>>()));
-    let is_book = match &first {
-        Ok(()) => opener.grids.iter().any(|(_, file)| is_workbook(file.read_as.as_ref())),
-        Err(error) => !error.sheets_meant().is_empty(),
-    };
-    // An answer about one station's sheet holds for the sheets of the others.
-    let is_for_all = !choices.picks_one_sheet() || (choices.decides() && choices.contest.is_none());
-    if let ([(path, name)], true) = (&files[..], is_book && look.sheet.is_none() && is_for_all) {
-        opener.add_other_sheets(path, name)?;
-    }
-    let Opener { grids, mut opened, .. } = opener;
-    if !opened.are_sheets {
-        first?;
+/// Makes tables of the grids, and applies the row filters and name replacements in `said`.
+pub(crate) fn tables(grids: Grids, choices: &DraftChoices, said: RowOptions) -> Result<OpenFiles, TallyError> {
+    let Grids { cells: grids, exports, markup, are_sheets, is_partial } = grids;
+    let mut opened = OpenFiles { tables: Vec::new(), exports, markup, are_sheets, is_partial };
+    if !are_sheets {
         opened.tables = build_tables(grids, choices, said, |_| opened.exports.is_empty())?;
         return Ok(opened);
     }
@@ -164,150 +127,6 @@ pub(crate) fn open_with_options(
     match unfit.filter(|_| first.is_none() && opened.exports.is_empty()) {
         Some(error) => Err(error.into()),
         None => Ok(opened),
-    }
-}
-
-/// The state of opening files one after another within a memory budget.
-struct Opener<'a> {
-    look: &'a InspectOptions<'a>,
-    may_be_long: bool,
-    /// How many more bytes of text may be held in memory.
-    left: u64,
-    sample_bytes: u64,
-    grids: Vec<(Grid, File)>,
-    opened: OpenFiles,
-}
-
-impl Opener<'_> {
-    /// Opens one file, or a set of files that form one export, and stores it by its type.
-    fn add_files(&mut self, set: &[&(InputPath, String)]) -> Result<(), Error> {
-        let [(path, name), more @ ..] = set else { return Ok(()) };
-        let paths: Vec<&InputPath> = set.iter().map(|(path, _)| path).collect();
-        let called = path.display().to_string();
-        let wanted = wanted(&called, self.look)?;
-        let is_archive = || Members::names_in(&called, path, &wanted).is_ok_and(|names| names.is_some());
-        if (!more.is_empty() || is_archive()) && self.add_export(Export::open(&paths, &wanted)?) {
-            return Ok(());
-        }
-        let (head, opened) = read_head(&called, path, &wanted)?;
-        let beginning = String::from_utf8_lossy(&head);
-        if is_markup(&head) {
-            let export = Export::open(&paths, &wanted);
-            let seems_one = BEGINNINGS.iter().any(|word| beginning.contains(word));
-            if !self.add_export(if seems_one { export? } else { export.unwrap_or_default() }) {
-                self.opened.markup.push(called);
-            }
-            return Ok(());
-        }
-        refuse_wide(&called, &head)?;
-        if is_table(&beginning, self.look.described, |header| words::header_account(header).is_some()) {
-            let export = Export::open(&paths, &wanted)?;
-            let is_typed = export.as_ref().is_none_or(|export| export.system == System::List);
-            let is_long = export.as_ref().is_some_and(|export| export.files[0].text_bytes > LONG_LIST_BYTES);
-            self.add_export(export);
-            if !is_typed {
-                return Ok(());
-            }
-            if is_long {
-                let (delimiter, read_as) = (self.look.delimiter, opened.read_as);
-                let grid = Grid::read(&head[..], delimiter).map_err(|error| explain(&called, error))?;
-                let (delimiter, text_bytes) = (delimiter.unwrap_or_else(|| grid::delimiter(&head)), head.len() as u64);
-                let (path, name, beginning) = (path.clone(), name.clone(), head.into());
-                self.grids.push((
-                    grid,
-                    File {
-                        path,
-                        name,
-                        wanted,
-                        read_as,
-                        digest: None,
-                        delimiter,
-                        text_bytes,
-                        lacks_line_end: false,
-                        beginning,
-                        coded: None,
-                    },
-                ));
-                return Ok(());
-            }
-        }
-        self.add_table(path, name, wanted, head, opened)
-    }
-
-    /// Stores an export, merging it into an earlier one of the same format. Returns whether `export` was `Some`.
-    fn add_export(&mut self, export: Option<Export>) -> bool {
-        let Some(export) = export else { return false };
-        match self.opened.exports.iter_mut().find(|known| known.has_same_format(&export)) {
-            Some(known) => known.add(export),
-            None => self.opened.exports.push(export),
-        }
-        true
-    }
-
-    fn add_table(
-        &mut self,
-        path: &InputPath,
-        name: &str,
-        wanted: Wanted,
-        head: Vec<u8>,
-        opened: Opened,
-    ) -> Result<(), Error> {
-        let called = path.display().to_string();
-        let is_short = (head.len() as u64) < HEAD_BYTES / 2;
-        if !is_short && !self.may_be_long {
-            path.refuse_long(&called, &wanted)?;
-        }
-        let Opened { text, read_as, stamp } = opened;
-        let rows = |text: &mut (dyn Read + Send)| {
-            Grid::read_coded(text, self.look.delimiter).map_err(|error| explain(&called, error))
-        };
-        let is_plain = read_as.as_ref().is_none_or(|read_as| read_as.container.is_none());
-        let is_long = is_plain && path.length() > Some(self.left);
-        let mut text = text.take(if is_long { 0 } else { self.left + 1 });
-        let (mut grid, coded) = rows(&mut text)?;
-        let (mut text_bytes, mut digest) = (self.left + 1 - text.limit(), stamp.take());
-        if text.limit() == 0 {
-            self.opened.is_cut = true;
-            let first =
-                if self.left > 0 { read_sample(&called, path, &wanted, self.sample_bytes)? } else { head.clone() };
-            (grid, text_bytes, digest) = (rows(&mut &first[..])?.0, first.len() as u64, None);
-        }
-        self.left = text.limit().saturating_sub(1);
-        let delimiter = self.look.delimiter.unwrap_or_else(|| grid::delimiter(&head));
-        let coded =
-            digest.clone().filter(|_| coded.blocks().len() > 1 && !is_workbook(read_as.as_ref())).map(|digest| {
-                Arc::new(CodedFile { path: path.to_path_buf(), read_as: read_as.clone(), digest, rows: coded })
-            });
-        let (path, name, lacks_line_end) = (path.to_owned(), name.to_owned(), grid.lacks_line_end());
-        self.grids.push((
-            grid,
-            File {
-                path,
-                name,
-                wanted,
-                read_as,
-                digest,
-                delimiter,
-                text_bytes,
-                lacks_line_end,
-                beginning: head.into(),
-                coded,
-            },
-        ));
-        Ok(())
-    }
-
-    /// Opens the remaining sheets of a workbook, skipping those that cannot be read.
-    fn add_other_sheets(&mut self, path: &InputPath, name: &str) -> Result<(), Error> {
-        let wanted = wanted(name, self.look)?;
-        let first = self.grids.first().and_then(|(_, file)| file.sheet().map(str::to_owned));
-        for sheet in sheets(path, &wanted).into_iter().filter(|sheet| Some(sheet) != first.as_ref()) {
-            let wanted = Wanted { sheet: Some(sheet), ..wanted.clone() };
-            let table = read_head(name, path, &wanted)
-                .and_then(|(head, opened)| self.add_table(path, name, wanted, head, opened));
-            self.opened.are_sheets |= table.is_ok();
-        }
-        Ok(())
     }
 }
 
@@ -426,6 +245,11 @@ impl OpenTable {
     pub(crate) fn header_rows(&self) -> usize {
         let first = self.table.lines.first().copied().unwrap_or(0);
         if self.table.turned { self.table.head.len() } else { self.rows(1 + self.table.files[0].before..first).len() }
+    }
+
+    /// Whether it is one of several tables in its sheet.
+    pub(crate) fn is_cut_out(&self) -> bool {
+        self.files[0].cut.is_some()
     }
 
     /// Whether every file was read completely.

@@ -52,6 +52,11 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
     }
 }
 
+/// Whether these names answer a question.
+pub(crate) fn has_yes<'n>(names: impl IntoIterator<Item = &'n str>) -> bool {
+    names.into_iter().any(|name| role(name) == Some("yes"))
+}
+
 /// Whether a heading is generic, like `Choice`: it marks the choice column without naming a contest.
 pub(crate) fn names_the_choice(heading: &str) -> bool {
     is(heading, "chosen") || is_all(heading, "the-choice")

@@ -2,7 +2,7 @@
 
 use saylau_columns::words::{Word, is_way, norm};
 
-use super::{has, has_digit, header_role, is_all, is_named, words_of_name};
+use super::{has, has_digit, header_role, is_all, is_named, padded, words_of_name};
 use crate::Role;
 
 /// The ending of an ordinal number has fewer letters, as in `2nd` and `2-ші`.
@@ -57,6 +57,21 @@ pub(crate) fn names_place(heading: &str) -> bool {
 /// Whether a heading has a word for an office, a round, a motion or a constituency.
 pub(crate) fn may_name_vote(heading: &str) -> bool {
     Word::Office.is_in(heading) || ["round", "motion", "constituency"].iter().any(|meaning| is_named(heading, meaning))
+}
+
+/// A name without its words for the stage of a count, and whether these call it final or preliminary.
+pub(crate) fn without_stage(name: &str) -> (String, Option<bool>) {
+    let mut rest = padded(&words_of_name(name));
+    let mut is_final = None;
+    // A preliminary result may have the word for a result, which is that for a final one.
+    for (stage, is_late) in [(Word::Late, true), (Word::Early, false)] {
+        let words: Vec<&str> = rest.split(' ').collect();
+        let phrases = [1, 2].into_iter().flat_map(|length| words.windows(length)).map(|words| words.join(" "));
+        for phrase in phrases.filter(|phrase| stage.has(phrase)).collect::<Vec<_>>() {
+            (rest, is_final) = (rest.replace(&padded(&phrase), " "), Some(is_late));
+        }
+    }
+    (rest.split_whitespace().filter(|word| !Word::Stage.has(word)).collect::<Vec<_>>().join(" "), is_final)
 }
 
 /// The office that a text is, or whose election it speaks of. The chambers of a parliament may vote together.

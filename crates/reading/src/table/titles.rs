@@ -47,7 +47,13 @@ impl RowClassifier<'_> {
         };
         // In two columns, a list may go on under any heading. It has none of its labels twice.
         let first_labels: BTreeSet<&str> = labels(top).take_while(|_| self.width == 2 && !above.is_empty()).collect();
-        let is_further = |below: usize| self.width > 2 || labels(below).any(|label| first_labels.contains(label));
+        // Where the same people stand again, the sheet has several tables, and so those of other people are tables too.
+        let is_again =
+            |label: &&str| first_labels.contains(label) && !is_account(label) && words::account(label).is_none();
+        let has_name_again =
+            self.width == 2 && above.iter().any(|(_, below)| labels(*below).filter(is_again).count() > 1);
+        let is_further =
+            |below: usize| self.width > 2 || has_name_again || labels(below).any(|label| first_labels.contains(label));
         let is_title = |pair @ (row, below): &(usize, usize)| {
             names_part(self.label(*row))
                 || (((is_habit && touches(pair)) || self.is_set_off(*row) || is_in_series(*row)) && is_further(*below))

@@ -18,12 +18,12 @@ use saylau_tally::message::say;
 use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
-use crate::check::column::MAX_CATEGORIES;
-use crate::check::named_votes::{Added, AddedColumn, Part, Sign};
+use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
+use crate::state::MAX_CATEGORIES;
 use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::figures::first_number;
 use crate::words::wording::{quoted_names, range, shell_word, value_counts};
@@ -164,7 +164,7 @@ impl LooseEnds<'_> {
         let options =
             self.election.contests.iter().flat_map(|contest| &contest.papers).flat_map(|paper| &paper.options);
         let sign = Sign::of_answers(options.map(|option| option.name.as_str()).filter(|_| is_one), self.asking.choices);
-        let added = Added { parts: parts.collect(), is_one, has_stations: false, sign };
+        let added = Added { parts: parts.collect(), is_one, has_stations: false, are_totals: false, sign };
         if added.check(&self.asking.file, self.request, ledger) || !is_one {
             return;
         }
@@ -218,9 +218,7 @@ impl BallotSet {
                 called: column.option(),
                 role,
                 values,
-                are_titles: false,
-                lines_above: Vec::new(),
-                is_of_totals: false,
+                rows: AddedRows::Ballots,
                 sign: None,
             })
         };

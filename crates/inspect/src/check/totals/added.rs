@@ -1,6 +1,6 @@
 //! Checks that the sheets, files and rows which are added up are places of one vote.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::tolerance::Tolerance;
@@ -8,21 +8,23 @@ use saylau_reading::tolerance::Tolerance;
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::check::column::MAX_CATEGORIES;
-use crate::check::named_votes::{Added, AddedColumn, Part, Sign, names_vote};
+use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign, names_vote};
 use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::sheets::constituencies;
 use crate::propose::totals::stations::{titles_above, titles_of_file};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
+use crate::state::MAX_CATEGORIES;
 use crate::state::columns::{column_word, role_of};
 use crate::state::rows::values;
-use crate::words::choices::role;
+use crate::words::choices::has_yes;
 use crate::words::header_role;
 
 /// Returns whether there is a question.
 pub(super) fn check(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) -> bool {
     let paper = if let [only] = papers { Some(only) } else { None };
-    if paper.is_some_and(|paper| check_files(results, paper, request, ledger)) {
+    let are_added = paper.is_some() || constituencies(results, &request.choices).is_some();
+    if are_added && papers.iter().any(|paper| check_files(results, paper, request, ledger)) {
         return true;
     }
     let columns = results.iter().flat_map(|taken| taken.table.columns.iter().map(move |column| (taken, column)));
@@ -38,10 +40,17 @@ fn check_files(results: &[TableReading], paper: &Paper, request: &Request, ledge
     if all.clone().nth(1).is_none() {
         return false;
     }
+    let mut counted = BTreeSet::new();
+    for PlaceResult { taken, figures, .. } in &paper.places {
+        let files = figures.iter().map(|figure| taken.table.place(taken.table.lines[figure.row]).0);
+        counted.extend(files.map(|at| (std::ptr::from_ref(*taken), at)));
+    }
+    let all = all.filter(|(taken, (at, _))| counted.contains(&(std::ptr::from_ref(*taken), *at)));
     let files: Vec<_> = all.map(|(taken, (at, file))| (file, titles_of_file(taken, at))).collect();
     let added = Added {
         parts: files.iter().map(|(file, titles)| Part { path: &file.path, sheet: file.sheet(), titles }).collect(),
         is_one: true,
+        are_totals: true,
         has_stations: results.iter().any(|taken| taken.table.has_stations()),
         sign: is_question(paper)
             .then(|| sign_of_places(paper, |place| (std::ptr::from_ref(place.taken), place.line().0), request))
@@ -84,30 +93,30 @@ fn added_column<'t>(
     };
     let is_named =
         || column.texts.iter().any(|value| names_vote(value, &request.choices)) && (is_place || splits_votes());
-    let above = |(title, _): &(&str, u64)| {
-        (0..table.rows())
-            .find(|row| column.text(*row) == *title)
-            .map(|row| titles_above(taken, row))
-            .unwrap_or_default()
-    };
     ((is_open && are_titles) || sign.is_some() || (paper.is_some() && is_named())).then(|| AddedColumn {
-        lines_above: (values(column).iter())
-            .filter(|(title, _)| are_titles && paper.is_some() && !title.is_empty())
-            .map(above)
-            .collect(),
         headers: &open.headers,
         at: column.at,
         called: column_word(open, column.at),
         role: Role::Place,
         values: values(column),
-        are_titles,
-        is_of_totals: true,
+        rows: if are_titles {
+            AddedRows::Tables(paper.map(|_| lines_above(taken, column)).unwrap_or_default())
+        } else {
+            AddedRows::Totals
+        },
         sign,
     })
 }
 
+/// For each of the `titles`, all the lines above its table.
+fn lines_above(taken: &TableReading, titles: &Column) -> Vec<Vec<String>> {
+    let first_row = |title: &str| (0..taken.table.rows()).find(|row| titles.text(*row) == title);
+    let all = values(titles).into_iter().filter(|(title, _)| !title.is_empty());
+    all.map(|(title, _)| first_row(title).map(|row| titles_above(taken, row)).unwrap_or_default()).collect()
+}
+
 fn is_question(paper: &Paper) -> bool {
-    paper.names.iter().any(|name| role(name) == Some("yes"))
+    has_yes(paper.names.iter().copied())
 }
 
 /// The sign that parts are different votes; `part` gives that of a place. Buildings may be alike, so the same number of

@@ -29,7 +29,7 @@ use crate::words::wording::sanitized;
 const TRUNCATION_FACTOR: u64 = 5;
 
 /// The most contests that a question offers.
-const MAX_OFFERED: usize = 8;
+pub(super) const MAX_OFFERED: usize = 8;
 
 /// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
 pub(super) fn check(
@@ -136,7 +136,7 @@ fn report_no_rows(file: &File, ledger: &mut Ledger) {
 /// cell of a new row. `last` is the index of its last row.
 fn truncation_warning(taken: &TableReading, file: &File, last: usize) -> Option<Message> {
     let (table, roles) = (taken.table, &taken.reading.roles);
-    if !file.lacks_line_end || table.turned || file.sheet().is_some() {
+    if !file.lacks_line_end || table.turned || file.worksheet().is_some() {
         return None;
     }
     let line = table.lines[last];
@@ -162,7 +162,9 @@ fn check_zero_formulas(taken: &TableReading, at: usize, ledger: &mut Ledger) {
     let (table, file, roles) = (taken.table, &taken.open.files[at], &taken.reading.roles);
     let is_total = |line: u64| taken.reading.classes.contains(&(line, Class::Total));
     let votes = if taken.is_wide() { &roles.choices } else { &roles.votes };
+    let first = file.cut.as_ref().and_then(|table| u32::try_from(table.column).ok()).unwrap_or(0);
     let holds_votes = |row: u32, column: u32| {
+        let Some(column) = column.checked_sub(first) else { return false };
         let line = table.files[at].before + u64::from(if table.turned { column } else { row }) + 1;
         // In a transposed table, columns correspond only roughly to the lines of the file.
         table.lines.binary_search(&line).is_ok()

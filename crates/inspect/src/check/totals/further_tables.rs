@@ -1,20 +1,26 @@
 //! Asks about a sheet that has a further table which the reading does not tell from the first.
 
 use saylau_reading::Verdict;
-use saylau_reading::column::Kind;
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::letterhead::heads_figures;
-use saylau_tally::message::say;
+use saylau_reading::words::Account;
+use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
+use crate::Role;
 use crate::ask::Answer;
 use crate::ask::error::DraftError;
+use crate::ask::ledger::Ledger;
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
+use crate::state::columns::role_of;
 use crate::words::wording::sanitized;
 
 /// The most characters of a row that a question quotes.
 const MAX_QUOTED_CHARS: usize = 60;
+
+const SIDE_BY_SIDE: Message = say!("Several tables stand side by side. Are their votes for different elections?");
 
 /// The question to ask if an uncounted row seems to start the table of another contest, whose votes would be added to
 /// the wrong candidates.
@@ -60,8 +66,37 @@ pub(crate) fn side_by_side_question(open: &OpenTable, verdict: &Verdict, choices
         first == again && has_names && !is_counted(further)
     })?;
     let (file, line) = table.place(*line);
-    let question = say!("Several tables stand side by side. Are their votes for different elections?");
-    Some(DraftError::ask(format!("{}:{line}", open.files[file].name), question, [save_each()]))
+    Some(DraftError::ask(format!("{}:{line}", open.files[file].name), SIDE_BY_SIDE, [save_each()]))
+}
+
+/// Doubts a table that has its first header again further right. It is a question if invalid ballots are lost so, or if
+/// the header of the names stands in another row too, above figures that are not counted.
+pub(super) fn check_side_by_side(
+    taken @ TableReading { open, table, reading, .. }: &TableReading,
+    ledger: &mut Ledger,
+) {
+    let Some(first) = table.columns.iter().find(|column| !column.name.is_empty() && !table.turned) else { return };
+    let roles = taken.roles().columns;
+    let is_again = |column: &Column| column.name == first.name && role_of(&open.given, column.at).is_none();
+    let is_repeated = roles[first.at].0 != Role::Option && table.columns[first.at + 1..].iter().any(is_again);
+    let is_lost = |column: &Column| roles[column.at].0 == Role::Beside && column.whole() > 0;
+    let is_shifted = |pair: &[Column]| {
+        let mut own = pair.iter().zip([&reading.roles.choices, &reading.roles.votes]);
+        !reading.roles.votes.contains(&pair[1].at)
+            && own.all(|(column, used)| {
+                table.at(used).iter().any(|used| column.texts[1..].iter().any(|text| **text == used.name))
+            })
+    };
+    let has_loss =
+        (is_repeated && table.counting(Account::Invalid).any(is_lost)) || table.columns.windows(2).any(is_shifted);
+    if open.given.is_empty() && has_loss {
+        ledger.ask(&open.called(), SIDE_BY_SIDE, [save_each()]);
+    } else if is_repeated {
+        ledger.remark(sanitized(&say!(
+            "“{}” heads several columns; if each begins a table of its own, check that the right ones are counted",
+            first.name
+        )));
+    }
 }
 
 fn save_each() -> Answer {

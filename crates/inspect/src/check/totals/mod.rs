@@ -6,6 +6,7 @@ mod columns;
 mod files;
 pub(crate) mod further_tables;
 mod gaps;
+mod invalid;
 pub(crate) mod joined;
 pub(crate) mod long;
 mod names;
@@ -14,6 +15,7 @@ pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
 pub(crate) mod rows;
+pub(crate) mod sheets;
 mod slips;
 pub(crate) mod sums;
 mod titles;
@@ -25,7 +27,7 @@ use crate::ask::error::{DraftError, refused};
 use crate::ask::ledger::Ledger;
 use crate::check::law::Law;
 use crate::propose::totals::reading::TableReading;
-use crate::propose::totals::sheets;
+use crate::propose::totals::sheets::are_places;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, is_one_contest};
 use crate::request::hints::Hints;
@@ -40,7 +42,7 @@ pub(crate) fn papers<'p>(results: &'p [TableReading], together: bool, law: &'p L
     if is_plain_sum(results, law.request) {
         return Vec::new();
     }
-    Paper::all(results, together || sheets::are_places(results, choices) || is_one_contest(choices), law)
+    Paper::all(results, together || are_places(results, choices) || is_one_contest(choices), law)
 }
 
 /// Checks the `results` with their `papers`, and the `unread` tables given with them.
@@ -65,6 +67,8 @@ pub(crate) fn check(
             }
         }
         if request.choices.decides() {
+            further_tables::check_side_by_side(taken, ledger);
+            invalid::check_overlap(taken, ledger);
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, papers, request, ledger);
@@ -79,7 +83,7 @@ pub(crate) fn check(
     sums::check_voters(papers, request, ledger);
     names::check(papers, request, ledger);
     let has_runoff = papers.iter().any(|paper| files::ask_about_runoff(paper, &request.choices, ledger));
-    if !has_runoff && !sheets::are_places(results, &request.choices) {
+    if !has_runoff && !are_places(results, &request.choices) {
         files::check_single_contest(results, together, &request.choices, ledger);
     }
     let are_apart = has_runoff || added::check(results, papers, request, ledger);

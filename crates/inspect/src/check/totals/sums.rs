@@ -36,7 +36,8 @@ pub(super) fn check_totals(taken: &TableReading, papers: &[Paper], request: &Req
     let (standing, mut votes) = (reading::standing(&taken.reading), FxHashMap::<_, u64>::default());
     let mut totals = FxHashMap::<_, (usize, u64)>::default();
     for fact in &facts.list {
-        let (place, row) = ((fact.contest, fact.place), fact.row as usize);
+        // A column has a total for each row, and a place may have several rows.
+        let (place, row) = ((fact.contest, if column.is_some() { fact.row } else { fact.place }), fact.row as usize);
         if let Some(Figure::Whole(total)) = column.map(|column| column.figure(row)) {
             totals.insert(place, (row, total));
         }

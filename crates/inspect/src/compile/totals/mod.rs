@@ -79,7 +79,7 @@ impl TotalsLayout {
         });
         // Stacked tables are found by their header.
         let lacks_header = table.head.is_empty() && table.title_column().is_some();
-        if !taken.elsewhere.is_empty() || has_header_in_merged_cell(table) {
+        if taken.open.is_cut_out() || !taken.elsewhere.is_empty() || has_header_in_merged_cell(table) {
             return None;
         }
         if reading.facts.ballots || lacks_header || several_counts || side_by_side || skips_files || is_split {

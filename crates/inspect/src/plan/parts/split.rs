@@ -14,22 +14,29 @@ use super::Part;
 use crate::Role;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::{Answer, Argument};
+use crate::open::cut::are_sections;
+use crate::open::grids::Grids;
 use crate::open::heads::Head;
 use crate::open::register::Register;
-use crate::open::{self, files};
+use crate::open::{self, File, files};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::RowFilter;
-use crate::request::opening::InspectOptions;
+use crate::request::opening::{BYTES, InspectOptions};
+use crate::state::rows::RowOptions;
 use crate::state::{self, OpenTable, rows};
 use crate::words::choices::role;
-use crate::words::rounds::{self, is_second};
+use crate::words::rounds::{self, is_second, round_named};
 use crate::words::{has, is_named, match_key};
 
 /// Opens the tables of one file without applying the user's column options or filters.
 pub(super) fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
+    Ok(state::tables(grids(path, request)?, &DraftChoices::default(), RowOptions::default())?.tables)
+}
+
+fn grids(path: &InputPath, request: &Request) -> Result<Grids, TallyError> {
     let look = InspectOptions { described: true, ..request.look };
-    Ok(state::open(std::slice::from_ref(path), &look, &DraftChoices::default(), true)?.tables)
+    Ok(Grids::open(std::slice::from_ref(path), &look, &DraftChoices::default(), true, BYTES)?)
 }
 
 pub(super) fn values(column: &Column) -> impl Iterator<Item = &str> {
@@ -53,11 +60,15 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
         sheets.len() == 2 && sheets.iter().all(|sheet| is_named(sheet, "round")) && request.joins_sheets_of_rounds()
     };
     let has_titles = |tables: Vec<OpenTable>| tables.first().and_then(titles_of_rounds).is_some();
+    let are_tables = || {
+        let cut = grids(path, request).ok().and_then(|grids| grids.cut());
+        request.joins_sheets_of_rounds() && cut.is_some_and(|sheets| sheets_of_rounds(&sheets, request).is_some())
+    };
     let is_headed = |head: &Head| {
         head.headers.iter().any(|header| has(header, "round"))
             || (head.whole
                 && head.titles.iter().any(|title| is_named(title, "round"))
-                && tables(path, request).is_ok_and(has_titles))
+                && (tables(path, request).is_ok_and(has_titles) || are_tables()))
     };
     let head = || Head::open(path, &open::wanted("", &request.look).ok()?).ok().flatten();
     (choices.may_have_runoff() || choices.has_both_votes(request.law()))
@@ -74,6 +85,27 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
 
 fn titles_of_rounds(open: &OpenTable) -> Option<&Column> {
     open.table.title_column().filter(|titles| rounds::name_both(values(titles)))
+}
+
+/// The `parts` of each round, if both have some. Where a runoff is said to be there, the first round needs no name.
+fn by_round<P>(parts: Vec<(P, Option<bool>)>, request: &Request) -> Option<[Vec<P>; 2]> {
+    let is_unnamed = request.hints.second_date.is_some() && parts.iter().all(|(_, round)| *round != Some(false));
+    let mut rounds = [Vec::new(), Vec::new()];
+    for (part, is_second) in parts {
+        rounds[usize::from(is_second.or(is_unnamed.then_some(false))?)].push(part);
+    }
+    rounds.iter().all(|parts| !parts.is_empty()).then_some(rounds)
+}
+
+/// The names of the sheets of each round. A bare number is a round only on two whole sheets, and two sections of a table
+/// are told apart by their rows.
+fn sheets_of_rounds(sheets: &[File], request: &Request) -> Option<[Vec<String>; 2]> {
+    let named = match sheets {
+        [_, _] if are_sections(sheets) => return None,
+        [File { cut: None, .. }, _] => is_second,
+        _ => round_named,
+    };
+    by_round(sheets.iter().filter_map(File::sheet).map(|sheet| (sheet.to_owned(), named(sheet))).collect(), request)
 }
 
 /// Splits the input into the first round and the second, if any. The second may have its own files, sheet or vote
@@ -96,17 +128,20 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     if !has_rounds {
         return Ok((first, None));
     }
-    let opened = tables(&files::expand(&first.paths)?[0], request)?;
-    // Where a runoff is said to be there, the first round needs no name.
-    let sheet = |wanted: bool| {
-        let sheets = opened.iter().filter_map(|open| open.files[0].sheet());
-        let sheet =
-            sheets.into_iter().find(|sheet| is_second(sheet).or(hints.second_date.map(|_| false)) == Some(wanted))?;
-        Some(Part { sheets: vec![sheet.to_owned()], ..first.clone() })
-    };
-    if let (Some(one), Some(other), 2) = (sheet(false), sheet(true), opened.len()) {
+    let paths = files::expand(&first.paths)?;
+    let named = |path: &InputPath| (path.clone(), path.file_stem().and_then(|name| round_named(name.to_str()?)));
+    if let Some(rounds) = hints.second_date.and_then(|_| by_round(paths.iter().map(named).collect(), request)) {
+        let [one, other] = rounds.map(|paths| Part { paths, ..Part::default() });
         return Ok((one, Some(other)));
     }
+    let grids = grids(&paths[0], request)?;
+    let sheets: Vec<File> = grids.cells.iter().map(|(_, file)| file.clone()).collect();
+    let of_tables = || sheets_of_rounds(&grids.cut().filter(|_| paths.len() == 1)?, request);
+    if let Some(rounds) = sheets_of_rounds(&sheets, request).or_else(of_tables) {
+        let [one, other] = rounds.map(|sheets| Part { sheets, ..first.clone() });
+        return Ok((one, Some(other)));
+    }
+    let opened = state::tables(grids, &DraftChoices::default(), RowOptions::default())?.tables;
     let columns =
         || opened.iter().take(1).flat_map(|open| &open.table.columns).filter(|column| has(&column.name, "round"));
     let votes = |wanted: bool| {

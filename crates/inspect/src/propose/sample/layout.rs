@@ -1,8 +1,9 @@
 //! Asks about sheets whose rows are not one ballot each, and finds the tally that a teller keeps beside the ballots.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::columns::{Column, Kind, Sample};
@@ -11,7 +12,9 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::words::choices::names_the_choice;
-use crate::words::{has, repeated, suggested_role, whole_number};
+use crate::words::votes::may_name_vote;
+use crate::words::wording::quoted_names;
+use crate::words::{has, is_named, repeated, suggested_role, whole_number};
 
 impl Sample<'_> {
     pub(super) fn ensure_ballot_in_each_row(&self, asked: &FormContext) -> Result<(), DraftError> {
@@ -26,6 +29,39 @@ impl Sample<'_> {
         };
         let unused = Answer::new([Argument::column("none", column + 1)], say!("no, each row is one ballot"));
         Err(asked.ask(question, [Answer::advice(advice), unused]))
+    }
+
+    pub(super) fn ensure_voters_in_rows(&self, asked: &FormContext) -> Result<(), DraftError> {
+        if asked.choices.counts_rounds() && !asked.insists && self.has_voters_in_columns() {
+            let question = say!("This table has a column for each voter, and ballots are read from rows.");
+            let way = Answer::advice(say!(
+                "Copy it in a spreadsheet, paste it transposed into a new file, and count that one."
+            ));
+            return Err(asked.ask(question, [way]));
+        }
+        Ok(())
+    }
+
+    /// Asks about columns of choices with one header, which would be added up, if the row `above` it names their votes.
+    pub(super) fn ensure_one_vote(&self, above: &[String], asked: &FormContext) -> Result<(), DraftError> {
+        let title = |at: usize| above.iter().take(at + 1).rfind(|cell| !cell.is_empty());
+        let choices = (0..self.columns.len()).filter(|at| names_the_choice(&self.columns[*at].heading.text));
+        let mut votes: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (title, at) in choices.filter_map(|at| Some((title(at)?, at))) {
+            votes.entry(title).or_default().push(at);
+        }
+        votes.retain(|title, _| may_name_vote(title) && !is_named(title, "station") && !has(title, "way"));
+        if votes.len() < 2 || self.columns.iter().any(|column| column.is_told) {
+            return Ok(());
+        }
+        let only = |(title, own): (&&str, &Vec<usize>)| {
+            let others = votes.values().flatten().filter(|at| !own.contains(at));
+            Answer::new(others.map(|at| Argument::column("none", at + 1)), say!("only “{}” counts", visible(title)))
+        };
+        let names = quoted_names(votes.keys().copied());
+        let together = Answer::advice(say!("If so, move those ballots below the others."));
+        let question = say!("{names} are different votes by their names. Are they places of one vote?");
+        Err(asked.ask(question, votes.iter().map(only).chain([together])))
     }
 
     /// Whether names recur under one header in several columns.

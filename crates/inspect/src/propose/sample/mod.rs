@@ -165,13 +165,10 @@ impl FileSet {
         // Finding a form's questions changes the columns' kinds, and grouping needs them untouched, so sample twice.
         let (sample, mut answers) = (Sample::new(&header, &rows, &told), Sample::new(&header, &rows, &told));
         reject_published_addresses(&sample, &asked)?;
-        if choices.counts_rounds() && !insists && sample.has_voters_in_columns() {
-            let question = say!("This table has a column for each voter, and ballots are read from rows.");
-            let way = Answer::advice(say!(
-                "Copy it in a spreadsheet, paste it transposed into a new file, and count that one."
-            ));
-            return Err(asked.ask(question, [way]).into());
+        if choices.decides() && sample.has_blocks_of_choices() {
+            sample.ensure_one_vote(&first.first_rows(header.skip)?.pop().unwrap_or_default(), &asked)?;
         }
+        sample.ensure_voters_in_rows(&asked)?;
         let guess = if may_be_form(&sample) { form::detect(&mut answers, &asked)? } else { None };
         // Constituencies, rounds and the two votes of a Majilis show only in the groups of all rows.
         let has_role = |role: Role| {

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words;
-use saylau_statement::{Basis, Role, Shape, Statement, Vote};
+use saylau_statement::{Basis, Role, Shape, Statement, Vote, documented};
 
 use super::columns::ColumnOption;
 use super::header::Header;
 use crate::propose::BallotContext;
 use crate::words::choices::is_protocol_line;
-use crate::words::{Spoilt, counts, suggested_role};
+use crate::words::{Spoilt, counts, suggested_role, whole_number};
 
 fn headers(header: &Header) -> Vec<&str> {
     header.headings.iter().map(|heading| heading.text.as_str()).collect()
@@ -72,7 +72,7 @@ pub(super) fn choice(statement: &Statement, header: &Header, asking: &BallotCont
 
 /// Whether lines of a protocol, such as the number of voters, stand among the rows, which have figures where those do.
 fn are_protocols(rows: &[Vec<String>]) -> bool {
-    let is_figure = |cell: &String| cell.parse::<u64>().is_ok();
+    let is_figure = |cell: &String| cell.starts_with(char::is_numeric) && whole_number(cell).is_some();
     let is_line = |cell: &String| cell.contains(' ') && is_protocol_line(cell) && Spoilt::from_cell(cell).is_none();
     let mut seen = BTreeSet::new();
     let line = rows.iter().find_map(|row| {
@@ -82,8 +82,15 @@ fn are_protocols(rows: &[Vec<String>]) -> bool {
     // The header of the candidates may stand below the first lines.
     let heads_votes =
         |cell: &String| words::header(cell) == Some(words::Header::Votes) && suggested_role(cell) != Some(Role::Choice);
-    let head = || rows.iter().filter(|row| !row.iter().any(is_figure)).find_map(|row| row.iter().position(heads_votes));
+    // That of a further table of stations has such lines after its first cell.
+    let heads_line = |row: &Vec<String>| {
+        documented(&row[0]).filter(|role| role.is_place()).and_then(|_| row.iter().position(is_line))
+    };
+    let words = || rows.iter().filter(|row| !row.iter().any(is_figure));
+    let head = || words().find_map(|row| row.iter().position(heads_votes));
     let figures = |at: usize| rows.iter().map(move |row| &row[at]).filter(|cell| is_figure(cell));
-    line.is_some_and(|at| 2 * figures(at).collect::<BTreeSet<_>>().len() > rows.len())
+    let has_sums = |at: usize| 2 * figures(at).collect::<BTreeSet<_>>().len() > rows.len();
+    line.is_some_and(has_sums)
+        || words().find_map(heads_line).is_some_and(has_sums)
         || head().is_some_and(|at| 2 * figures(at).count() > rows.len())
 }

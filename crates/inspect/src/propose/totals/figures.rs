@@ -190,7 +190,7 @@ impl<'t> Stated<'t> {
             votes.iter().any(|own| own.at == column.at)
                 || self.statement.role(column.at).is_some_and(|role| role.account().is_some())
         };
-        let is_text = self.open.files.iter().all(|file| file.sheet().is_none()) && !self.open.is_unwrapped;
+        let is_text = self.open.files.iter().all(|file| file.worksheet().is_none()) && !self.open.is_unwrapped;
         let Some(last) = table.columns.iter().rfind(is_figure).filter(|_| is_text) else { return Vec::new() };
         let lines = (0..table.rows()).filter(|row| last.cells[*row] == 0).map(|row| table.lines[row]);
         let width = table.head.last().map_or(0, Vec::len);

@@ -50,6 +50,8 @@ pub(crate) struct TableReading<'t> {
     pub is_chosen: bool,
     /// Whether the figures of the leader look like voters or ballots, though a name heads them.
     pub has_doubtful_leader: bool,
+    /// Whether several contests have their columns in the same rows.
+    pub are_side_by_side: bool,
 }
 
 /// The column roles and total rows of a table, kept in the plan for later inspection.
@@ -85,7 +87,9 @@ impl<'t> TableReading<'t> {
             station,
             is_chosen,
             has_doubtful_leader: false,
+            are_side_by_side: false,
         };
+        taken.are_side_by_side = taken.is_wide() && accounts::are_side_by_side(&taken.reading);
         taken.pick_ballots();
         taken.withdraw_mistaken_accounts();
         taken
@@ -246,9 +250,8 @@ impl<'t> TableReading<'t> {
     /// questions share the voters.
     pub(crate) fn accounts_of(&self, contest: &saylau_reading::Contest) -> Accounts {
         let mut accounts = self.accounts.clone();
-        let are_side_by_side = self.is_wide() && accounts::are_side_by_side(&self.reading);
         for column in self.table.columns.iter().filter(|column| {
-            are_side_by_side && column.kind == Kind::Figure && !self.reading.roles.choices.contains(&column.at)
+            self.are_side_by_side && column.kind == Kind::Figure && !self.reading.roles.choices.contains(&column.at)
         }) {
             let is_question = || contest.options.iter().all(|(_, name, _)| words::is_answer(name));
             let account = match account_named_by(&column.name, column.account) {
@@ -273,6 +276,12 @@ impl<'t> TableReading<'t> {
             *contests[stations.of[fact.row as usize] as usize].get_or_insert(fact.contest) == fact.contest
         };
         facts.list.iter().all(is_own)
+    }
+
+    /// Whether invalid or blank ballots are counted.
+    pub(crate) fn has_invalid(&self) -> bool {
+        let columns = self.contests().take(1).flat_map(|contest| self.accounts_of(contest).into_keys());
+        columns.chain(self.account_rows.values().copied()).any(|one| matches!(one, Account::Invalid | Account::Blank))
     }
 
     /// Whether some station or contest has not reported its figures yet.

@@ -1,22 +1,25 @@
-//! Handles a workbook with one sheet per district of a single contest, and perhaps a summary sheet.
+//! Says which sheets of a workbook are places of one vote, and which is their summary.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::words::{Account, Word, begins_total, ends_in_total, key};
+use saylau_columns::words::{Account, Word, begins_total, ends_in_total, key, norm};
 use saylau_reading::column::{Column, Kind};
+use saylau_reading::disjoint::DisjointSets;
+use saylau_statement::Vote;
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
 use crate::ask::Answer;
 use crate::ask::common::{count_only, leave_out};
 use crate::ask::error::DraftError;
-use crate::propose::totals::stations::station_in_title;
+use crate::propose::totals::stations::{station_in_title, titles_above};
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
 use crate::words::choices::{is_personal_name, role};
-use crate::words::figures::first_number;
+use crate::words::figures::{first_number, station_number};
 use crate::words::has_digit;
 use crate::words::rounds::round_named;
+use crate::words::votes::number_of;
 use crate::words::wording::sanitized;
 use crate::words::{has, is_named};
 
@@ -88,7 +91,7 @@ pub(crate) fn have_own_voters(results: &[TableReading]) -> bool {
 }
 
 /// Whether the number of a sheet may be that of a year, a day, a seat or a repeated vote. `Grade 7` is a group of voters.
-fn may_be_occasion(sheet: &str) -> bool {
+pub(crate) fn may_be_occasion(sheet: &str) -> bool {
     has_digit(sheet)
         && (sheet.split(|sign: char| !sign.is_ascii_digit()).any(|digits| digits.len() == "1999".len())
             || !sheet.contains(char::is_alphabetic)
@@ -109,35 +112,152 @@ pub(crate) fn are_stations(results: &[TableReading], choices: &DraftChoices) -> 
             .find(|(account, _)| is_numbered && *account == Account::Electors)
             .map(|(_, voters)| *voters)
     };
-    let is_station = |label: String| {
-        Word::Poll.begins(label.trim_start_matches(|sign: char| !sign.is_alphabetic())) || is_named(&label, "station")
-    };
+    // A society's `Poll 2` may be its second question.
+    if choices.kind == DraftKind::Custom
+        && choices.answers()
+        && results.iter().all(|taken| is_named(&label(taken), "occasion") && is_named_as_station(&label(taken)))
+    {
+        return choices.has_sheet_for_each_station();
+    }
     choices.has_sheet_for_each_station()
-        || results.iter().map(label).all(is_station)
+        || results.iter().all(|taken| is_named_as_station(&label(taken)))
         || results.iter().map(voters).collect::<Option<BTreeSet<_>>>().is_some_and(|voters| voters.len() > 1)
         || results.iter().filter_map(|taken| station_in_title(taken, 0)).collect::<BTreeSet<_>>().len() == results.len()
 }
 
-/// Whether the tables are sheets that each hold one place of the election's single contest. Sheets named as rounds or
-/// referendum questions are not places.
+/// The names that have at least so many `votes` on a sheet, without lines such as "against all".
+pub(crate) fn candidates(taken: &TableReading, votes: u64) -> BTreeSet<String> {
+    let options = taken.contests().flat_map(|contest| &contest.options);
+    options.filter(|(_, name, own)| *own >= votes && role(name).is_none()).map(|(_, name, _)| key(name)).collect()
+}
+
+/// The indices of the sheets, in sets that have no candidate in common. All questions have the same answers.
+pub(crate) fn by_candidates(results: &[TableReading]) -> Vec<Vec<usize>> {
+    let (mut sheets, mut homes) = (DisjointSets::new(results.len()), BTreeMap::new());
+    for (at, names) in results.iter().map(|taken| candidates(taken, 0)).enumerate() {
+        for name in names.is_empty().then(String::new).into_iter().chain(names) {
+            sheets.meet(at, *homes.entry(name).or_insert(at));
+        }
+    }
+    sheets.sets()
+}
+
+/// The constituency of each sheet, if the sheets are stations of several. Nobody stands in two constituencies.
+pub(crate) fn constituencies(results: &[TableReading], choices: &DraftChoices) -> Option<Vec<String>> {
+    let is_place = |taken: &TableReading| {
+        taken.contests().count() == 1 && taken.district().is_none() && taken.reading.roles.contests.is_empty()
+    };
+    if choices.vote() != Vote::Constituencies
+        || choices.has_sheet_for_each_vote()
+        || !are_sheets(results)
+        || !results.iter().all(is_place)
+    {
+        return None;
+    }
+    let sets = Some(by_candidates(results)).filter(|sets| (2..results.len()).contains(&sets.len()))?;
+    if sets
+        .iter()
+        .enumerate()
+        .any(|(at, set)| sets[..at].iter().any(|other| are_spelt_alike(&results[set[0]], &results[other[0]])))
+    {
+        return None;
+    }
+    let mut names: Vec<String> = results.iter().map(label).collect();
+    let is_told = choices.has_sheet_for_each_station();
+    let rounds: BTreeSet<bool> = names.iter().map(|name| round_named(name) == Some(true)).collect();
+    for set in &sets {
+        let number = |at: &usize| {
+            let mut labels = [names[*at].clone()].into_iter().chain(titles_above(&results[*at], 0));
+            labels.find_map(|label| number_of(&label, "constituency"))
+        };
+        // Namesakes may stand in two constituencies.
+        let all: BTreeSet<String> = set.iter().flat_map(|at| candidates(&results[*at], 0)).collect();
+        let has_most = |at: &usize| 2 * candidates(&results[*at], 0).len() > all.len();
+        let are_stations = set.len() == 1 || set.iter().all(|at| is_station(&results[*at]) && has_most(at));
+        let name = match Vec::from_iter(set.iter().filter_map(number).collect::<BTreeSet<_>>())[..] {
+            _ if !(is_told || (are_stations && rounds.len() == 1)) => return None,
+            [number] => number.to_string(),
+            [] if !is_told && !have_own_numbers(results) => return None,
+            [] if set.len() == 1 && is_told => continue,
+            [] if set.len() > 1 => format!("{} … {}", names[set[0]], names[set[set.len() - 1]]),
+            _ => return None,
+        };
+        for at in set {
+            names[*at].clone_from(&name);
+        }
+    }
+    Some(names)
+}
+
+/// Whether two sheets may only spell their candidates differently: each name has a word of one on the other, and no other
+/// word that is written out.
+fn are_spelt_alike(one: &TableReading, other: &TableReading) -> bool {
+    let words = |name: &str| -> BTreeSet<String> {
+        norm(name).split(' ').filter(|word| word.chars().count() > 1).map(str::to_owned).collect()
+    };
+    let [own, others] = [one, other].map(|taken| {
+        let options = taken.contests().flat_map(|contest| &contest.options);
+        options.filter(|(_, name, _)| role(name).is_none()).map(|(_, name, _)| words(name)).collect::<Vec<_>>()
+    });
+    own.len() > 1 && own.iter().all(|name| others.iter().any(|other| name.is_subset(other) || other.is_subset(name)))
+}
+
+/// Whether each sheet is a station with a number that no other has.
+pub(crate) fn have_own_numbers<'t>(results: impl IntoIterator<Item = &'t TableReading<'t>>) -> bool {
+    let number = |taken: &TableReading| station_number(&label(taken)).or_else(|| station_in_title(taken, 0));
+    let mut seen = BTreeSet::new();
+    results.into_iter().all(|taken| is_station(taken) && number(taken).is_some_and(|number| seen.insert(number)))
+}
+
+/// Gives the contest on each sheet the name of its constituency, if the sheets are stations of several.
+pub(crate) fn name_constituencies(results: &mut [TableReading], choices: &DraftChoices) {
+    for (name, taken) in constituencies(results, choices).into_iter().flatten().zip(results) {
+        taken.reading.contests.iter_mut().for_each(|contest| contest.title.clone_from(&name));
+    }
+}
+
+pub(crate) fn is_station(taken: &TableReading) -> bool {
+    (is_named_as_station(&label(taken)) || station_in_title(taken, 0).is_some()) && !is_summary(&label(taken))
+}
+
+fn is_named_as_station(sheet: &str) -> bool {
+    Word::Poll.begins(sheet.trim_start_matches(|sign: char| !sign.is_alphabetic())) || is_named(sheet, "station")
+}
+
+pub(crate) fn is_summary(sheet: &str) -> bool {
+    begins_total(&format!("{sheet} of")) || ends_in_total(sheet) || has(sheet, "summary")
+}
+
+/// Whether the tables are sheets that each hold one place of the election's single contest, or of a constituency.
+/// Sheets named as rounds or referendum questions are not places.
 pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bool {
+    if !are_sheets(results) || choices.has_sheet_for_each_vote() {
+        return false;
+    }
+    if constituencies(results, choices).is_some() {
+        return true;
+    }
     let is_referendum = choices.kind == DraftKind::Referendum;
     let title = |taken: &TableReading| taken.contests().map(|contest| contest.title.clone()).next();
     // Nobody stands in two constituencies, so sheets with the same candidates are the stations of one.
     let are_named = are_stations(results, choices);
+    let constituency = |taken: &TableReading| number_of(&label(taken), "constituency");
+    let is_in_one =
+        |taken| are_named && constituency(taken).is_some() && constituency(taken) == constituency(&results[0]);
     let are_stations = choices.decides()
         && results.iter().all(|taken| {
             let label = label(taken);
             let is_local = matches!(choices.kind, DraftKind::Maslikhat | DraftKind::MajilisConstituency);
             (are_named || is_local)
-                && !is_named(&label, "constituency")
+                && (!is_named(&label, "constituency") || is_in_one(taken))
                 && title(taken) == title(&results[0])
                 && taken.district().is_none()
         });
+    let round = round_named(&label(&results[0])).filter(|_| are_named);
     let is_place = |taken: &TableReading| {
         let label = label(taken);
         taken.contests().count() == 1
-            && round_named(&label).is_none()
+            && round_named(&label) == round
             && !(is_referendum && !are_stations && (is_named(&label, "motion") || label.contains(char::is_numeric)))
     };
     let papers: Vec<BTreeSet<String>> = results.iter().map(|taken| votes(taken).into_keys().collect()).collect();
@@ -145,14 +265,16 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     // A district may lack a candidate who has no votes there, but only two names out of many suggest a runoff.
     let is_alike =
         |paper: &BTreeSet<String>| paper.len() == all.len() || (paper.len() > 2 && 2 * paper.len() > all.len());
-    are_sheets(results)
-        && if choices.has_sheet_for_each_station() {
-            results.iter().all(|taken| taken.contests().count() == 1)
-        } else {
-            (is_one_contest(choices) || is_referendum || are_stations)
-                && results.iter().all(is_place)
-                && papers.iter().all(is_alike)
-        }
+    // At a station, a candidate may have no votes, or a figure that the count has to object to.
+    let listed = || results.iter().filter(|taken| taken.set_aside().is_empty()).map(|taken| candidates(taken, 0));
+    let have_one_paper = || are_named && listed().collect::<BTreeSet<_>>().len() < 2 && papers.iter().any(is_alike);
+    if choices.has_sheet_for_each_station() {
+        results.iter().all(|taken| taken.contests().count() == 1)
+    } else {
+        (is_one_contest(choices) || is_referendum || are_stations)
+            && results.iter().all(is_place)
+            && (papers.iter().all(is_alike) || have_one_paper())
+    }
 }
 
 /// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet
@@ -164,7 +286,12 @@ pub(crate) fn remove_summary(
     let is_custom = choices.kind == DraftKind::Custom;
     if !are_sheets(results)
         || !choices.decides()
-        || (is_custom && (choices.answers() || results.iter().any(|taken| taken.contests().count() > 1)))
+        || choices.has_sheet_for_each_vote()
+        || (is_custom
+            && ((choices.answers()
+                && results.iter().filter(|taken| is_station(taken)).count() + 1 != results.len()
+                && !choices.has_sheet_for_each_station())
+                || results.iter().any(|taken| taken.contests().count() > 1)))
     {
         return Ok(None);
     }
@@ -185,7 +312,9 @@ pub(crate) fn remove_summary(
         results[at].table.has_stations()
             && (0..all.len()).all(|other| other == at || results[at].is_apart_from(&results[other]))
     };
-    if let Some(at) = (0..all.len()).find(|at| of_others(*at) == all[*at] && !has_own_stations(*at)) {
+    // A station with its number counts, whatever its figures.
+    let are_stations = have_own_numbers(&*results) && results.iter().all(|taken| is_named_as_station(&label(taken)));
+    if let Some(at) = (0..all.len()).find(|at| !are_stations && of_others(*at) == all[*at] && !has_own_stations(*at)) {
         let summary = results.remove(at);
         let label = label(&summary);
         // Without the summary, each sheet of a society would fill the seats by itself.
@@ -197,9 +326,7 @@ pub(crate) fn remove_summary(
         }
         return Ok(Some(sanitized(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
     }
-    let is_total =
-        |label: &String| begins_total(&format!("{label} of")) || ends_in_total(label) || has(label, "summary");
-    let Some((at, label)) = results.iter().map(label).enumerate().find(|(_, label)| is_total(label)) else {
+    let Some((at, label)) = results.iter().map(label).enumerate().find(|(_, label)| is_summary(label)) else {
         return Ok(None);
     };
     let others = of_others(at);
@@ -216,4 +343,23 @@ pub(crate) fn remove_summary(
         )),
         [Answer::advice(say!("Correct the file.")), count_only("sheet", &label), leave_out("sheet", &label)],
     ))
+}
+
+/// The distinct ballot papers of all contests, each as its set of normalised option names.
+pub(crate) fn papers(results: &[TableReading]) -> BTreeSet<BTreeSet<String>> {
+    let paper = |contest: &saylau_reading::Contest| contest.options.iter().map(|(_, name, _)| key(name)).collect();
+    results.iter().flat_map(TableReading::contests).map(paper).collect()
+}
+
+/// Whether two tables may be parts of one contest: they have the same title, or none, and share two choices.
+pub(crate) fn may_be_parts(results: &[TableReading]) -> bool {
+    let share = |one: &TableReading, other: &TableReading| {
+        let choices: BTreeSet<(&str, String)> = one.contests().flat_map(titled_choices).collect();
+        other.contests().any(|contest| titled_choices(contest).filter(|choice| choices.contains(choice)).count() > 1)
+    };
+    results.iter().enumerate().any(|(at, one)| results[..at].iter().any(|other| share(one, other)))
+}
+
+fn titled_choices(contest: &saylau_reading::Contest) -> impl Iterator<Item = (&str, String)> {
+    contest.options.iter().map(|(_, name, _)| (contest.title.as_str(), key(name)))
 }

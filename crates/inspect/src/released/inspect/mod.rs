@@ -27,6 +27,7 @@ use crate::Role;
 use crate::amend::plan::Plan;
 use crate::ask::error::TallyError;
 use crate::open::export::{self, Export, FileRead};
+use crate::open::grids::Grids;
 use crate::open::heads::Head;
 use crate::open::register::Register;
 use crate::open::roles::{Layout, Roles, Why};
@@ -37,7 +38,7 @@ use crate::request::Request;
 use crate::request::choices::DraftChoices;
 use crate::request::opening::InspectOptions;
 use crate::state::rows::RowOptions;
-use crate::state::{OpenFiles, OpenTable, open_with_options};
+use crate::state::{self, OpenFiles, OpenTable};
 
 /// The most examples shown of each kind of non-data row.
 const MAX_ODD_ROWS: usize = 10;
@@ -83,7 +84,8 @@ pub fn view(request: &Request) -> Result<View, Error> {
     let mut groups = inspect_ballots(&ballots, &request.look, &counted)?;
     let others: Vec<InputPath> = others.into_iter().cloned().collect();
     let opened = |choices| {
-        open_with_options(&others, &request.look, choices, RowOptions::from_request(request), true, request.held_bytes)
+        let grids = Grids::open(&others, &request.look, choices, true, request.held_bytes)?;
+        state::tables(grids, choices, RowOptions::from_request(request))
     };
     let untold = DraftChoices::default();
     // An invalid option is reported by the plan, so open the files without the options here.

@@ -1,0 +1,177 @@
+//! Checks that sheets are rightly added up, or rightly kept apart.
+
+use std::collections::BTreeSet;
+use std::slice::from_ref;
+
+use saylau_reading::words::Word;
+use saylau_statement::compile::visible;
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use super::files::MAX_OFFERED;
+use crate::ask::common::{add_up, count_only, each_sheet_alone, leave_out};
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
+use crate::check::law::sum;
+use crate::check::named_votes::name_different_votes;
+use crate::count::totals::expected_votes;
+use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::remarks::Remarks;
+use crate::propose::totals::sheets::{self, may_be_parts, papers};
+use crate::propose::totals::stations::Copied;
+use crate::request::Request;
+use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use crate::words::choices::{is_personal_name, role};
+use crate::words::rounds::round_named;
+use crate::words::votes::{may_name_vote, names_place};
+use crate::words::wording::quoted_names;
+use crate::words::{has, has_digit, header_role, is_named, repeated};
+
+/// A summary has half of the votes in all tables, and with a slip still more than this.
+const SUMMARY_PERCENT: u128 = 45;
+
+/// Checks sheets that each get a result.
+pub(crate) fn check(results: &[TableReading], Request { choices, .. }: &Request, ledger: &mut Ledger) {
+    if !sheets::are_sheets(results) || sheets::are_places(results, choices) || choices.has_sheet_for_each_vote() {
+        return;
+    }
+    if choices.kind.in_constituencies() {
+        check_constituencies(results, choices, ledger);
+    } else {
+        check_society(results, choices, ledger);
+    }
+}
+
+/// The answers to whether sheets are parts of one vote.
+pub(crate) fn ways_to_count(results: &[TableReading], choices: &DraftChoices) -> Vec<Answer> {
+    let labels = || results.iter().map(label);
+    let mut ways = vec![add_up()];
+    ways.extend((!is_one_contest(choices)).then(each_sheet_alone));
+    let has_runoff = labels().map(|label| round_named(&label) == Some(true)).collect::<BTreeSet<_>>().len() > 1;
+    ways.extend((has_runoff && choices.may_have_runoff()).then(with_runoff));
+    ways.extend(labels().take(MAX_OFFERED).map(|sheet| count_only("sheet", &sheet)));
+    ways.extend(labels().take(MAX_OFFERED).filter(|_| results.len() > 2).map(|sheet| leave_out("sheet", &sheet)));
+    ways
+}
+
+/// The warning that the sheets with these `names` are not added up.
+pub(crate) fn kept_apart(names: &Message) -> Remark {
+    let text = say!("{names} each have a result; if they are parts of one vote, add --column station=file");
+    Remark::new(&text, add_up().arguments)
+}
+
+fn with_runoff() -> Answer {
+    Answer::new(
+        [Argument::new("second-date", "DAY").with_placeholder()],
+        say!("count both rounds; give the day of the runoff"),
+    )
+}
+
+/// Whether the titles and figures of the tables in a sheet bear out that they are added up, or that they are not.
+pub(crate) fn are_explained(tables: &[TableReading], choices: &DraftChoices) -> bool {
+    if tables.iter().filter_map(|taken| taken.open.files[0].cut.as_ref()).any(|table| !table.is_titled) {
+        false
+    } else if sheets::are_places(tables, choices) || is_one_contest(choices) {
+        are_evident_places(
+            &tables.iter().filter(|taken| !sheets::is_summary(&label(taken))).collect::<Vec<_>>(),
+            choices,
+        )
+    } else {
+        name_different_votes(&tables.iter().map(label).collect::<Vec<_>>(), choices) || are_whole_votes(tables)
+    }
+}
+
+/// Whether tables are stations, or else are named as places or have their own voters. Of those, none may be a part of
+/// another, of another year, or large enough to be the sum of the rest.
+fn are_evident_places(tables: &[&TableReading], choices: &DraftChoices) -> bool {
+    let labels = || tables.iter().map(|taken| label(taken));
+    let votes: Vec<u64> = tables.iter().map(|taken| sum(expected_votes(from_ref(taken), false).concat())).collect();
+    let all = u128::from(sum(votes.iter().copied()));
+    let may_be_sum = |own: &u64| tables.len() > 2 && 100 * u128::from(*own) > SUMMARY_PERCENT * all;
+    let electorates: BTreeSet<u64> = tables.iter().filter_map(|taken| total(taken, Account::OnList)).collect();
+    let levels: Vec<_> = labels().map(|label| header_role(&label.to_lowercase())).collect();
+    // Of two, one may lie within the other, and the voters of questions may differ by a few.
+    let are_named = labels().all(|label| names_place(&label)) && !matches!(levels[..], [one, other] if one != other);
+    let have_own_voters = tables.len() > 2 && electorates.len() == tables.len() && !choices.answers();
+    sheets::have_own_numbers(tables.iter().copied())
+        || ((are_named || have_own_voters)
+            && !labels().any(|label| sheets::may_be_occasion(&label) || Word::Remark.begins(&label))
+            && !votes.iter().any(may_be_sum))
+}
+
+/// Whether each table has its own candidates, and its own numbers of voters and ballots. A further page of one table
+/// repeats those or has the rest of them.
+fn are_whole_votes(tables: &[TableReading]) -> bool {
+    let figures = |taken: &TableReading| {
+        let own = [Account::OnList, Account::InBoxes, Account::Invalid].map(|account| total(taken, account));
+        (own != [None; 3] && taken.mistaken.is_empty() && !sheets::is_station(taken)).then_some(own)
+    };
+    let all: BTreeSet<_> = tables.iter().filter_map(figures).collect();
+    let kinds: BTreeSet<_> = all.iter().map(|own| own.map(|figure| figure.is_some())).collect();
+    [sheets::by_candidates(tables).len(), all.len()] == [tables.len(); 2] && kinds.len() == 1
+}
+
+/// The sum of an account over the places of a table, if all have it.
+fn total(taken: &TableReading, account: Account) -> Option<u64> {
+    let stations = Copied::of_table(taken).into_iter().flat_map(|contest| contest.stations);
+    stations.map(|(_, count)| count.account(account)).collect::<Option<Vec<_>>>().map(sum)
+}
+
+/// Asks about sheets that each elect, though the same people stand on them.
+fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
+    let sets = sheets::by_candidates(results);
+    for set in sets.iter().filter(|set| set.len() > 1) {
+        let (first, labels): (_, Vec<_>) = (&results[set[0]], set.iter().map(|at| label(&results[*at])).collect());
+        let names = quoted_names(labels.iter().map(String::as_str));
+        let mut options = first.contests().flat_map(|contest| &contest.options);
+        let are_people =
+            options.all(|(_, name, _)| role(name).is_some() || (is_personal_name(name) && !has(name, "party")));
+        let all: Vec<String> = set.iter().flat_map(|at| sheets::candidates(&results[*at], 1)).collect();
+        let shared = repeated(all.iter().map(String::as_str));
+        let has_station = set.iter().any(|at| sheets::is_station(&results[*at]));
+        let are_named = labels.iter().all(|label| is_named(label, "constituency") && !has_digit(label));
+        let skips = labels.iter().map(|label| leave_out("sheet", label));
+        if let Some(runoff) = labels.iter().find(|label| round_named(label) == Some(true)).filter(|_| shared.len() > 1)
+        {
+            let question = say!("Is “{}” the second round?", visible(runoff));
+            ledger.ask(&first.open.called(), question, [with_runoff(), leave_out("sheet", runoff), each_sheet_alone()]);
+        } else if (!has_station && shared.len() < 2) || name_different_votes(&labels, choices) {
+            // Namesakes, or the same parties, may stand in several constituencies.
+        } else if choices.kind != DraftKind::Senate && (has_station || (are_people && !are_named)) {
+            let question = say!("{names} have the same candidates. Are they places of one constituency?");
+            ledger.ask(&first.open.called(), question, [add_up(), each_sheet_alone()].into_iter().chain(skips));
+        } else {
+            ledger.remark(kept_apart(&names));
+        }
+    }
+}
+
+/// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
+/// all of them have the same title too, or if the same people stand before different voters.
+fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
+    let sheets: Vec<String> = results.iter().map(label).collect();
+    let contests = sheets.iter().filter(|sheet| may_name_vote(sheet)).count();
+    let is_doubtful = choices.rule.is_some()
+        && results.iter().all(|taken| taken.contests().count() == 1)
+        && contests < sheets.len()
+        && may_be_parts(results);
+    if !is_doubtful {
+        return;
+    }
+    let titles: BTreeSet<_> = results.iter().map(|taken| Remarks::from_table(taken).above).collect();
+    // All questions have the same answers, and numbered sheets under one title may be years or repeated votes.
+    let may_be_apart = choices.answers() || 2 * contests >= sheets.len();
+    let have_one_title =
+        titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
+    if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
+        ledger.ask(
+            &results[0].open.called(),
+            say!("The sheets have the same candidates. Are they places of one vote?"),
+            ways_to_count(results, choices),
+        );
+    } else {
+        let text =
+            say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
+        ledger.remark(Remark::new(&text, add_up().arguments));
+    }
+}

@@ -1,0 +1,270 @@
+//! Cuts a sheet into the tables that stand side by side or one below another. It goes by their layout alone.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use saylau_columns::words::{is_signature, key};
+use saylau_reading::letterhead::heads_figures;
+
+use super::{CutTable, File};
+use crate::words::choices::may_be_line;
+use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
+use crate::words::{has, repeated};
+
+/// A longer sheet was written by a program, and is one table.
+const MAX_BYTES: u64 = 128 << 10;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Empty,
+    Title,
+    /// Several cells without a figure: a header, a field or a signature.
+    Words,
+    Figures,
+    /// Texts with figures of a table in them, as in `Invalid ballots: 3`.
+    Note,
+    Signature,
+}
+
+#[derive(Clone)]
+struct Row<'s> {
+    line: u64,
+    cells: Vec<&'s str>,
+    kind: Kind,
+}
+
+impl<'s> Row<'s> {
+    fn new(line: u64, cells: Vec<&'s str>) -> Self {
+        let is_note = |text: &&str| {
+            labelled_figure(text).is_some_and(|(label, _)| may_be_line(label))
+                || spoilt_in_sentence(text).next().is_some()
+        };
+        let filled: Vec<&str> = cells.iter().copied().filter(|cell| !cell.is_empty()).collect();
+        let kind = match &filled[..] {
+            [] => Kind::Empty,
+            [_, others @ ..] if others.iter().any(|cell| is_figure(cell)) => Kind::Figures,
+            all if all.iter().all(is_note) => Kind::Note,
+            [only] if only.contains([':', '_']) && is_signature(only) => Kind::Signature,
+            [_] => Kind::Title,
+            _ => Kind::Words,
+        };
+        Self { line, cells, kind }
+    }
+
+    fn cell(&self, at: usize) -> &'s str {
+        self.cells.get(at).copied().unwrap_or_default()
+    }
+
+    fn filled(&self) -> impl Iterator<Item = &'s str> {
+        self.cells.iter().copied().filter(|cell| !cell.is_empty())
+    }
+
+    /// From its first filled cell to its last.
+    fn span(&self) -> Range<usize> {
+        let is_filled = |cell: &&str| !cell.is_empty();
+        self.cells.iter().position(is_filled).unwrap_or(0)
+            ..self.cells.iter().rposition(is_filled).map_or(0, |at| at + 1)
+    }
+
+    /// Whether it has words in two cells next to each other. Titles side by side stand apart.
+    fn may_be_header(&self) -> bool {
+        self.kind == Kind::Words && self.cells.windows(2).any(|pair| !pair.contains(&""))
+    }
+
+    /// Whether it has a figure that the count would use.
+    fn counts(&self) -> bool {
+        self.kind == Kind::Figures || (self.kind == Kind::Note && self.filled().any(|text| has(text, "spoilt")))
+    }
+
+    fn is_heading(&self) -> bool {
+        self.kind == Kind::Title || (self.kind == Kind::Words && !self.may_be_header())
+    }
+}
+
+/// A part of the sheet, which begins in this `column`.
+struct Piece<'s> {
+    column: usize,
+    rows: Vec<Row<'s>>,
+}
+
+/// The tables of a sheet, each as a sheet of its own with the same line numbers; `None` unless it has several
+/// that follow one form.
+pub(crate) fn tables(file: &File) -> Option<Vec<File>> {
+    if file.digest.is_none() || file.text_bytes > MAX_BYTES {
+        return None;
+    }
+    let written = file.rows(&(1..=memchr::memchr_iter(b'\n', &file.beginning).count() as u64 + 1).collect());
+    let (mut rows, mut next) = (Vec::new(), 1);
+    for (&line, row) in &written {
+        rows.extend((line > next).then(|| Row::new(next, Vec::new())));
+        rows.push(Row::new(line, row.cells.iter().map(String::as_str).collect()));
+        next = line + 1 + row.text.trim_end().matches('\n').count() as u64;
+    }
+    let bands = Piece { column: 0, rows }.one_below_another();
+    let is_stacked = bands.iter().all(|band| band.starts().len() < 2);
+    let pieces: Vec<_> = bands.into_iter().flat_map(Piece::side_by_side).flat_map(Piece::one_below_another).collect();
+    let [first, others @ ..] = &pieces[..] else { return None };
+    let is_section = is_stacked && others.iter().all(|other| other.header_cells() == first.header_cells());
+    if others.is_empty() || !others.iter().all(|other| other.is_like(first)) || written.values().any(|row| row.is_open)
+    {
+        return None;
+    }
+    let titles = titles(&pieces);
+    let table = |(at, piece): (usize, &Piece)| {
+        let text = piece.text(file.delimiter)?;
+        let title = titles.as_ref().map_or_else(|| (at + 1).to_string(), |titles| titles[at].clone());
+        Some(File {
+            cut: Some(CutTable { title, is_titled: titles.is_some(), is_section, column: piece.column }),
+            text_bytes: text.len() as u64,
+            beginning: text.into(),
+            lacks_line_end: file.lacks_line_end && at == others.len(),
+            coded: None,
+            ..file.clone()
+        })
+    };
+    pieces.iter().enumerate().map(table).collect()
+}
+
+/// Whether these `tables` can be read as one, with a column for their titles.
+pub(crate) fn are_sections(tables: &[File]) -> bool {
+    tables.iter().all(|file| file.cut.as_ref().is_some_and(|table| table.is_section))
+}
+
+/// What the titles of the `pieces` do not have in common, if that tells them apart. The first may have the title of the
+/// whole sheet above its own.
+fn titles(pieces: &[Piece]) -> Option<Vec<String>> {
+    let all: Vec<_> = pieces.iter().map(Piece::titles).collect();
+    let lines = all.iter().map(Vec::len).min()?;
+    let differs = |at: &usize| all.iter().any(|own| own[*at] != all[0][*at]);
+    let telling: Vec<usize> = (0..lines).rev().filter(differs).collect();
+    let titles: Vec<String> =
+        all.iter().map(|own| telling.iter().map(|at| own[*at]).collect::<Vec<_>>().join(", ")).collect();
+    repeated(titles.iter().map(String::as_str)).is_empty().then_some(titles)
+}
+
+impl<'s> Piece<'s> {
+    /// The ranges of consecutive rows with figures.
+    fn runs(&self) -> Vec<Range<usize>> {
+        let rows: Vec<usize> = (0..self.rows.len()).filter(|at| self.rows[*at].kind == Kind::Figures).collect();
+        rows.chunk_by(|one, next| one + 1 == *next).map(|run| run[0]..run[0] + run.len()).collect()
+    }
+
+    /// The first rows of words that stand on figures, without any shorter field above them.
+    fn header(&self) -> &[Row<'s>] {
+        let above = |run: &Range<usize>| {
+            let rows = &self.rows[..run.start];
+            let last = rows.last().filter(|last| last.may_be_header())?;
+            let is_upper = |row: &&Row| row.may_be_header() && row.span().start < last.span().start;
+            Some(&rows[rows.len() - 1 - rows.iter().rev().skip(1).take_while(is_upper).count()..])
+        };
+        self.runs().iter().find_map(above).unwrap_or_default()
+    }
+
+    fn header_cells(&self) -> Vec<&'s str> {
+        self.header().iter().flat_map(Row::filled).collect()
+    }
+
+    /// The titles above it, from the nearest to the farthest.
+    fn titles(&self) -> Vec<&'s str> {
+        let above = self.rows.iter().rev().skip(self.rows.len() - self.runs().first().map_or(0, |run| run.start));
+        above.filter(|row| row.kind == Kind::Title).flat_map(Row::filled).collect()
+    }
+
+    /// Whether two tables follow one form. Figures that stand above or apart from only one of them may be those of all.
+    fn is_like(&self, other: &Self) -> bool {
+        let form = |piece: &Self| {
+            let cells = piece.header_cells();
+            let gaps = piece.runs().iter().skip(1).filter(|run| piece.rows[run.start - 1].kind == Kind::Empty).count();
+            let votes = cells.iter().copied().find(|cell| heads_figures(cell)).map(key);
+            let header = piece.header().first().map_or(0, |row| row.line);
+            let has_others = piece.rows.iter().any(|row| row.counts() && (row.kind == Kind::Note || row.line < header));
+            (cells.first().copied().map(key), votes, gaps, has_others)
+        };
+        form(self) == form(other)
+    }
+
+    fn one_below_another(mut self) -> Vec<Self> {
+        let (runs, header) = (self.runs(), self.header_cells());
+        let first_header = self.header().first().map_or(0, |row| row.line);
+        let start = |pair: &[Range<usize>]| {
+            let between = &self.rows[pair[0].end..pair[1].start];
+            let is_below = between[0].line > first_header;
+            Some(pair[0].end + next_table(between, header.first().copied()).filter(|_| is_below)?)
+        };
+        let mut starts: Vec<usize> = Vec::new();
+        for start in runs.windows(2).filter_map(start) {
+            // Voters and ballots may stand between a title and its header.
+            let has_header = |last: &usize| self.rows[*last..start].iter().any(Row::may_be_header);
+            starts.extend((header.is_empty() || starts.last().is_none_or(has_header)).then_some(start));
+        }
+        let column = self.column;
+        let below: Vec<_> = starts.into_iter().rev().map(|at| Self { column, rows: self.rows.split_off(at) }).collect();
+        [self].into_iter().chain(below.into_iter().rev()).collect()
+    }
+
+    /// The columns in which tables begin: those with the first header or, without one, with labels after an empty column.
+    fn starts(&self) -> Vec<usize> {
+        let figures = || self.rows.iter().filter(|row| row.kind == Kind::Figures);
+        let is_empty = |at: usize| figures().all(|row| row.cell(at).is_empty());
+        if let Some(header) = self.header().first() {
+            let first = header.span().start;
+            let has_margin = (0..first).all(is_empty);
+            return header.span().filter(|at| has_margin && header.cell(*at) == header.cell(first)).collect();
+        }
+        let Some(top) = figures().next() else { return Vec::new() };
+        let labels = |at: usize| -> BTreeSet<&str> {
+            figures().map(|row| row.cell(at)).filter(|cell| !cell.is_empty() && !is_figure(cell)).collect()
+        };
+        let first = labels(top.span().start);
+        top.span().filter(|at| (*at == 0 || is_empty(at - 1)) && !labels(*at).is_disjoint(&first)).collect()
+    }
+
+    /// The titles above all tables are given to each, and the words that stand apart below them to the first.
+    fn side_by_side(self) -> Vec<Self> {
+        let (starts, runs) = (self.starts(), self.runs());
+        let (&[_, second, ..], Some(last)) = (&starts[..], runs.last()) else { return vec![self] };
+        let top = self.rows.iter().position(|row| row.span().start < second && row.span().end > second).unwrap_or(0);
+        if self.rows[..top].iter().any(Row::counts) {
+            return vec![self];
+        }
+        let end = last.end + self.rows[last.end..].iter().take_while(|row| row.kind != Kind::Empty).count();
+        let ends = starts[1..].iter().copied().chain([usize::MAX]);
+        let piece = |(&column, next): (&usize, usize)| {
+            let own = |(at, row): (usize, &Row<'s>)| {
+                let cells = if (top..end).contains(&at) || row.counts() {
+                    row.cells.iter().copied().take(next).skip(column).collect()
+                } else {
+                    row.filled().filter(|_| at < top || column < second).collect()
+                };
+                Row::new(row.line, cells)
+            };
+            Self { column, rows: self.rows.iter().enumerate().map(own).collect() }
+        };
+        starts.iter().zip(ends).map(piece).collect()
+    }
+
+    /// As a spreadsheet would save it alone. A row of figures that ends too soon stays short, so that it is noticed.
+    fn text(&self, delimiter: u8) -> Option<Vec<u8>> {
+        let table = self.rows.iter().filter(|row| row.kind == Kind::Figures).chain(self.header());
+        let width = table.map(|row| row.span().end).max()?;
+        let (mut text, mut line) = (Vec::new(), 1);
+        for row in self.rows.iter().filter(|row| row.kind != Kind::Empty) {
+            text.extend((line..row.line).map(|_| b'\n'));
+            line = row.line + 1;
+            let cells = if row.kind == Kind::Figures { width.min(row.cells.len()) } else { width.max(row.span().end) };
+            let mut writer = csv::WriterBuilder::new().delimiter(delimiter).from_writer(&mut text);
+            writer.write_record((0..cells).map(|at| row.cell(at).replace(['\r', '\n'], " "))).ok()?;
+        }
+        Some(text)
+    }
+}
+
+/// Where another table begins among the rows `between` two rows of figures: at the empty row before its titles, or else
+/// at the title or the row that begins with the `header` of the first. A single cell just below the figures may be a
+/// name that has lost its own, so only the last can be a title.
+fn next_table(between: &[Row], header: Option<&str>) -> Option<usize> {
+    let again = between.iter().position(|row| row.may_be_header() && row.filled().next() == header);
+    let Some(title) = between[..again.unwrap_or(between.len())].iter().rposition(Row::is_heading) else { return again };
+    let above = (0..title).rev().take_while(|at| between[*at].is_heading() || between[*at].kind == Kind::Empty);
+    above.filter(|at| between[*at].kind == Kind::Empty).last().or(again.map(|_| title))
+}

@@ -1,0 +1,99 @@
+//! Says whether a sheet with several tables is counted by these or as a whole, and asks how they belong together.
+
+use saylau_reading::grid::Class;
+use saylau_tally::message::say;
+
+use super::classify::{ClassifiedTables, classify_sheets};
+use super::reading::choose_reading;
+use crate::ask::common::{add_up, each_sheet_alone};
+use crate::ask::error::{DraftError, TallyError};
+use crate::ask::{Argument, Remark};
+use crate::check::totals::sheets::{are_explained, kept_apart, ways_to_count};
+use crate::count::totals::expected_votes;
+use crate::open::File;
+use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::sheets::are_places;
+use crate::propose::{totals, typed_lists};
+use crate::request::Request;
+use crate::state::OpenFiles;
+use crate::state::rows::RowOptions;
+use crate::words::wording::quoted_names;
+
+/// Whether an option speaks of these `sheets`, so that they count whatever else it takes.
+pub(super) fn are_meant(sheets: &[File], request: &Request) -> bool {
+    let is_named = |title: &str| {
+        request.look.sheet == Some(title)
+            || request.sheets.iter().any(|sheet| sheet == title)
+            || request.filters.iter().any(|filter| filter.skips_sheet(title))
+    };
+    request.choices.told().any(|told| told.names_sheets())
+        || sheets.iter().filter_map(|file| file.cut.as_ref()).any(|table| is_named(&table.title))
+}
+
+/// Whether some rows do not fit the `whole` sheet as one table. They may be the titles of its sections.
+pub(super) fn has_misfits(whole: &OpenFiles) -> bool {
+    whole.tables.iter().flat_map(|open| &open.table.others).any(|(_, class)| matches!(class, Class::SetAside(_)))
+}
+
+/// The readings of the `cut` tables, if each holds totals beyond doubt, and no option says where the votes are in the
+/// whole sheet. `--strict` has to be told that of any table.
+pub(super) fn proposed<'t>(cut: &'t OpenFiles, request: &Request) -> Option<ClassifiedTables<'t>> {
+    let choices = &request.choices;
+    if choices.picks_one_sheet() || (choices.describe_votes() && !request.is_strict) {
+        return None;
+    }
+    RowOptions::from_request(request).ensure_matched(&cut.tables.iter().collect::<Vec<_>>()).ok()?;
+    let sorted = classify_sheets(cut, choices).ok()??;
+    let are_totals = |TableReading { open, table, reading, .. }: &TableReading| {
+        !reading.facts.ballots && !typed_lists::are_marks(table, &totals::read(open, choices).verdict)
+    };
+    sorted.results.iter().all(are_totals).then_some(sorted)
+}
+
+/// To leave out one table says nothing of how the others belong together.
+pub(super) fn ensure_rest_is_explained(cut: &OpenFiles, request: &Request) -> Result<(), TallyError> {
+    let is_open =
+        cut.tables.len() > 1 && request.sheets.is_empty() && !request.choices.told().any(|told| told.names_sheets());
+    let rest = is_open.then(|| proposed(cut, request)).flatten();
+    rest.map_or(Ok(()), |rest| assumption(&rest.results, None, request).map(drop))
+}
+
+/// The option that is taken for granted, with its warning; `None` if the titles and figures of the `tables` say how they
+/// belong together. Otherwise it is a question, unless the `whole` sheet has the same figures as one table.
+pub(super) fn assumption(
+    tables: &[TableReading],
+    whole: Option<&OpenFiles>,
+    request: &Request,
+) -> Result<Option<(Vec<Argument>, Remark)>, TallyError> {
+    let choices = &request.choices;
+    if are_explained(tables, choices) {
+        return Ok(None);
+    }
+    let whole = whole.and_then(|whole| whole.tables.first());
+    let whole = whole.and_then(|open| choose_reading(open, totals::read(open, choices), choices).ok());
+    let is_complete = |whole: &TableReading| {
+        whole.set_aside().is_empty() && whole.has_invalid() == tables.iter().any(TableReading::has_invalid)
+    };
+    let votes = whole.filter(is_complete).map(|whole| expected_votes(&[whole], false));
+    let labels: Vec<String> = tables.iter().map(label).collect();
+    let names = quoted_names(labels.iter().map(String::as_str));
+    let (adds_up, assumed, warning) = if votes == Some(expected_votes(tables, false)) {
+        (false, each_sheet_alone(), kept_apart(&names))
+    } else if votes == Some(expected_votes(tables, true)) {
+        let text = say!("{names} are added up; if they are different votes, add --column contest=file");
+        (true, add_up(), Remark::new(&text, each_sheet_alone().arguments))
+    } else {
+        let question = say!("There are several tables: {names}. Are they parts of one vote?");
+        let last = &tables[tables.len() - 1];
+        let line = last.table.head_line.filter(|_| !last.table.turned).map(|line| format!(":{line}"));
+        return Err(DraftError::ask(
+            last.open.called() + &line.unwrap_or_default(),
+            question,
+            ways_to_count(tables, choices),
+        )
+        .into());
+    };
+    // An option answers the questions of later checks too, so none is added without need.
+    let options = if are_places(tables, choices) == adds_up { Vec::new() } else { assumed.arguments };
+    Ok(Some((options, warning)))
+}
