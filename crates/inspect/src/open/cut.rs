@@ -26,7 +26,6 @@ enum Kind {
     Signature,
 }
 
-#[derive(Clone)]
 struct Row<'s> {
     line: u64,
     cells: Vec<&'s str>,

@@ -87,8 +87,8 @@ pub(super) fn check_side_by_side(
                 table.at(used).iter().any(|used| column.texts[1..].iter().any(|text| **text == used.name))
             })
     };
-    let has_loss =
-        (is_repeated && table.counting(Account::Invalid).any(is_lost)) || table.columns.windows(2).any(is_shifted);
+    let has_loss = (is_repeated && table.counting(Account::Invalid).any(is_lost))
+        || (!reading.roles.votes.is_empty() && table.columns.windows(2).any(is_shifted));
     if open.given.is_empty() && has_loss {
         ledger.ask(&open.called(), SIDE_BY_SIDE, [save_each()]);
     } else if is_repeated {

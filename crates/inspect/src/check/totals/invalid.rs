@@ -23,7 +23,7 @@ struct Line<'t> {
 /// Doubts a line that has all the words of another. It is a question if it is the sum of several such. Where the ballots
 /// in the boxes are known, the count shows any that stand twice.
 pub(super) fn check_overlap(taken: &TableReading, ledger: &mut Ledger) {
-    if taken.accounts.keys().chain(taken.account_rows.values()).any(|account| *account == Account::InBoxes) {
+    if taken.has_boxes() {
         return;
     }
     let lines = lines(taken);

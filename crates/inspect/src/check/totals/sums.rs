@@ -242,9 +242,7 @@ pub(super) fn check_column_numbers(paper: &Paper, ledger: &mut Ledger) {
 
 /// Warns if the outcome depends on whether the blank ballots are among the invalid ones, and no sum shows it.
 pub(super) fn check_blank(paper: &Paper, ledger: &mut Ledger) {
-    let lacks_sum = |place: &&PlaceResult| {
-        place.taken.accounts.keys().chain(place.taken.account_rows.values()).all(|line| *line != Account::InBoxes)
-    };
+    let lacks_sum = |place: &&PlaceResult| !place.taken.has_boxes();
     let blank = sum(paper.places.iter().filter(|place| place.blank > 0).filter(lacks_sum).map(|place| place.blank));
     if blank > 0 && paper.changes_outcome(&paper.votes, sum([paper.invalid(), blank])) {
         ledger.remark(say!("the blank ballots ({blank}) are taken to be among the invalid ones, and the outcome depends on it; if they are not, add them to the invalid ones"));

@@ -278,6 +278,11 @@ impl<'t> TableReading<'t> {
         facts.list.iter().all(is_own)
     }
 
+    /// Whether a column or a row has the ballots in the boxes.
+    pub(crate) fn has_boxes(&self) -> bool {
+        self.accounts.keys().chain(self.account_rows.values()).any(|account| *account == Account::InBoxes)
+    }
+
     /// Whether invalid or blank ballots are counted.
     pub(crate) fn has_invalid(&self) -> bool {
         let columns = self.contests().take(1).flat_map(|contest| self.accounts_of(contest).into_keys());
