@@ -2,6 +2,7 @@
 
 mod answers;
 mod apart;
+mod blocks;
 mod boxes;
 mod controls;
 mod cut;

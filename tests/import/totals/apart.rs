@@ -84,18 +84,6 @@ fn groups_of_names_with_their_own_ballots_are_a_question() {
     }
 }
 
-#[test]
-fn ballots_with_other_names_below_a_heading_are_a_question() {
-    let ballots = |from: usize, names: [&str; 2]| -> Vec<String> {
-        (0..20).map(|at| format!("{},{}\n", from + at, names[at % 3 % 2])).collect()
-    };
-    let [north, south] =
-        [ballots(1, ["Ann Ash", "Bo Elm"]), ballots(21, ["Cy Oak", "Di Yew"])].map(|rows| rows.concat());
-    for kind in [&CLUB[..], &DEPUTIES] {
-        Election::of(kind, &format!("No.,Choice\nMedeu,\n{north},\nTurksib,\n{south}")).asks(&[], "below “Turksib”");
-    }
-}
-
 fn motion(voters: u32, yes: u32, no: u32) -> String {
     format!("Item,Votes\nRegistered voters,{voters}\nInvalid ballots,2\nYes,{yes}\nNo,{no}\n")
 }

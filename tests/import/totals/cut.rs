@@ -1,7 +1,6 @@
 //! Tables side by side or with different headers, and the sheets of a workbook that they are read like.
 
-use super::paper::ballots;
-use super::{CLUB, DEPUTIES, Election, MAJORITY, PRESIDENT};
+use super::{CLUB, DEPUTIES, Election, PRESIDENT};
 
 const REFERENDUM: [&str; 3] = ["--kind=referendum", "--date=2022-06-05", "--amends-constitution=no"];
 const SUMS: &str = "Ann Ash 70, Bo Elm 30, Cy Oak 20, Di Yew 60";
@@ -14,7 +13,7 @@ const WIDE: [(&str, &str); 2] = [
 ];
 
 /// Titled tables with so many empty columns between them.
-fn beside(tables: &[(&str, &str)], gap: usize) -> String {
+pub(super) fn beside(tables: &[(&str, &str)], gap: usize) -> String {
     let row = |at: usize| {
         let own = |(title, table): &(&str, &str)| {
             let width = table.lines().next().unwrap().split(',').count() + gap;
@@ -26,7 +25,7 @@ fn beside(tables: &[(&str, &str)], gap: usize) -> String {
     (0..=tables.iter().map(|(_, table)| table.lines().count()).max().unwrap()).map(row).collect()
 }
 
-fn below(tables: &[(&str, &str)]) -> String {
+pub(super) fn below(tables: &[(&str, &str)]) -> String {
     tables.iter().map(|(title, table)| format!("{title}\n{table}")).collect::<Vec<_>>().join("\n")
 }
 
@@ -156,15 +155,6 @@ fn a_column_of_totals_is_checked_within_its_table() {
     let election =
         Election::of(&["--rule=question", "--date=2026-05-14"], &below(&[("Motion 1", &one), ("Motion 2", &other)]));
     assert!(!election.asks(&[], "--column contest=title").contains("The total is"));
-}
-
-#[test]
-fn ballots_of_two_motions_side_by_side_are_not_added_up() {
-    let [one, other] =
-        [[("Yes", 18), ("No", 6)], [("Yes", 8), ("No", 16)]].map(|votes| ballots(&votes).replace("choice", "Vote"));
-    let election = Election::of(&MAJORITY, &beside(&[("Motion 1", &one), ("Motion 2", &other)], 1));
-    assert_eq!(election.answered("different votes", &["--column", "none=2"]), "No 16, Yes 8");
-    assert_eq!(election.answered("different votes", &["--column", "none=5"]), "No 6, Yes 18");
 }
 
 #[test]

@@ -60,3 +60,11 @@ fn a_question_that_may_be_either_gets_a_warning() {
     form("Will you be at the dinner?", ["Yes", "No"], false).finds(&[], "--column none=3");
     form("House", ["Curie", "Darwin"], true).finds(&[], "--column none=2");
 }
+
+#[test]
+fn a_skipped_question_has_a_warning_where_blank_ballots_count() {
+    let form = "Email,Budget?,Roof?\na@x.kz,Yes,Yes\nb@x.kz,Yes,Yes\nc@x.kz,No,No\nd@x.kz,Yes,\n";
+    let rule = ["--rule=question", "--base=ballots", "--date=2026-05-14"];
+    Election::of(&rule, form).finds(&[], "left a question empty");
+    Election::of(&rule, &form.replace(",\n", ",blank\n")).ends_in(&[], "Adopted: 1 of 2", "No 2, Yes 5");
+}

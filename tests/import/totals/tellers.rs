@@ -122,13 +122,6 @@ fn a_tally_beside_the_ballots_is_not_counted() {
 }
 
 #[test]
-fn ballots_side_by_side_are_a_question() {
-    let rows = (1..=12).map(|at| [at.to_string(), (at + 12).to_string()].join(";Ann Ash;") + ";Bo Elm\n");
-    Election::of(&CLUB, &format!("Ballot;Choice;Ballot;Choice\n{}", rows.collect::<String>()))
-        .stops(&[], "go on in column 3");
-}
-
-#[test]
 fn the_rows_of_one_number_are_one_ballot() {
     shows(&TWO_VOTES, &sheet(("ballot_id;selection", "B-#;?\nB-#;Cy Oak")), &["Cy Oak 24", "Ann Ash 16", "Ballots 24"]);
     Election::of(&TWO_VOTES, &sheet(("Ballot;Choice", "#;?\n;Cy Oak"))).stops(&[], "belong to the ballot above");

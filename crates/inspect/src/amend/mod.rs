@@ -39,6 +39,7 @@ use toml_edit::value;
 
 use self::plan::Plan;
 use self::text::ElectionText;
+use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::ledger::Ledger;
 use crate::open::folder;
@@ -133,6 +134,17 @@ impl<'r> Election<'r> {
 
     pub(crate) fn warn(&mut self, warning: Message) {
         self.ledger.warn(warning);
+    }
+
+    pub(crate) fn remark(&mut self, remark: Remark) {
+        self.ledger.remark(remark);
+    }
+
+    /// Keeps a file whose copies are counted, with the digest that it had when they were made.
+    pub(crate) fn add_original(&mut self, path: &InputPath, sha256: &str) -> Result<(), DraftError> {
+        let keys = [("file", value(self.add_file(path))), ("sha256", value(sha256))];
+        text::tables(self.text_mut()?.root(), "original").push(keys.into_iter().collect());
+        Ok(())
     }
 
     /// The `election.toml` for editing. Marks the count as stale.

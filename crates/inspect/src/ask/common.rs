@@ -2,7 +2,7 @@
 
 use saylau_tally::message::{Message, say};
 
-use super::{Answer, Argument};
+use super::{Answer, Argument, Remark};
 
 /// The answer that a file is the runoff of the others.
 pub(crate) fn is_the_runoff(file: &str) -> Answer {
@@ -58,6 +58,23 @@ pub(crate) fn add_up() -> Answer {
 /// The answer that the sheets are different votes.
 pub(crate) fn each_sheet_alone() -> Answer {
     Answer::new([Argument::column("contest", "file")], say!("no, each stands alone"))
+}
+
+/// The warning that tables are taken for places of one vote.
+pub(crate) fn added_up(names: &Message) -> Remark {
+    let text = say!("{names} are added up; if they are different votes, add --column contest=file");
+    Remark::new(&text, each_sheet_alone().arguments)
+}
+
+/// The warning that a `header` stands again further right.
+pub(crate) fn heads_several(header: &str) -> Remark {
+    Remark::new(
+        &say!(
+            "“{}” heads several columns; if each begins a table of its own, check that the right ones are counted",
+            header
+        ),
+        [],
+    )
 }
 
 /// The answer that the files are constituencies.

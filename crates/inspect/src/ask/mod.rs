@@ -206,6 +206,17 @@ impl DraftError {
         self
     }
 
+    /// The same, with these `further` options in each answer that has an option of this `name`.
+    pub(crate) fn with_each(mut self, name: &str, further: &[Argument]) -> Self {
+        if let Self::Asked(questions) = &mut self {
+            let answers = questions.iter_mut().flat_map(|question| &mut question.answers);
+            for answer in answers.filter(|answer| answer.arguments.iter().any(|one| one.name == name)) {
+                answer.arguments.extend_from_slice(further);
+            }
+        }
+        self
+    }
+
     /// Whether one of its answers has the option of this name.
     pub(crate) fn offers(&self, name: &str) -> bool {
         self.questions()

@@ -4,7 +4,7 @@ pub(crate) mod ballots;
 mod column;
 mod copies;
 pub(crate) mod law;
-mod named_votes;
+pub(crate) mod named_votes;
 pub(crate) mod names;
 mod rivals;
 mod strays;

@@ -147,12 +147,12 @@ impl<'n> Apart<'n> {
 }
 
 /// Whether a heading names a vote that this election would have to count by itself.
-pub(super) fn names_vote(heading: &str, choices: &DraftChoices) -> bool {
+pub(crate) fn names_vote(heading: &str, choices: &DraftChoices) -> bool {
     By::ALL.iter().any(|by| by.vote(heading, choices).is_some())
 }
 
 /// Whether each of these labels names another vote.
-pub(super) fn name_different_votes(labels: &[String], choices: &DraftChoices) -> bool {
+pub(crate) fn name_different_votes(labels: &[String], choices: &DraftChoices) -> bool {
     let vote = |label: &String| By::ALL.map(|by| by.vote(label, choices));
     let named = labels.iter().map(vote).filter(|keys| keys.iter().any(Option::is_some));
     named.collect::<BTreeSet<_>>().len() == labels.len()
@@ -196,7 +196,7 @@ impl Added<'_> {
     /// Returns whether there is a question.
     pub(super) fn check(&self, file: &str, request: &Request, ledger: &mut Ledger) -> bool {
         let choices = &request.choices;
-        let is_told = choices.told().any(|told| told.columns.split(',').any(|at| ["file", "folder"].contains(&at)));
+        let is_told = choices.told().any(|told| told.names_files());
         if is_told || self.parts.len() < 2 {
             return false;
         }
@@ -210,10 +210,15 @@ impl Added<'_> {
         let Some(found @ Apart { by, votes, .. }) = &found else { return false };
         let parts = || votes.iter().map(|vote| &self.parts[vote.parts[0]]);
         let are_sheets = parts().map(|part| part.path).collect::<BTreeSet<_>>().len() < votes.len();
+        let are_named_apart =
+            || votes.len() == self.parts.len() && repeated(self.parts.iter().map(Part::file)).is_empty();
         let together = |meaning| self.together(are_sheets, meaning);
         let apart = match (by, &votes[..]) {
             _ if are_sheets && votes.len() == self.parts.len() => {
-                let alone = (self.are_totals && *by != By::Round && !is_one_contest(choices)).then(each_sheet_alone);
+                let alone = (*by != By::Round
+                    && !is_one_contest(choices)
+                    && (self.are_totals || !choices.kind.in_constituencies()))
+                .then(each_sheet_alone);
                 alone.into_iter().chain(parts().filter_map(|part| Some(count_only("sheet", part.sheet?)))).collect()
             }
             _ if are_sheets => vec![count_apart()],
@@ -225,12 +230,10 @@ impl Added<'_> {
                 return true;
             }
             (By::Constituency, _) => {
-                let names: BTreeSet<&str> = self.parts.iter().map(Part::file).collect();
-                ([names.len(), votes.len()] == [self.parts.len(); 2])
-                    .then(each_file_elects)
-                    .into_iter()
-                    .chain([add_constituencies()])
-                    .collect()
+                are_named_apart().then(each_file_elects).into_iter().chain([add_constituencies()]).collect()
+            }
+            (By::Question | By::Office, _) if !self.are_totals && are_named_apart() => {
+                vec![each_sheet_alone()]
             }
             _ => vec![count_apart()],
         };

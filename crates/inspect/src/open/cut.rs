@@ -12,7 +12,7 @@ use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
 use crate::words::{has, repeated};
 
 /// A longer sheet was written by a program, and is one table.
-const MAX_BYTES: u64 = 128 << 10;
+pub(crate) const MAX_BYTES: u64 = 128 << 10;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {

@@ -12,19 +12,20 @@ pub(crate) fn name_paths<'p>(paths: impl IntoIterator<Item = &'p Path>) -> Vec<(
     paths.into_iter().map(|path| (path.to_owned(), free(&mut taken, None, path))).collect()
 }
 
-/// Names ballot files in the election folder. If there are many or their names clash, they go into `folder` and keep
-/// their subfolders, since a path may identify the station.
+/// Names ballot files in the election folder. If there are many, their names clash or the election `needs_folders`, they
+/// go into `folder` and keep their subfolders, since a path may identify the station.
 pub(crate) fn name_ballot_files(
     taken: &mut BTreeSet<String>,
     paths: BTreeSet<PathBuf>,
     folder: &str,
+    needs_folders: bool,
 ) -> BTreeMap<PathBuf, String> {
     let lower =
         |path: &Path| path.file_name().map(|name| plain(&name.to_string_lossy()).to_lowercase()).unwrap_or_default();
     let names: BTreeSet<String> = paths.iter().map(|path| lower(path)).collect();
-    let is_flat = paths.len() <= LISTED && names.len() == paths.len() && names.is_disjoint(taken);
+    let is_flat = !needs_folders && paths.len() <= LISTED && names.len() == paths.len() && names.is_disjoint(taken);
     let folder = (!is_flat).then(|| free(taken, None, Path::new(folder)));
-    let ancestors = paths.first().into_iter().flat_map(|first| first.ancestors().skip(1));
+    let ancestors = paths.first().into_iter().flat_map(|first| first.ancestors().skip(1 + usize::from(needs_folders)));
     let common = ancestors
         .into_iter()
         .find(|above| paths.iter().all(|path| path.starts_with(above)))

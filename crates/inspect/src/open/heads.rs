@@ -96,7 +96,11 @@ impl Head {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell) && !heads_page(row))
         };
         let is_known = |cell: &String| {
-            (suggested_role(cell).is_some() || counts_votes(cell) || Word::Person.heads(cell))
+            (suggested_role(cell).is_some()
+                || counts_votes(cell)
+                || Word::Person.heads(cell)
+                || is_all(cell, "voter")
+                || is_all(cell, "attendee"))
                 && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
         };
         // A printed table repeats its header on every page.

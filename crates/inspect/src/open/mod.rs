@@ -1,5 +1,6 @@
 //! Opens files, sheets, exports and side tables.
 
+pub(crate) mod blocks;
 pub(crate) mod cut;
 pub(crate) mod export;
 pub(crate) mod files;

@@ -5,7 +5,7 @@ use saylau_tally::message::say;
 
 use super::classify::{ClassifiedTables, classify_sheets};
 use super::reading::choose_reading;
-use crate::ask::common::{add_up, each_sheet_alone};
+use crate::ask::common::{add_up, added_up, each_sheet_alone};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Argument, Remark};
 use crate::check::totals::sheets::{are_explained, kept_apart, ways_to_count};
@@ -80,8 +80,7 @@ pub(super) fn assumption(
     let (adds_up, assumed, warning) = if votes == Some(expected_votes(tables, false)) {
         (false, each_sheet_alone(), kept_apart(&names))
     } else if votes == Some(expected_votes(tables, true)) {
-        let text = say!("{names} are added up; if they are different votes, add --column contest=file");
-        (true, add_up(), Remark::new(&text, each_sheet_alone().arguments))
+        (true, add_up(), added_up(&names))
     } else {
         let question = say!("There are several tables: {names}. Are they parts of one vote?");
         let last = &tables[tables.len() - 1];

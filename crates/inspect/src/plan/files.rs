@@ -64,7 +64,10 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
                         heads.into_iter().partition(|head| head.dialect.titles == files.dialects[0].titles);
                     sets.extend([(one, is_second), (others, is_second)]);
                 }
-                Some(files) => described.ballots.push((FileSet { is_second, ..files }, heads)),
+                Some(files) => {
+                    let vote = vote_of(&heads[0], request);
+                    described.ballots.push((FileSet { is_second, vote, ..files }, heads));
+                }
                 None if is_second && !heads.is_empty() => return Err(Stop::NoBallots),
                 None => described.leave_out(heads, &mut others),
             }
@@ -82,10 +85,15 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         .into());
     }
     // The table readers support neither voters nor weights.
-    let insists = asking.insists
-        || described.ballots.iter().any(|(files, _)| !files.voters.columns.is_empty() || files.voters.weight.is_some());
+    let is_personal =
+        described.ballots.iter().any(|(files, _)| !files.voters.columns.is_empty() || files.voters.weight.is_some());
+    let insists = asking.insists || is_personal;
     let has_books = heads().any(|head| is_workbook(head.text.read_as.as_ref()));
+    // Of a single sheet that has no blocks of ballots, the option can only mean its tables of totals.
+    let means_tables =
+        heads().count() == 1 && described.skips.is_empty() && described.ballots[0].0.vote.is_some() && !is_personal;
     if described.ballots.iter().all(|(files, _)| files.is_second)
+        || means_tables
         || (!insists
             && has_books
             && !choices.has_sheet_for_each_station()
@@ -96,9 +104,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     if let Some(error) = met.into_iter().flatten().find_map(Result::err) {
         // The column may be in a sheet of totals, beside one that merely lists people.
         let may_be_elsewhere = has_books && !others.is_empty() && choices.tells(&[Role::Votes]);
-        // Of a single sheet, the option can only mean its tables of totals.
-        let means_tables = choices.has_sheet_for_each_vote() && heads().count() == 1;
-        return Err(if may_be_elsewhere || means_tables { Stop::NoBallots } else { error.into() });
+        return Err(if may_be_elsewhere { Stop::NoBallots } else { error.into() });
     }
     for file in empty {
         let name = visible(&file.file_name().unwrap_or_default().to_string_lossy());
@@ -123,7 +129,9 @@ fn describe(heads: &[Head], asking: &BallotContext, met: &mut ColumnMatches) -> 
 
 /// The input files of the first and the second round, each list flagged with whether it is the second. Tables named by
 /// an option are removed from the first round.
-fn files_by_round(request @ Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
+pub(super) fn files_by_round(
+    request @ Request { paths, hints, .. }: &Request,
+) -> Result<[(Vec<InputPath>, bool); 2], Error> {
     let second = if hints.second_round.is_empty() { Vec::new() } else { files::expand(&hints.second_round)? };
     let apart = second.iter().cloned().chain(request.side_tables());
     let apart: BTreeSet<InputPath> = apart.filter_map(|path| path.canonicalize().ok()).collect();
@@ -165,13 +173,25 @@ fn group_by_header(
         let heads = if must_open { heads? } else { heads.unwrap_or_default() };
         others.extend(heads.is_empty().then(|| path.clone()));
         for head in heads {
-            match alike.iter_mut().find(|heads| heads[0].headers == head.headers) {
+            match alike.iter_mut().find(|heads| {
+                heads[0].headers == head.headers && vote_of(&heads[0], request) == vote_of(&head, request)
+            }) {
                 Some(heads) => heads.push(head),
                 None => alike.push(vec![head]),
             }
         }
     }
     Ok(alike)
+}
+
+/// The name of the vote in a file or sheet, if `--column` says that each has its own.
+fn vote_of(head: &Head, request: &Request) -> Option<String> {
+    let told = request.choices.told().find(|told| told.role == Role::Contest && told.names_files())?;
+    let name = if told.columns == "file" { head.path.file_stem() } else { head.path.parent()?.file_name() };
+    let are_sheets = told.columns == "file" && request.paths == std::slice::from_ref(&head.path);
+    let sheet = head.dialect.sheet.clone().filter(|_| are_sheets);
+    let is_column = head.headers.iter().any(|header| header == told.columns);
+    sheet.or(Some(name?.to_string_lossy().into_owned())).filter(|_| !is_column)
 }
 
 /// Reads the start of one of so many `files`, or of every sheet of a workbook if no sheet is named.

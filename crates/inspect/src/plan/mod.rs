@@ -6,6 +6,7 @@
 
 mod alternatives;
 mod ballots;
+mod blocks;
 pub(crate) mod classify;
 mod codes;
 mod cut;
@@ -70,7 +71,7 @@ fn planned(request: &Request) -> Result<Plan, TallyError> {
     let commission = &(law_toml(request.edition, request.quorum) + request.commission);
     let mut fitted = Request { commission, ..request.clone() };
     fitted.fit_to_law()?;
-    let mut plan = parts::plan_request(&fitted)?;
+    let mut plan = blocks::plan(&fitted)?;
     plan.reading.lines.extend(fitted.other_law_note());
     Ok(plan)
 }

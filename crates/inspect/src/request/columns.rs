@@ -34,6 +34,11 @@ impl<'t> ColumnOption<'t> {
         matches!(self.role, Role::Station | Role::Contest) && self.columns == "file"
     }
 
+    /// Whether it gives a role to the names of files or folders.
+    pub(crate) fn names_files(&self) -> bool {
+        self.columns.split(',').any(|column| ["file", "folder"].contains(&column))
+    }
+
     /// The error for when this option cannot be applied.
     pub(crate) fn refused(&self, why: Message) -> DraftError {
         DraftError::ask(format!("`--column {}`", self.text), why, [])

@@ -216,6 +216,11 @@ pub(crate) fn counts(header: &str) -> bool {
         || words::ends_in_votes(header)
 }
 
+/// Whether `header` may stand above the names of voters.
+pub(crate) fn heads_voters(header: &str) -> bool {
+    ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning))
+}
+
 /// Whether `header` names the weight of a voter.
 pub(crate) fn heads_weight(header: &str) -> bool {
     has(header, "weight") || Word::Weight.heads(header)

@@ -2,7 +2,7 @@
 
 use saylau_columns::words::{Word, is_way, norm};
 
-use super::{has, has_digit, header_role, is_all, is_named, padded, words_of_name};
+use super::{has, has_digit, header_role, is_all, is_named, padded, whole_number, words_of_name};
 use crate::Role;
 
 /// The ending of an ordinal number has fewer letters, as in `2nd` and `2-ші`.
@@ -52,6 +52,14 @@ pub(crate) fn names_place(heading: &str) -> bool {
         || Word::Poll.is_in(heading)
         || is_named(heading, "station")
         || header_role(&heading.to_lowercase()).is_some_and(Role::is_place)
+}
+
+/// Whether a heading names a place, or some of its ballots: `Bundle 2`, `Papers 21-40`.
+pub(crate) fn names_part(heading: &str) -> bool {
+    let is_range = |word: &str| {
+        word.split_once(['-', '–']).is_some_and(|(from, to)| whole_number(from).and(whole_number(to)).is_some())
+    };
+    names_place(heading) || is_named(heading, "bundle") || (has(heading, "papers") && heading.split(' ').any(is_range))
 }
 
 /// Whether a heading has a word for an office, a round, a motion or a constituency.

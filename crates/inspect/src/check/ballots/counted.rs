@@ -8,10 +8,12 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 use saylau_tally::rules::ranked::{End, Path};
 
+use crate::ask::common::each_sheet_alone;
 use crate::ask::{Answer, Argument};
 use crate::compile::Draft;
 use crate::propose::ballots::BallotSet;
 use crate::propose::{BallotContext, Stop, typed_lists};
+use crate::request::choices::DraftKind;
 
 /// If more than one in this many ranked ballots is spoilt, the ranks are probably misread.
 const SPOILT_ONE_IN: u64 = 3;
@@ -136,5 +138,13 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
             say!("the rows of a voter are one ballot with up to N votes"),
         )
     });
-    Err(BallotContext { file, ..asking.clone() }.ask(question, ways.into_iter().chain(joined)))
+    let may_be_votes = asking.choices.kind == DraftKind::Custom
+        && all.iter().any(|read| {
+            let files = read.files.paths.iter().map(|path| path.file_stem());
+            files.zip(read.files.dialects.iter().map(|dialect| &dialect.sheet)).collect::<BTreeSet<_>>().len() > 1
+        })
+        && !asking.choices.told().any(|told| told.names_files());
+    let apart =
+        may_be_votes.then(|| Answer { meaning: say!("each file or sheet is a vote of its own"), ..each_sheet_alone() });
+    Err(BallotContext { file, ..asking.clone() }.ask(question, ways.into_iter().chain(joined).chain(apart)))
 }

@@ -16,6 +16,7 @@ use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
+use crate::ask::common::heads_several;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign};
@@ -24,10 +25,10 @@ use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::state::MAX_CATEGORIES;
-use crate::words::choices::{has_capitals, is_personal_name};
+use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
 use crate::words::figures::first_number;
 use crate::words::wording::{quoted_names, range, shell_word, value_counts};
-use crate::words::{answer, has};
+use crate::words::{answer, has, repeated};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(crate) struct LooseEnds<'l> {
@@ -58,6 +59,8 @@ impl LooseEnds<'_> {
             self.check_parties(table, ledger);
             self.check_joined_spellings(table, ledger);
             self.check_rivals(read, ledger);
+            self.check_repeated_headers(read, ledger);
+            self.check_skipped_questions(read, ledger);
             self.check_strays(read, ledger);
             read.check_copies(&self.within[table], ledger);
 
@@ -120,6 +123,40 @@ impl LooseEnds<'_> {
             ledger.remark(Remark::new(
                 &say!("{names} are each counted as a vote of yes and no; if they are rivals, add {option}"),
                 [option],
+            ));
+        }
+    }
+
+    /// Warns where a voter has one vote, and several columns are headed as that: they are added up, or only one counts.
+    fn check_repeated_headers(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let choices = self.asking.choices;
+        if self.election.contests.len() == 1
+            && choices.has_one_vote()
+            && !choices.counts_rounds()
+            && !choices.describe_votes()
+        {
+            let open = files.headers.iter().zip(&files.told).filter(|(_, told)| told.is_none());
+            for header in
+                repeated(open.map(|(header, _)| header.as_str())).into_iter().filter(|header| names_the_choice(header))
+            {
+                ledger.remark(heads_several(header));
+            }
+        }
+    }
+
+    /// Warns of questions that some voters left empty, where blank ballots would count towards a majority or a quorum.
+    fn check_skipped_questions(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let matters = self.request.quorum.is_some() || self.asking.choices.base.as_deref() == Some("ballots");
+        let Some(questions) = files.form.as_ref().map(|guess| &guess.form.questions).filter(|_| matters) else {
+            return;
+        };
+        let skips_some = |row: &Vec<String>| {
+            let empty = questions.iter().filter(|question| question.positions().all(|at| row[at].is_empty()));
+            (1..questions.len()).contains(&empty.count())
+        };
+        if files.rows.iter().any(skips_some) {
+            ledger.remark(say!(
+                "a voter who left a question empty has no ballot in it; to count a blank one, write “blank” there"
             ));
         }
     }

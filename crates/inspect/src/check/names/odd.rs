@@ -8,6 +8,7 @@ use super::{Doubt, Names, Origin};
 use crate::check::law::sum;
 use crate::request::choices::DraftKind;
 use crate::words::choices::{has_capitals, is_account_name, is_full_name, is_mostly_known, is_sentence, role};
+use crate::words::votes::{may_name_vote, names_part};
 use crate::words::{self, abbreviates};
 
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.
@@ -39,6 +40,12 @@ fn has_letters(name: &str) -> bool {
 
 fn is_one_word(name: &str) -> bool {
     name.split_whitespace().count() == 1
+}
+
+/// The heading of another vote has a question of its own: to leave it out would add the votes up.
+fn is_heading(name: &str) -> bool {
+    (name.ends_with(':') || words::is_all(name, "way") || (words::has_digit(name) && names_part(name)))
+        && !may_name_vote(name)
 }
 
 /// Whether a label has words for voters or ballots.
@@ -178,6 +185,11 @@ impl Names<'_> {
         let long = || self.having(|other| other != name && other.chars().count() > 2);
         Some(if name.chars().all(|letter| letter == 'X') && self.most_are(name, long()) {
             say!("it looks like a cell that is blacked out")
+        } else if self.total(name) == 1
+            && is_heading(name)
+            && self.most_are(name, self.having(|other| !is_heading(other)))
+        {
+            say!("it looks like a heading")
         } else if !has_letters(name) && usual.most_have_letters {
             say!("it has no letters, unlike the other names")
         } else if name.contains(char::is_lowercase) && !has_capital(name) && self.most_are(name, usual.capitals) {

@@ -9,6 +9,7 @@ use saylau_tally::titles::seats_in;
 
 use crate::Role;
 use crate::ask::Answer;
+use crate::ask::common::heads_several;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::propose::totals::reading::TableReading;
@@ -92,10 +93,7 @@ pub(super) fn check_side_by_side(
     if open.given.is_empty() && has_loss {
         ledger.ask(&open.called(), SIDE_BY_SIDE, [save_each()]);
     } else if is_repeated {
-        ledger.remark(sanitized(&say!(
-            "“{}” heads several columns; if each begins a table of its own, check that the right ones are counted",
-            first.name
-        )));
+        ledger.remark(heads_several(&first.name));
     }
 }
 

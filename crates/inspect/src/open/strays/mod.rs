@@ -21,10 +21,10 @@ use crate::request::hints::Hints;
 use crate::words::choices::is_personal_name;
 use crate::words::rounds::round_named;
 use crate::words::votes::{may_name_vote, number_of, office};
-use crate::words::{has, has_digit, is_all, is_named, whole_number};
+use crate::words::{has_digit, heads_voters, is_all, is_named, whole_number};
 
 /// The fewest rows that show what ballots look like.
-const MIN_BALLOTS: usize = 8;
+pub(super) const MIN_BALLOTS: usize = 8;
 
 pub(super) type Row = Vec<String>;
 
@@ -197,8 +197,7 @@ impl<'s> Sheet<'s> {
 
     /// Whether ballots name their voter in this column, who may be the chair.
     fn names_voters(&self, column: usize) -> bool {
-        let header = self.headers.get(column);
-        header.is_some_and(|header| ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning)))
+        self.headers.get(column).is_some_and(|header| heads_voters(header))
     }
 
     /// The kind of a row, where what is `stated` overrules a guess. A candidate's sum is no vote even so.
@@ -227,7 +226,7 @@ impl<'s> Sheet<'s> {
         let row = &self.rows[at];
         if (at == 0 && self.numbers_columns()) || (at >= self.end && self.is_total(row)) {
             Some(Kind::Remark)
-        } else if self.pattern.has_key(row) && (at < self.end || !self.is_numbered_remark(at)) {
+        } else if self.pattern.has_key(row) && ((at < self.end && !is_alone(row)) || !self.is_numbered_remark(at)) {
             None
         } else if self.is_sum(at) {
             // A candidate's sum looks like a ballot from a numbered place.
@@ -377,7 +376,7 @@ impl<'s> Sheet<'s> {
         *row == self.rows[0] && self.rows[..self.end].iter().any(is_heading)
     }
 
-    /// Whether a row below the ballots only seems to have a key: it is a date, a sentence, or one of those who sign.
+    /// Whether a row only seems to have a key: it is a date, a sentence, or one of those who sign.
     fn is_numbered_remark(&self, at: usize) -> bool {
         let row = &self.rows[at];
         let is_listed =

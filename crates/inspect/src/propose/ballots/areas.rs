@@ -110,9 +110,9 @@ impl BallotSet {
         let (is_senate, is_custom) =
             (asking.choices.kind == DraftKind::Senate, asking.choices.kind == DraftKind::Custom);
         let of_senate = |is_told| hinted(Role::Region, is_told).filter(|_| is_senate);
-        let named = hinted(Role::Constituency, true).or(of_senate(true)).or(of_senate(false));
+        let stated = hinted(Role::Constituency, true).or(of_senate(true)).or(of_senate(false));
         if let Some(named) =
-            named.or(hinted(Role::Constituency, false).filter(|at| !is_custom || self.elect_their_own(*at)))
+            stated.or(hinted(Role::Constituency, false).filter(|at| !is_custom || self.elect_their_own(*at)))
         {
             return Some(named);
         }
@@ -126,10 +126,16 @@ impl BallotSet {
         };
         let places = roles.places.iter().copied().chain(roles.paper.filter(is_local));
         let places = places.filter(|at| columns[*at].varies() && !columns[*at].values.contains(&String::new()));
+        let places = places.filter(|at| !(columns[*at].is_told && columns[*at].hint == Some(Role::Beside)));
         let measured = places.filter_map(|at| {
             // A constituency has at least two names on average; a column with a value per name is just an alias.
             let choices = roles.choices.iter().filter(|choice| {
-                2 * columns[at].values.len() <= columns[**choice].names().iter().filter(|is_name| **is_name).count()
+                let names =
+                    columns[**choice].values.iter().zip(columns[**choice].names()).filter(|(_, is_name)| *is_name);
+                let names: Vec<String> = names.map(|(name, _)| words::match_key(name)).collect();
+                // One teller may write in capitals what another does not.
+                let are_respelt = 2 * names.iter().collect::<BTreeSet<_>>().len() <= names.len();
+                2 * columns[at].values.len() <= names.len() && !are_respelt
             });
             let confined = if asking.choices.votes_each > Some(1) {
                 Self::confined_votes_per_mille

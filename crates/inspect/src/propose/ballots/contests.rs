@@ -203,6 +203,8 @@ fn slices(all: &[BallotSet], at: usize, area: Option<usize>, asking: &BallotCont
                 && suggested_role(header).is_none_or(|hint| hint == Role::Contest);
             let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].display_name());
             let name = paper.map(|paper| table.columns[paper].values[code].clone()).into_iter().chain(column);
+            let is_one = roles.choices.len() == 1 && paper.is_none_or(|at| !table.columns[at].varies());
+            let name = files.vote.iter().cloned().chain(name.filter(|_| files.vote.is_none() || !is_one));
             let name = name.collect::<Vec<_>>().join(" ");
             ContestSlice { part: Part { table: at, choice, paper, area, groups }, is_second, name, vote: Vote::Only }
         }));

@@ -34,13 +34,14 @@ pub(crate) fn scan(
     adds_weights: bool,
     request: &Request,
 ) -> Result<(Vec<FileSet>, Grouped), Error> {
+    let needs_folders = all.iter().any(|(files, _)| files.told[files.headers.len() + 1].is_some());
     let mut names = BTreeMap::new();
     for (is_second, folder) in [(false, "ballots"), (true, "second-round")] {
         let of_round = all.iter().filter(|(files, _)| files.is_second == is_second);
         let paths = of_round.flat_map(|(files, _)| &files.paths).map(|path| path.to_path_buf());
         // One workbook may have both rounds.
         let paths = paths.filter(|path| !names.contains_key(path)).collect();
-        names.extend(name_ballot_files(&mut taken, paths, folder));
+        names.extend(name_ballot_files(&mut taken, paths, folder, needs_folders));
     }
     let (mut sets, mut inputs) = (Vec::new(), Vec::new());
     for (mut files, heads) in all {

@@ -18,7 +18,11 @@ pub(crate) fn restart_columns(all: &[BallotSet], election: &Election, grouped: O
     let of = |(at, read): (usize, &BallotSet)| {
         let BallotSet { files, table, roles, survey } = read;
         if survey.is_some() {
-            return Vec::from_iter(files.within);
+            let restarts = |at: usize| {
+                files.rows.iter().filter(|row| row[at] == files.rows[0][at]).count() >= files.paths.len().max(2)
+            };
+            let by_file = roles.station.contains(&table.file()) && files.serial.number.is_some_and(restarts);
+            return files.within.into_iter().chain(by_file.then(|| table.file())).collect();
         }
         let is_told =
             |column: &usize| files.told[*column] == Some(Role::Ballot) && Some(*column) != files.serial.number;
@@ -43,7 +47,10 @@ pub(crate) fn restart_columns(all: &[BallotSet], election: &Election, grouped: O
             table.determined_per_mille(stations, file, None) == ALL
         });
         let by_file = read.by_file();
-        let places = roles.places.iter().copied().filter(|place| *place < file && Some(*place) != roles.stations);
+        let places = roles.places.iter().copied().filter(|place| {
+            (*place < file || files.told.get(*place).is_some_and(|told| *place > file && told.is_some()))
+                && Some(*place) != roles.stations
+        });
         let is_above = |place: &usize| {
             roles.stations.map_or(Some(*place) == election.areas[at] || Some(*place) == roles.region, |stations| {
                 table.determines(stations, *place)
@@ -73,7 +80,10 @@ impl BallotSet {
     /// The columns (file name, and folder if needed) that tell the files or sheets apart; empty if none do.
     pub(super) fn by_file(&self) -> Vec<usize> {
         let (file, files) = (self.table.file(), self.files.inputs.len());
-        if files < 2 || (!self.files.are_sheets && self.files.dialects.iter().any(|dialect| dialect.sheet.is_some())) {
+        if files < 2
+            || self.files.told[file] == Some(Role::Beside)
+            || (!self.files.are_sheets && self.files.dialects.iter().any(|dialect| dialect.sheet.is_some()))
+        {
             return Vec::new();
         }
         if self.table.determined_per_mille(file, file + 1, None) == ALL { vec![file] } else { vec![file + 1, file] }

@@ -170,7 +170,7 @@ impl BallotSet {
         }
         let mut table = table(&files, &survey.export, request);
         let of = |role: Role| {
-            (0..files.headers.len())
+            (0..table.file() + usize::from(role == Role::Station))
                 .filter(|at| table.columns[*at].hint == Some(role) && !table.columns[*at].values.is_empty())
                 .collect::<Vec<_>>()
         };

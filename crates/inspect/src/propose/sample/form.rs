@@ -55,6 +55,12 @@ pub(crate) struct FormGuess {
 }
 
 impl FormGuess {
+    /// Whether it has what only the reader of forms knows: absent voters, or the names of one vote in several columns.
+    pub(super) fn needs_reader(&self) -> bool {
+        let has_slots = |question: &Question| question.holds == Holds::Names && question.columns.len() > 1;
+        self.form.questions.iter().any(|question| !question.absent.is_empty() || has_slots(question))
+    }
+
     /// Whether the scanner could group this form: one header row, and one ballot of names or marks per row.
     pub(super) fn is_plain(&self) -> bool {
         let is_plain = |question: &Question| {
@@ -232,6 +238,12 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
         if column.kind == Kind::Is(Role::Station) {
             column.kind = Kind::Is(Role::Beside);
         }
+    }
+    // Each station numbers its own rows.
+    if let (Some(Voter::Response), Some(&[Position(at)]), true) =
+        (voter, columns.as_deref(), asked.choices.has_sheet_for_each_station() && voters < rows)
+    {
+        sample.columns[at].kind = Kind::Is(Role::Ballot);
     }
     let is_unnumbered = sample.first(Kind::Is(Role::Ballot)).is_none();
     let columns = match columns.filter(|_| voter > Some(Voter::Response) || is_unnumbered) {

@@ -51,7 +51,11 @@ impl Sample<'_> {
             votes.entry(title).or_default().push(at);
         }
         votes.retain(|title, _| may_name_vote(title) && !is_named(title, "station") && !has(title, "way"));
-        if votes.len() < 2 || self.columns.iter().any(|column| column.is_told) {
+        // Beside a voter, each column is a vote of its own anyway.
+        if votes.len() < 2
+            || !self.voter_key().is_empty()
+            || votes.values().flatten().any(|at| self.columns[*at].is_told)
+        {
             return Ok(());
         }
         let only = |(title, own): (&&str, &Vec<usize>)| {

@@ -79,6 +79,8 @@ pub(crate) struct FileSet {
     pub is_second: bool,
     /// Whether all ballots of their round are sheets of one workbook. A sheet's name then stands for that of a file.
     pub are_sheets: bool,
+    /// The name of their vote, if `--column` says that each file, sheet or folder has its own.
+    pub vote: Option<String>,
     pub headers: Vec<String>,
     /// The lines above the header of each file.
     pub titles: Vec<Vec<String>>,
@@ -170,20 +172,16 @@ impl FileSet {
         }
         sample.ensure_voters_in_rows(&asked)?;
         let guess = if may_be_form(&sample) { form::detect(&mut answers, &asked)? } else { None };
-        // Constituencies, rounds and the two votes of a Majilis show only in the groups of all rows.
-        let has_role = |role: Role| {
-            sample.columns.iter().any(|column| {
-                column.kind == Kind::Is(role)
-                    || (!column.is_told && role == Role::Round && suggested_role(&column.heading.text) == Some(role))
-            })
-        };
-        let needs_groups = choices.kind != DraftKind::Custom
-            || [Role::Constituency, Role::Round, Role::Place, Role::Party, Role::Status].into_iter().any(has_role)
-            || told.iter().flat_map(|told| &told.columns).any(|at| *at >= header.headings.len());
+        let are_stations = choices.has_sheet_for_each_station() && first.dialect.sheet.is_none();
         // What the name of a file is says nothing of its rows.
         let are_rows_told = told.iter().flat_map(|told| &told.columns).any(|at| *at < header.headings.len());
         let grouped = match (&guess, records) {
-            (Some(guess), _) if !(needs_groups && guess.is_plain()) => None,
+            (Some(guess), _)
+                if !(guess.is_plain()
+                    && needs_groups(&sample, &told, choices.kind, are_stations && guess.needs_reader())) =>
+            {
+                None
+            }
             (None, _) if !are_rows_told && !insists && are_totals(&statement, &rows) => None,
             (guess, Ok(records)) => PlainBallots { heads, sample: &sample, guess: guess.as_ref(), records, choice }
                 .describe(asking, &asked)?,
@@ -193,7 +191,7 @@ impl FileSet {
             (Some(grouped), _) => grouped,
             (None, Some(guess)) => Self {
                 is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < LARGE_SAMPLE_ROWS,
-                ..Self::from_form(&answers, guess)
+                ..Self::from_form(&answers, guess, are_stations)
             },
             (None, None) if choices.decides() && sample.has_blocks_of_choices() => {
                 return Ok(sample.ensure_ballot_in_each_row(&asked).map(|()| None)?);
@@ -216,7 +214,7 @@ impl FileSet {
     }
 
     /// Describes files that are read as a form, with the column roles from `sample`.
-    fn from_form(sample: &Sample, guess: FormGuess) -> Self {
+    fn from_form(sample: &Sample, guess: FormGuess, are_stations: bool) -> Self {
         let role = |(at, column): (usize, &Column)| match column.kind {
             Kind::Voter(Voter::Response) => Some(Role::RowNumber),
             Kind::Voter(_) => Some(Role::Voter),
@@ -230,6 +228,7 @@ impl FileSet {
         for (role, at) in sample.told.iter().flat_map(|told| told.columns.iter().map(|at| (told.role, *at))) {
             told[at] = Some(role);
         }
+        told[sample.columns.len()] = are_stations.then_some(Role::Station);
         let form = &guess.form;
         // Next to a voter column, `Ballot` may only say which paper the voter got.
         let numbers = |at: &usize| {
@@ -298,6 +297,24 @@ impl FileSet {
     }
 }
 
+/// Whether a form has constituencies, rounds or the two votes of a Majilis, which show only in the groups of all rows.
+fn needs_groups(sample: &Sample, told: &[ColumnOption], kind: DraftKind, are_stations: bool) -> bool {
+    let has_role = |role: Role| {
+        sample.columns.iter().any(|column| {
+            column.kind == Kind::Is(role)
+                || (!column.is_told && role == Role::Round && suggested_role(&column.heading.text) == Some(role))
+        })
+    };
+    let names_files = |told: &ColumnOption| {
+        told.role != Role::Beside
+            && !(are_stations && told.role == Role::Station)
+            && told.columns.iter().any(|at| *at >= sample.columns.len())
+    };
+    kind != DraftKind::Custom
+        || [Role::Constituency, Role::Round, Role::Place, Role::Party, Role::Status].into_iter().any(has_role)
+        || told.iter().any(names_files)
+}
+
 /// Whether a table is left to the reader of a voting system, which made `records` of it.
 fn is_exported(records: &Result<Option<Described>, Error>, sample: &Sample) -> bool {
     let is_personal = !sample.voter_key().is_empty() || sample.first(Kind::Is(Role::Weight)).is_some();
@@ -332,10 +349,11 @@ fn resolve_columns(told: crate::request::columns::ColumnOption, header: &Header)
         ["file", "folder"].iter().position(|word| *word == name.trim() && !names.iter().any(|both| both.contains(word)))
     };
     let (of_files, cells): (Vec<&str>, Vec<&str>) = told.columns.split(',').partition(|name| of_name(name).is_some());
-    if !of_files.is_empty() && !told.role.is_place() && told.role != Role::Ballot {
-        return Err(
-            told.refused(say!("the name of a file can only say a place, or where the ballot numbers begin anew"))
-        );
+    // Each vote has a set of files to itself, within which its name says nothing.
+    let role = if told.role == Role::Contest && cells.is_empty() { Role::Beside } else { told.role };
+    if !of_files.is_empty() && !role.is_place() && !matches!(role, Role::Ballot | Role::Beside) {
+        return Err(told
+            .refused(say!("the name of a file can only say a place, a vote, or where the ballot numbers begin anew")));
     }
     let mut columns = if cells.is_empty() {
         Vec::new()
@@ -343,7 +361,7 @@ fn resolve_columns(told: crate::request::columns::ColumnOption, header: &Header)
         crate::request::columns::ColumnOption { columns: &cells.join(","), ..told }.find(&names)?
     };
     columns.extend(of_files.into_iter().filter_map(of_name).map(|at| names.len() + at));
-    Ok(ColumnOption { role: told.role, columns })
+    Ok(ColumnOption { role, columns })
 }
 
 /// The data rows below `header`, padded or cut to its width, without empty rows and repeats of the header.

@@ -1,0 +1,90 @@
+//! Finds the blocks of a sheet that has nothing but the name on each ballot, in lists with a title and no header.
+
+use super::layout::MAX_TITLE_ROWS;
+use super::{Block, Line};
+use crate::Role;
+use crate::open::strays::MIN_BALLOTS;
+use crate::words::choices::{is_personal_name, names_the_choice};
+use crate::words::figures::is_figure;
+use crate::words::votes::{may_name_vote, names_part};
+use crate::words::{Spoilt, has, has_digit, repeated};
+
+/// Fewer than one ballot in this many has a name twice.
+const REPEATS_ONE_IN: usize = 8;
+
+/// The `rows` below the title in this `column`, with a header in its place.
+fn list(titles: &Line, column: usize, rows: &[Line]) -> Block {
+    let header = Line::new(titles.number, vec![Role::Choice.option().to_owned()]);
+    let rows = rows.iter().map(|line| line.within(&(column..column + 1), 0)).collect();
+    Block { column, titles: vec![titles.cell(column).to_owned()], ..Block::new(Vec::new(), &header, rows) }
+}
+
+/// The blocks of a sheet with a column of names for each box or station. Its rows repeat names, as no ballot would.
+pub(super) fn under_places(lines: &[Line]) -> Option<Vec<Block>> {
+    let at = lines.iter().take(MAX_TITLE_ROWS).position(|line| line.filled().nth(1).is_some())?;
+    let (places, rows) = (&lines[at], &lines[at + 1..]);
+    let has_repeat = |line: &Line| !repeated(line.filled().map(|(_, cell)| cell)).is_empty();
+    let is_name =
+        |(at, cell): (usize, &str)| !places.cell(at).is_empty() && !is_figure(cell) && cell.chars().count() > 1;
+    let length = |(column, _): (usize, &str)| rows.iter().take_while(|line| !line.cell(column).is_empty()).count();
+    let lengths = || places.filled().map(length);
+    // Votes on the same ballots would end in about the same row, and have gaps where a voter skips one.
+    let are_uneven = || {
+        lengths().sum::<usize>() == rows.iter().flat_map(Line::filled).count()
+            && lengths().min().is_some_and(|least| least > 0 && lengths().any(|other| other > least + 2))
+    };
+    let are_lists = (places.filled().all(|(_, place)| names_part(place)) || are_uneven())
+        && rows.iter().flat_map(Line::filled).all(is_name)
+        && REPEATS_ONE_IN * rows.iter().filter(|line| has_repeat(line)).count() > lengths().min()?;
+    let lists: Vec<Block> =
+        are_lists.then(|| places.filled().map(|(column, _)| list(places, column, rows)).collect())?;
+    (lists[0].holds_ballots()
+        && lists.iter().all(|list| list.key_column().is_none() || list.keys().len() < MIN_BALLOTS))
+    .then_some(lists)
+}
+
+/// The blocks of a single column with headings in it. A heading stands once, and so may a name with one vote. So it has to
+/// be named as a place or a vote, or every list has to follow an empty row.
+pub(super) fn under_labels(lines: &[Line]) -> Option<Vec<Block>> {
+    if lines.iter().any(|line| line.width() > 1) {
+        return None;
+    }
+    let text = |at: usize| lines[at].cell(0);
+    let names = repeated((0..lines.len()).map(text).filter(|text| !text.is_empty()));
+    let is_label = |text: &str| (names_part(text) || may_name_vote(text)) && !names_the_choice(text);
+    let is_single = |at: usize| !names.contains(text(at)) && Spoilt::from_cell(text(at)).is_none();
+    let (first, last) = (
+        lines.iter().position(|line| names.contains(line.cell(0)))?,
+        lines.iter().rposition(|line| names.contains(line.cell(0)))?,
+    );
+    let is_apart = |at: usize| at == 0 || (lines[at - 1].is_empty() && !lines[at].is_empty());
+    // `Page` may be a surname.
+    let is_named = |at: &usize| {
+        let is_phrase = has_digit(text(*at)) || text(*at).ends_with(':');
+        is_single(*at) && is_label(text(*at)) && (is_phrase || is_apart(*at))
+    };
+    let mut starts: Vec<usize> = (0..last).filter(is_named).collect();
+    if starts.is_empty() {
+        starts = (0..last).filter(|at| is_apart(*at)).collect();
+        let is_title = |at: &usize| {
+            is_single(*at) && text(*at).contains(' ') && !is_personal_name(text(*at)) && !has(text(*at), "elects")
+        };
+        starts.iter().all(is_title).then_some(())?;
+    }
+    let ends = starts.iter().skip(1).copied().chain([lines.len()]);
+    let (mut blocks, mut above) = (Vec::new(), Vec::new());
+    for (&start, end) in starts.iter().zip(ends) {
+        let mut block = list(&lines[start], 0, &lines[start + 1..end]);
+        block.titles.append(&mut above);
+        if block.rows.iter().all(|line| line.is_empty() || names_the_choice(line.cell(0))) {
+            above = block.titles;
+        } else {
+            blocks.push(block);
+        }
+    }
+    let is_headed = starts
+        .iter()
+        .rfind(|at| **at < first)
+        .is_some_and(|top| !(top + 1..first).any(|at| names_the_choice(text(at))));
+    (is_headed && blocks.len() > 1 && !names.iter().any(|name| is_label(name))).then_some(blocks)
+}

@@ -1,0 +1,197 @@
+//! Plans sheets whose ballots stand in blocks: the parts of one vote, different votes, or two rounds.
+//!
+//! A sheet is counted where it is if that gives the figures of its blocks. Otherwise each block is read as a file.
+
+mod copies;
+mod relation;
+mod sheets;
+mod votes;
+
+use saylau_tally::count::Account;
+use saylau_tally::finding::Severity;
+use saylau_tally::message::{Message, say};
+
+use self::relation::Relation;
+use self::sheets::{Sheets, open_sheets};
+use self::votes::Vote;
+use super::parts;
+use crate::amend::Election;
+use crate::amend::plan::Plan;
+use crate::ask::common::{add_up, added_up, each_sheet_alone, leave_out};
+use crate::ask::error::{DraftError, TallyError};
+use crate::ask::{Answer, Remark};
+use crate::check::totals::sheets::kept_apart;
+use crate::open::blocks::Block;
+use crate::request::Request;
+use crate::request::choices::is_one_contest;
+use crate::words::has;
+use crate::words::wording::quoted_names;
+
+/// The most blocks that a question offers to leave out.
+const MAX_OFFERED: usize = 6;
+
+/// Plans a request, by blocks if its ballots have several.
+pub(super) fn plan(request: &Request) -> Result<Plan, TallyError> {
+    let whole = || parts::plan_request(request);
+    let Some([all, runoff]) = open_sheets(request) else { return whole() };
+    let sheets = Sheets::new(&all, &runoff, request);
+    if sheets.blocks.is_empty() {
+        return whole();
+    }
+    let told = Relation::ALL.into_iter().find(|relation| request.choices.told().any(|told| relation.is_told_by(&told)));
+    if let Some(relation) = told.filter(|relation| *relation != Relation::Parts) {
+        return sheets.plan_as(relation);
+    }
+    let whole = whole();
+    match told.or_else(|| sheets.evident_relation()) {
+        Some(Relation::Parts) if sheets.are_stations_of_several_votes() => sheets.choose(whole, Relation::Votes, false),
+        _ if told.is_none() && sheets.are_options_for_whole() => sheets.with_warning(whole?, sheets.not_cut()),
+        Some(relation) => sheets.choose(whole, relation, told.is_some()),
+        None => sheets.doubt(whole),
+    }
+}
+
+impl Sheets<'_> {
+    /// Takes the `whole` sheets if they have the figures of their blocks in this `relation`, and else the blocks.
+    fn choose(&self, whole: Result<Plan, TallyError>, relation: Relation, is_told: bool) -> Result<Plan, TallyError> {
+        let is_stacked_vote = relation == Relation::Parts && !self.is_side_by_side();
+        let stated = if is_told { Vec::new() } else { relation.answer().arguments };
+        match (whole, self.plan_as(relation)) {
+            (Ok(whole), Ok(cut)) if figures(&whole) == figures(&cut) && (is_sound(&whole) || !is_sound(&cut)) => {
+                Ok(whole)
+            }
+            (Ok(whole), cut)
+                if (is_stacked_vote || self.are_pages()) && is_sound(&whole) && !cut.as_ref().is_ok_and(is_sound) =>
+            {
+                Ok(whole)
+            }
+            (
+                Ok(whole),
+                Err(TallyError::Draft(
+                    DraftError::Unmet { .. } | DraftError::NoColumn { .. } | DraftError::NoContest { .. },
+                )),
+            ) if !is_told => self.with_warning(whole, self.not_cut()),
+            (_, Ok(mut cut)) => {
+                cut.reading
+                    .unsettled
+                    .extend((!is_told).then(|| Answer::new(stated, say!("the ballots stand in blocks"))));
+                Ok(cut)
+            }
+            // Without the option, a position would be one in the whole sheet.
+            (_, Err(TallyError::Draft(error))) if self.is_side_by_side() => {
+                Err(error.with_each("column", &stated).into())
+            }
+            (_, Err(error)) => Err(error),
+        }
+    }
+
+    /// Asks how the blocks belong together, unless the `whole` sheets can be counted in one of the ways.
+    fn doubt(&self, whole: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
+        let Some(whole) = whole.ok().filter(is_sound) else { return Err(self.question()) };
+        let fits = |relation| {
+            self.plan_as(relation)
+                .map_or(relation == Relation::Parts && !self.is_side_by_side(), |cut| figures(&cut) == figures(&whole))
+        };
+        let blocks = || self.blocks.iter().map(|(_, block, label)| (block, label));
+        let first = self.blocks[0].1;
+        let is_repeat = |block: &Block| {
+            first.beginning().is_some() && block.beginning() == first.beginning() && block.keys() == first.keys()
+        };
+        let is_void = |label: &str| has(label, "void") || has(label, "spoilt");
+        let warning = match () {
+            () if self.are_pages() => return Ok(whole),
+            () if self.request.hints.keep.is_some() && self.votes.len() == 1 && !self.is_side_by_side() => {
+                self.not_cut()
+            }
+            () if blocks().any(|(block, label)| is_void(label) && !block.choices().is_empty()) => {
+                return Err(self.question());
+            }
+            () if self.has_open_headings() => return Err(self.question()),
+            () if fits(Relation::Parts) => added_up(&self.names()),
+            () if fits(Relation::Votes) => kept_apart(&self.names()),
+            // A numbered list of the candidates or the tellers looks like a few ballots, and a second teller repeats them.
+            () if self.is_side_by_side()
+                && blocks().skip(1).all(|(block, _)| !block.holds_ballots() || is_repeat(block)) =>
+            {
+                self.not_cut()
+            }
+            () => return Err(self.question()),
+        };
+        self.with_warning(whole, warning)
+    }
+
+    /// Whether titles between the ballots of one sheet may name different votes, and no option deals with them. Those of
+    /// sorted piles do not.
+    fn has_open_headings(&self) -> bool {
+        let mixed = self.blocks.iter().filter(|(_, block, _)| block.choices().len() > 1);
+        let is_open = self.request.filters.is_empty() && self.request.is_unreconciled();
+        is_open && self.all.len() == 1 && !self.is_side_by_side() && self.votes.len() > 1 && mixed.count() > 1
+    }
+
+    fn labels(&self) -> Vec<&str> {
+        self.doubtful_sheets().chain(self.blocks.iter().map(|(.., label)| label.as_str())).collect()
+    }
+
+    fn names(&self) -> Message {
+        quoted_names(self.labels())
+    }
+
+    fn question(&self) -> TallyError {
+        let is_possible = |relation: &Relation| match relation {
+            Relation::Parts => true,
+            Relation::Votes => !is_one_contest(&self.request.choices),
+            Relation::Rounds => {
+                self.may_be_rounds() && (self.separate_votes().len() == 2 || self.votes.iter().any(Vote::is_runoff))
+            }
+        };
+        self.ask(&self.labels(), Relation::ALL.into_iter().rev().filter(is_possible).map(Relation::answer))
+    }
+
+    fn ask(&self, labels: &[&str], ways: impl IntoIterator<Item = Answer>) -> TallyError {
+        let skips = labels.iter().take(MAX_OFFERED).map(|label| leave_out("sheet", label));
+        let question = say!(
+            "There are several tables: {names}. Are they parts of one vote?",
+            names = quoted_names(labels.iter().copied())
+        );
+        DraftError::ask(self.blocks[0].0.path.display().to_string(), question, ways.into_iter().chain(skips)).into()
+    }
+
+    fn not_cut(&self) -> Remark {
+        let text = say!(
+            "the ballots of {} are read as one table; --column station=file adds them up, and --column contest=file counts each by itself",
+            self.names()
+        );
+        Remark::new(&text, [add_up().arguments, each_sheet_alone().arguments].concat())
+    }
+
+    /// The plan of the `whole` sheets with a `warning`, unless their blocks are only pages.
+    fn with_warning(&self, whole: Plan, warning: Remark) -> Result<Plan, TallyError> {
+        if self.are_pages() || whole.count.is_err() {
+            return Ok(whole);
+        }
+        let mut election = Election::new(whole, self.request)?;
+        election.remark(warning);
+        election.finished()
+    }
+}
+
+/// Whether the engine objects to no row.
+fn is_sound(plan: &Plan) -> bool {
+    plan.count.as_ref().is_ok_and(|loaded| {
+        loaded.set_aside.is_empty() || loaded.findings.iter().all(|finding| finding.severity != Severity::Blocking)
+    })
+}
+
+/// The votes and the invalid ballots of each ballot paper, in an order that no name affects.
+fn figures(plan: &Plan) -> Option<Vec<(Vec<u64>, u64)>> {
+    let mut all = Vec::new();
+    for count in &plan.count.as_ref().ok()?.counts {
+        for sum in count.sums().ok()?.constituencies.into_values() {
+            let mut votes: Vec<u64> = sum.votes.iter().copied().filter(|votes| *votes > 0).collect();
+            votes.sort_unstable();
+            all.push((votes, sum.account(Account::Invalid).unwrap_or(0)));
+        }
+    }
+    all.sort();
+    Some(all)
+}
