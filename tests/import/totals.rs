@@ -15,6 +15,7 @@ mod law;
 mod layouts;
 mod literal;
 mod marks;
+mod meetings;
 mod paper;
 mod proposed;
 mod protocols;

@@ -5,30 +5,30 @@ use std::fs;
 use super::cut::{below, beside};
 use super::{CLUB, DEPUTIES, Election, PRESIDENT, TWO_VOTES};
 
-const QUESTION: [&str; 2] = ["--rule=question", "--date=2026-05-14"];
-const APART: [&str; 2] = ["--column", "contest=file"];
+pub(super) const QUESTION: [&str; 2] = ["--rule=question", "--date=2026-05-14"];
+pub(super) const APART: [&str; 2] = ["--column", "contest=file"];
 const TOGETHER: [&str; 2] = ["--column", "station=file"];
 
 // Of twelve ballots, each of these names gets four.
-const ASH: [&str; 3] = ["Ann Ash", "Bo Elm", "Ann Ash"];
+pub(super) const ASH: [&str; 3] = ["Ann Ash", "Bo Elm", "Ann Ash"];
 const ASH_AGAIN: [&str; 3] = ["Bo Elm", "Ann Ash", "Ann Ash"];
-const OAK: [&str; 3] = ["Cy Oak", "Di Yew", "Cy Oak"];
-const FOR: [&str; 3] = ["Yes", "No", "Yes"];
-const AGAINST: [&str; 3] = ["No", "No", "Yes"];
-const ADDED: &str = "Ann Ash 16, Bo Elm 8";
-const BOTH: &str = "Ann Ash 8, Bo Elm 4, Cy Oak 8, Di Yew 4";
+pub(super) const OAK: [&str; 3] = ["Cy Oak", "Di Yew", "Cy Oak"];
+pub(super) const FOR: [&str; 3] = ["Yes", "No", "Yes"];
+pub(super) const AGAINST: [&str; 3] = ["No", "No", "Yes"];
+pub(super) const ADDED: &str = "Ann Ash 16, Bo Elm 8";
+pub(super) const BOTH: &str = "Ann Ash 8, Bo Elm 4, Cy Oak 8, Di Yew 4";
 
 /// Twelve rows that are numbered from `first`, with the `choices` in turn.
-fn rows(first: usize, choices: [&str; 3]) -> String {
+pub(super) fn rows(first: usize, choices: [&str; 3]) -> String {
     (0..12).map(|at| format!("{},{}\n", first + at, choices[at % 3])).collect::<Vec<_>>().concat()
 }
 
-fn block(first: usize, choices: [&str; 3]) -> String {
+pub(super) fn block(first: usize, choices: [&str; 3]) -> String {
     format!("Ballot,Vote\n{}", rows(first, choices))
 }
 
 /// Twelve members of one `family` below this header.
-fn roll_call(header: &str, family: &str, choices: [&str; 3]) -> String {
+pub(super) fn roll_call(header: &str, family: &str, choices: [&str; 3]) -> String {
     let names = "Al Bea Cal Dee Ed Flo Gus Hal Ida Jo Kit Lou".split(' ').zip(choices.into_iter().cycle());
     format!(
         "{header}\n{}",
@@ -223,4 +223,43 @@ fn a_file_in_capitals_is_no_constituency_of_its_own() {
     let capitals = format!("Ballot,Vote\n{}", rows(13, ASH_AGAIN).to_uppercase());
     let election = Election::of_files(&CLUB, &[("north.csv", &block(1, ASH)), ("south.csv", &capitals)]);
     assert!(election.certify(&[]).run.stdout.starts_with("Ann Ash is elected."));
+}
+
+#[test]
+fn an_office_with_a_colon_is_a_title_and_no_signature() {
+    let sheet = below(&[("Chair: one seat", &block(1, ASH)), ("Secretary: one seat", &block(13, ASH_AGAIN))]);
+    Election::of(&CLUB, &sheet).ends_in(&["--expect=ballots=12"], "Secretary", ADDED);
+    let sheet = below(&[("Chair: Ann Ash", &block(1, FOR)), ("Secretary: Bo Elm", &block(13, AGAINST))]);
+    Election::of(&QUESTION, &sheet).asks(&[], "--column contest=file");
+}
+
+#[test]
+fn a_block_continues_the_motion_with_its_own_number() {
+    let sheet = below(&[
+        ("Motion 1", &block(1, FOR)),
+        ("Motion 10", &block(1, AGAINST)),
+        ("Motion 1 (continued)", &block(13, ["Yes"; 3])),
+    ]);
+    Election::of(&QUESTION, &sheet).ends_in(&[], "Adopted: 1 of 2", "No 12, Yes 24");
+}
+
+#[test]
+fn a_last_row_that_is_cut_off_never_passes_in_silence() {
+    let sheet = format!("Ballot,Vote\nBox 1\n{}Box 2\n{}25", rows(1, ASH), rows(13, ASH_AGAIN));
+    Election::of(&CLUB, &sheet).stops(&[], "row-length");
+    Election::of(&QUESTION, &(roll_call("Member,Vote", "Hill", FOR) + "Max Hi")).finds(&[], "cut off");
+    assert_eq!(Election::of(&CLUB, &(block(1, ASH) + "13,\n").replace(',', "\t")).votes(&[]), "Ann Ash 8, Bo Elm 4");
+}
+
+#[test]
+fn ballots_at_the_side_that_are_titled_as_not_counted_are_left_out() {
+    let sheet = beside(&[("Ballots", &block(1, ASH)), ("Received late - not counted", &block(13, ASH))], 1);
+    Election::of(&CLUB, &sheet).ends_in(&[], "its title says so", "Ann Ash 8, Bo Elm 4");
+}
+
+#[test]
+fn a_sheet_of_notes_does_not_answer_the_question_about_titles() {
+    let sheet = below(&[("Budget for next year", &block(1, FOR)), ("Repair of the roof", &block(13, AGAINST))]);
+    Election::of_sheets(&QUESTION, &[("Votes", &sheet), ("Notes", "Held in the hall\n")])
+        .asks(&[], "--column contest=file");
 }

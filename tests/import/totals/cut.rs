@@ -176,3 +176,18 @@ fn the_tables_that_are_not_left_out_are_still_asked_about() {
     let sheet = beside(&[("Left", FIRST), ("Right", OTHER), ("Draft", AGAIN)], 1);
     Election::of(&CLUB, &sheet).asks(&["--skip=sheet=Draft"], "“Left”, “Right”. Are they");
 }
+
+#[test]
+fn signatures_in_the_margin_do_not_make_one_vote_of_two_offices() {
+    let sheet = ",Election of President,\n,Candidate,Votes\n,Ann Ash,44\n,Bo Elm,27\n,Rejected ballots,2\n,Ballots cast,73\n,,\n\
+                 ,Election of Treasurer,\n,Candidate,Votes\n,Cy Oak,46\n,Di Yew,23\n,Rejected ballots,1\n,Ballots cast,70\n,,\n\
+                 Returning officer,________,M. Hill\nSecretary,________,T. Lake\n";
+    Election::of(&CLUB, sheet).ends_in(&[], "Ann Ash is elected", "Ann Ash 44, Bo Elm 27, Cy Oak 46, Di Yew 23");
+}
+
+#[test]
+fn a_table_under_the_title_of_one_who_signs_is_not_added_to_the_one_above() {
+    let sheet =
+        "Chair,\nCandidate,Votes\nAnn Ash,11\nBo Elm,7\n,\nReturning Officer,\nCandidate,Votes\nCy Oak,13\nDi Yew,9\n";
+    Election::of(&CLUB, sheet).asks(&[], "--column contest=file");
+}

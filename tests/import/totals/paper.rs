@@ -91,3 +91,10 @@ fn a_sum_of_invalid_ballots_is_not_added_to_its_parts() {
     Election::of(&PRESIDENT, "Station,Ash,Elm,Blank,Void,Blank or void\n1,30,20,1,2,3\n2,40,25,2,3,5\n")
         .asks(&[], "sum of other lines");
 }
+
+#[test]
+fn surnames_with_initials_are_offered_their_full_names() {
+    Election::of(&PRESIDENT, "station,Бекенов Е.И.,Досанов Р.С.\n1,310,235\n2,301,227\n")
+        .and("--candidates=list.csv", "name\nБекенов Ерлан Иванович\nДосанов Руслан Серикович\n")
+        .asks(&[], "Бекенов Е.И.=Бекенов Ерлан Иванович");
+}

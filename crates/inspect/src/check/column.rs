@@ -174,7 +174,8 @@ impl<'c> LooseColumn<'c> {
             (_, Some(_)) => is_all(value, "void"),
             (None, None) => {
                 has(value, "void")
-                    || (is_all(value, "absent") && has(self.header(), "admits"))
+                    || (is_all(value, "absent")
+                        && (has(self.header(), "admits") || self.without_choice.contains(&value)))
                     || (!value.is_empty()
                         && is_flag(self.header())
                         && has(self.header(), "void")

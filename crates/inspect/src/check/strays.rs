@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words::begins_total;
+use saylau_reading::grid::Class;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
 use saylau_statement::compile::visible;
@@ -18,7 +19,7 @@ use crate::open;
 use crate::open::heads::Head;
 use crate::open::strays::{Division, Kind, Stated, Stray};
 use crate::propose::ballots::BallotSet;
-use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::reading::{TableReading, label};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option, leaves_out};
 use crate::words::is_marked;
@@ -133,6 +134,13 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
                 })
             })
     };
+    let empty = reading.classes.iter().filter(|(_, class)| reading.facts.ballots && *class == Class::Account).count();
+    if empty > 0 && request.choices.decides() && request.is_unreconciled() {
+        let name = visible(&label(taken));
+        ledger.remark(say!(
+            "the empty lines of {name} are not counted ({empty}); if they are blank ballots, write “blank” in each"
+        ));
+    }
     let files = open.files.iter().filter(|_| reading.facts.ballots).map(|file| (&file.path, &file.wanted));
     for head in searched(files.collect(), request) {
         ask_about_heading(head.strays.iter().filter(is_counted), &open.called(), &open.headers, request, ledger);

@@ -6,6 +6,7 @@ use std::ops::Range;
 use saylau_columns::words::{is_signature, key};
 use saylau_reading::letterhead::heads_figures;
 
+use super::lines::{self, Line};
 use super::{CutTable, File};
 use crate::words::choices::may_be_line;
 use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
@@ -26,53 +27,43 @@ enum Kind {
     Signature,
 }
 
-struct Row<'s> {
-    line: u64,
-    cells: Vec<&'s str>,
+struct Row {
+    line: Line,
     kind: Kind,
 }
 
-impl<'s> Row<'s> {
-    fn new(line: u64, cells: Vec<&'s str>) -> Self {
+impl Row {
+    fn new(mut line: Line) -> Self {
+        line.cells.iter_mut().for_each(|cell| *cell = cell.replace(['\r', '\n'], " "));
         let is_note = |text: &&str| {
             labelled_figure(text).is_some_and(|(label, _)| may_be_line(label))
                 || spoilt_in_sentence(text).next().is_some()
         };
-        let filled: Vec<&str> = cells.iter().copied().filter(|cell| !cell.is_empty()).collect();
+        let filled: Vec<&str> = line.texts().collect();
         let kind = match &filled[..] {
             [] => Kind::Empty,
             [_, others @ ..] if others.iter().any(|cell| is_figure(cell)) => Kind::Figures,
             all if all.iter().all(is_note) => Kind::Note,
-            [only] if only.contains([':', '_']) && is_signature(only) => Kind::Signature,
+            [only]
+                if only
+                    .split_once([':', '_'])
+                    .is_some_and(|(label, _)| is_signature(if label.is_empty() { only } else { label })) =>
+            {
+                Kind::Signature
+            }
             [_] => Kind::Title,
             _ => Kind::Words,
         };
-        Self { line, cells, kind }
+        Self { line, kind }
     }
 
-    fn cell(&self, at: usize) -> &'s str {
-        self.cells.get(at).copied().unwrap_or_default()
-    }
-
-    fn filled(&self) -> impl Iterator<Item = &'s str> {
-        self.cells.iter().copied().filter(|cell| !cell.is_empty())
-    }
-
-    /// From its first filled cell to its last.
-    fn span(&self) -> Range<usize> {
-        let is_filled = |cell: &&str| !cell.is_empty();
-        self.cells.iter().position(is_filled).unwrap_or(0)
-            ..self.cells.iter().rposition(is_filled).map_or(0, |at| at + 1)
-    }
-
-    /// Whether it has words in two cells next to each other. Titles side by side stand apart.
     fn may_be_header(&self) -> bool {
-        self.kind == Kind::Words && self.cells.windows(2).any(|pair| !pair.contains(&""))
+        self.kind == Kind::Words && self.line.has_neighbours()
     }
 
     /// Whether it has a figure that the count would use.
     fn counts(&self) -> bool {
-        self.kind == Kind::Figures || (self.kind == Kind::Note && self.filled().any(|text| has(text, "spoilt")))
+        self.kind == Kind::Figures || (self.kind == Kind::Note && self.line.texts().any(|text| has(text, "spoilt")))
     }
 
     fn is_heading(&self) -> bool {
@@ -81,9 +72,9 @@ impl<'s> Row<'s> {
 }
 
 /// A part of the sheet, which begins in this `column`.
-struct Piece<'s> {
+struct Piece {
     column: usize,
-    rows: Vec<Row<'s>>,
+    rows: Vec<Row>,
 }
 
 /// The tables of a sheet, each as a sheet of its own with the same line numbers; `None` unless it has several
@@ -92,20 +83,13 @@ pub(crate) fn tables(file: &File) -> Option<Vec<File>> {
     if file.digest.is_none() || file.text_bytes > MAX_BYTES {
         return None;
     }
-    let written = file.rows(&(1..=memchr::memchr_iter(b'\n', &file.beginning).count() as u64 + 1).collect());
-    let (mut rows, mut next) = (Vec::new(), 1);
-    for (&line, row) in &written {
-        rows.extend((line > next).then(|| Row::new(next, Vec::new())));
-        rows.push(Row::new(line, row.cells.iter().map(String::as_str).collect()));
-        next = line + 1 + row.text.trim_end().matches('\n').count() as u64;
-    }
+    let rows = lines::read(&file.beginning, file.delimiter)?.into_iter().map(Row::new).collect();
     let bands = Piece { column: 0, rows }.one_below_another();
     let is_stacked = bands.iter().all(|band| band.starts().len() < 2);
     let pieces: Vec<_> = bands.into_iter().flat_map(Piece::side_by_side).flat_map(Piece::one_below_another).collect();
     let [first, others @ ..] = &pieces[..] else { return None };
     let is_section = is_stacked && others.iter().all(|other| other.header_cells() == first.header_cells());
-    if others.is_empty() || !others.iter().all(|other| other.is_like(first)) || written.values().any(|row| row.is_open)
-    {
+    if others.is_empty() || !others.iter().all(|other| other.is_like(first)) {
         return None;
     }
     let titles = titles(&pieces);
@@ -141,7 +125,7 @@ fn titles(pieces: &[Piece]) -> Option<Vec<String>> {
     repeated(titles.iter().map(String::as_str)).is_empty().then_some(titles)
 }
 
-impl<'s> Piece<'s> {
+impl Piece {
     /// The ranges of consecutive rows with figures.
     fn runs(&self) -> Vec<Range<usize>> {
         let rows: Vec<usize> = (0..self.rows.len()).filter(|at| self.rows[*at].kind == Kind::Figures).collect();
@@ -149,24 +133,24 @@ impl<'s> Piece<'s> {
     }
 
     /// The first rows of words that stand on figures, without any shorter field above them.
-    fn header(&self) -> &[Row<'s>] {
+    fn header(&self) -> &[Row] {
         let above = |run: &Range<usize>| {
             let rows = &self.rows[..run.start];
             let last = rows.last().filter(|last| last.may_be_header())?;
-            let is_upper = |row: &&Row| row.may_be_header() && row.span().start < last.span().start;
+            let is_upper = |row: &&Row| row.may_be_header() && row.line.margin() < last.line.margin();
             Some(&rows[rows.len() - 1 - rows.iter().rev().skip(1).take_while(is_upper).count()..])
         };
         self.runs().iter().find_map(above).unwrap_or_default()
     }
 
-    fn header_cells(&self) -> Vec<&'s str> {
-        self.header().iter().flat_map(Row::filled).collect()
+    fn header_cells(&self) -> Vec<&str> {
+        self.header().iter().flat_map(|row| row.line.texts()).collect()
     }
 
     /// The titles above it, from the nearest to the farthest.
-    fn titles(&self) -> Vec<&'s str> {
+    fn titles(&self) -> Vec<&str> {
         let above = self.rows.iter().rev().skip(self.rows.len() - self.runs().first().map_or(0, |run| run.start));
-        above.filter(|row| row.kind == Kind::Title).flat_map(Row::filled).collect()
+        above.filter(|row| row.kind == Kind::Title).flat_map(|row| row.line.texts()).collect()
     }
 
     /// Whether two tables follow one form. Figures that stand above or apart from only one of them may be those of all.
@@ -175,8 +159,9 @@ impl<'s> Piece<'s> {
             let cells = piece.header_cells();
             let gaps = piece.runs().iter().skip(1).filter(|run| piece.rows[run.start - 1].kind == Kind::Empty).count();
             let votes = cells.iter().copied().find(|cell| heads_figures(cell)).map(key);
-            let header = piece.header().first().map_or(0, |row| row.line);
-            let has_others = piece.rows.iter().any(|row| row.counts() && (row.kind == Kind::Note || row.line < header));
+            let header = piece.header().first().map_or(0, |row| row.line.number);
+            let has_others =
+                piece.rows.iter().any(|row| row.counts() && (row.kind == Kind::Note || row.line.number < header));
             (cells.first().copied().map(key), votes, gaps, has_others)
         };
         form(self) == form(other)
@@ -184,10 +169,10 @@ impl<'s> Piece<'s> {
 
     fn one_below_another(mut self) -> Vec<Self> {
         let (runs, header) = (self.runs(), self.header_cells());
-        let first_header = self.header().first().map_or(0, |row| row.line);
+        let first_header = self.header().first().map_or(0, |row| row.line.number);
         let start = |pair: &[Range<usize>]| {
             let between = &self.rows[pair[0].end..pair[1].start];
-            let is_below = between[0].line > first_header;
+            let is_below = between[0].line.number > first_header;
             Some(pair[0].end + next_table(between, header.first().copied()).filter(|_| is_below)?)
         };
         let mut starts: Vec<usize> = Vec::new();
@@ -204,38 +189,42 @@ impl<'s> Piece<'s> {
     /// The columns in which tables begin: those with the first header or, without one, with labels after an empty column.
     fn starts(&self) -> Vec<usize> {
         let figures = || self.rows.iter().filter(|row| row.kind == Kind::Figures);
-        let is_empty = |at: usize| figures().all(|row| row.cell(at).is_empty());
+        let is_empty = |at: usize| figures().all(|row| row.line.cell(at).is_empty());
         if let Some(header) = self.header().first() {
-            let first = header.span().start;
+            let first = header.line.margin();
             let has_margin = (0..first).all(is_empty);
-            return header.span().filter(|at| has_margin && header.cell(*at) == header.cell(first)).collect();
+            return (first..header.line.width())
+                .filter(|at| has_margin && header.line.cell(*at) == header.line.cell(first))
+                .collect();
         }
         let Some(top) = figures().next() else { return Vec::new() };
         let labels = |at: usize| -> BTreeSet<&str> {
-            figures().map(|row| row.cell(at)).filter(|cell| !cell.is_empty() && !is_figure(cell)).collect()
+            figures().map(|row| row.line.cell(at)).filter(|cell| !cell.is_empty() && !is_figure(cell)).collect()
         };
-        let first = labels(top.span().start);
-        top.span().filter(|at| (*at == 0 || is_empty(at - 1)) && !labels(*at).is_disjoint(&first)).collect()
+        let first = labels(top.line.margin());
+        (top.line.margin()..top.line.width())
+            .filter(|at| (*at == 0 || is_empty(at - 1)) && !labels(*at).is_disjoint(&first))
+            .collect()
     }
 
     /// The titles above all tables are given to each, and the words that stand apart below them to the first.
     fn side_by_side(self) -> Vec<Self> {
         let (starts, runs) = (self.starts(), self.runs());
         let (&[_, second, ..], Some(last)) = (&starts[..], runs.last()) else { return vec![self] };
-        let top = self.rows.iter().position(|row| row.span().start < second && row.span().end > second).unwrap_or(0);
+        let top = self.rows.iter().position(|row| row.line.margin() < second && row.line.width() > second).unwrap_or(0);
         if self.rows[..top].iter().any(Row::counts) {
             return vec![self];
         }
         let end = last.end + self.rows[last.end..].iter().take_while(|row| row.kind != Kind::Empty).count();
         let ends = starts[1..].iter().copied().chain([usize::MAX]);
         let piece = |(&column, next): (&usize, usize)| {
-            let own = |(at, row): (usize, &Row<'s>)| {
-                let cells = if (top..end).contains(&at) || row.counts() {
-                    row.cells.iter().copied().take(next).skip(column).collect()
+            let own = |(at, row): (usize, &Row)| {
+                Row::new(if (top..end).contains(&at) || row.counts() {
+                    row.line.within(&(column..next), 0)
                 } else {
-                    row.filled().filter(|_| at < top || column < second).collect()
-                };
-                Row::new(row.line, cells)
+                    let cells = row.line.texts().filter(|_| at < top || column < second);
+                    Line::new(row.line.number, cells.map(str::to_owned).collect())
+                })
             };
             Self { column, rows: self.rows.iter().enumerate().map(own).collect() }
         };
@@ -245,16 +234,11 @@ impl<'s> Piece<'s> {
     /// As a spreadsheet would save it alone. A row of figures that ends too soon stays short, so that it is noticed.
     fn text(&self, delimiter: u8) -> Option<Vec<u8>> {
         let table = self.rows.iter().filter(|row| row.kind == Kind::Figures).chain(self.header());
-        let width = table.map(|row| row.span().end).max()?;
-        let (mut text, mut line) = (Vec::new(), 1);
-        for row in self.rows.iter().filter(|row| row.kind != Kind::Empty) {
-            text.extend((line..row.line).map(|_| b'\n'));
-            line = row.line + 1;
-            let cells = if row.kind == Kind::Figures { width.min(row.cells.len()) } else { width.max(row.span().end) };
-            let mut writer = csv::WriterBuilder::new().delimiter(delimiter).from_writer(&mut text);
-            writer.write_record((0..cells).map(|at| row.cell(at).replace(['\r', '\n'], " "))).ok()?;
-        }
-        Some(text)
+        let width = table.map(|row| row.line.width()).max()?;
+        let cells = |Row { line, kind }: &Row| {
+            if *kind == Kind::Figures { width.min(line.cells.len()) } else { width.max(line.width()) }
+        };
+        Some(lines::write(self.rows.iter().map(|row| (&row.line, cells(row))), delimiter))
     }
 }
 
@@ -262,7 +246,7 @@ impl<'s> Piece<'s> {
 /// at the title or the row that begins with the `header` of the first. A single cell just below the figures may be a
 /// name that has lost its own, so only the last can be a title.
 fn next_table(between: &[Row], header: Option<&str>) -> Option<usize> {
-    let again = between.iter().position(|row| row.may_be_header() && row.filled().next() == header);
+    let again = between.iter().position(|row| row.may_be_header() && row.line.texts().next() == header);
     let Some(title) = between[..again.unwrap_or(between.len())].iter().rposition(Row::is_heading) else { return again };
     let above = (0..title).rev().take_while(|at| between[*at].is_heading() || between[*at].kind == Kind::Empty);
     above.filter(|at| between[*at].kind == Kind::Empty).last().or(again.map(|_| title))

@@ -53,6 +53,8 @@ pub(crate) struct Head {
     pub letterhead: usize,
     /// The rows that are no ballots, or may be none. Samples lack those that are left out.
     pub strays: Vec<Stray>,
+    /// Whether the search for strays found the last row to be cut short.
+    pub is_cut_off: bool,
     /// The start of the text, cut at the end of a line.
     pub text: Bytes,
     /// Whether `text` is the whole file.
@@ -135,6 +137,7 @@ impl Head {
         Ok(Some(Self {
             letterhead,
             strays: Vec::new(),
+            is_cut_off: false,
             path: path.to_owned(),
             opening: Wanted { delimiter, ..wanted.clone() },
             dialect: CsvDialect {
@@ -156,6 +159,27 @@ impl Head {
             text,
             whole,
         }))
+    }
+
+    /// The name of the sheet, or else of the file.
+    pub(crate) fn name(&self) -> String {
+        self.dialect
+            .sheet
+            .clone()
+            .unwrap_or_else(|| self.path.file_name().unwrap_or_default().to_string_lossy().into_owned())
+    }
+
+    /// Whether the last row alone ends within its first cell, as it does where a file is cut off.
+    pub(super) fn ends_early(&self) -> bool {
+        let (body, delimiter) = (&self.text.content[self.length..], self.dialect.delimiter);
+        let body = &body[..body.iter().rposition(|byte| !b"\r\n".contains(byte)).map_or(0, |last| last + 1)];
+        let last = body.rsplit(|byte| *byte == b'\n').next().unwrap_or_default();
+        let is_stray = |row: &Row| self.strays.iter().any(|stray| stray.row == *row);
+        let short = || rows(body, delimiter).filter(|(_, row)| row.len() == 1 && !is_stray(row));
+        self.whole
+            && self.headers.len() > 1
+            && !last.contains(&delimiter)
+            && short().map(|(end, _)| end).eq([body.len()])
     }
 
     /// Drops the text after the header to save memory, since there may be thousands of files.

@@ -5,7 +5,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::lists::List;
-use crate::words::{has, is_all, is_marked, whole_number};
+use crate::words::{has, heads_voters, is_all, is_marked, whole_number};
 
 /// The index of the column that identifies each voter, or `None` if the table is not a roll.
 pub(crate) fn column(list: &List) -> Option<usize> {
@@ -15,8 +15,7 @@ pub(crate) fn column(list: &List) -> Option<usize> {
     let is_ticked = presence(list).is_some_and(|at| list.rows[1..].iter().all(|row| is_present(&row[at]).is_some()));
     let names_one = |at: &usize| {
         let header = &list.rows[0][*at];
-        let is_person = ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning));
-        is_person
+        heads_voters(header)
             && list.hint(*at).is_none_or(|role| !role.is_place())
             && (!is_figure(*at) || has(header, "identifier") || is_ticked)
     };

@@ -15,6 +15,7 @@ use crate::state::OpenTable;
 use crate::state::columns::column_word;
 use crate::state::rows::values;
 use crate::words::choices::{has_capitals, is_personal_name, names_station, role};
+use crate::words::votes::office;
 use crate::words::wording::range;
 use crate::words::{has, suggested_role, whole_number};
 
@@ -171,7 +172,9 @@ fn ballots_in_rows(open: &OpenTable, offered: &[&Reading], choices: &DraftChoice
     let answer = |votes: &[usize]| {
         as_ballots(open, "choice", votes, &those(open, |column| is_open_figure(column) && !votes.contains(&column.at)))
     };
-    votes.chunks(each).take(MAX_OFFERED).map(answer).collect()
+    let offices = those(open, |column| column.kind == Kind::Text && office(&column.name).is_some());
+    let all = (offices.len() > 1 && each == 1).then_some(&offices[..]);
+    all.into_iter().chain(votes.chunks(each).take(MAX_OFFERED)).map(answer).collect()
 }
 
 /// Where crosses, or their own names, stand under several names beside numbers such as those of flats, the answer that

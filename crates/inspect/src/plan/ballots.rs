@@ -15,13 +15,14 @@ use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::names::ContestBallots;
-use crate::check::ballots::{self, LooseEnds, constituencies, counted, roll, votes};
+use crate::check::ballots::{self, LooseEnds, apart, constituencies, counted, roll, votes};
 use crate::check::totals::refuse_unusable;
 use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
 use crate::compile::ballots::{Ballots, from_ballots};
 use crate::compile::source::{self, Source};
 use crate::count::Attempt;
 use crate::open::export::Export;
+use crate::open::heads::Head;
 use crate::open::lists::List;
 use crate::propose::ballots::roles::Roles;
 use crate::propose::ballots::table::Table;
@@ -41,6 +42,7 @@ struct GroupedBallots {
     assumed: Vec<Assumed>,
     /// The options that left out whole files or sheets.
     skips: Vec<Argument>,
+    unread: Vec<Head>,
     ledger: Ledger,
 }
 
@@ -81,6 +83,7 @@ pub(crate) fn plan_exports(
             others: others.to_vec(),
             assumed: assumed.to_vec(),
             skips: Vec::new(),
+            unread: Vec::new(),
             ledger: Ledger::default(),
         })
     };
@@ -99,7 +102,7 @@ fn tells_of_ballots(choices: &DraftChoices) -> bool {
 /// Describes the input files and groups their ballots. Unless it `adds_weights`, weights tell groups apart.
 fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) -> Result<GroupedBallots, Stop> {
     let mut ledger = Ledger::default();
-    let DescribedFiles { ballots, others, assumed, skips } = files::all(request, asking, &mut ledger)?;
+    let DescribedFiles { ballots, others, assumed, skips, unread, .. } = files::all(request, asking, &mut ledger)?;
 
     let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
     let mut all = Vec::new();
@@ -138,7 +141,7 @@ fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) 
         all.push(BallotSet::from_form(files, &heads, request)?);
     }
     all.sort_by_key(|read| read.files.is_second);
-    Ok(GroupedBallots { all, grouped, others, assumed, skips, ledger })
+    Ok(GroupedBallots { all, grouped, others, assumed, skips, unread, ledger })
 }
 
 /// Turns the ballots that `summed` groups into contests, a draft and a count. Plain ballots, forms and exports all pass
@@ -165,7 +168,7 @@ fn plan_grouped(
         paper: &paper,
         file: String::new(),
     };
-    let GroupedBallots { mut all, grouped, others, mut assumed, skips, mut ledger } = summed(&asking)?;
+    let GroupedBallots { mut all, grouped, others, mut assumed, skips, unread, mut ledger } = summed(&asking)?;
     let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
     let asking = BallotContext { file: all[0].files.display_name.clone(), insists, ..asking };
     let left_out = ballots::left_out(&all, &skips, request)?;
@@ -174,6 +177,7 @@ fn plan_grouped(
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
     let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
     let mut election = checked_contests(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking, request)?;
+    apart::check_unread(&election, &unread, &mut ledger)?;
     if let Some(list) = &voters {
         roll::check_voters(list, &all, look, &mut ledger)?;
     }
@@ -262,6 +266,7 @@ fn checked_contests(
     request: &Request,
 ) -> Result<contests::Election, Stop> {
     let election = contests::find(all, candidates, ledger, asking)?;
+    apart::check_contests(&election, all, asking, ledger);
     votes::check(&election, all, asking, ledger);
     for contest in &election.contests {
         ContestBallots { contest, all, grouped, asking }.check_names(request, ledger)?;

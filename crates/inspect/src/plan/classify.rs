@@ -6,6 +6,7 @@ use saylau_reading::verdict::Checked;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 
+use super::members;
 use super::reading::{self, choose_reading};
 use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError};
@@ -24,6 +25,7 @@ use crate::request::choices::DraftChoices;
 use crate::request::opening::InspectOptions;
 use crate::state::{self, OpenFiles, OpenTable};
 use crate::words::choices::counts_invalid;
+use crate::words::has;
 use crate::words::wording::sanitized;
 
 /// The opened tables, classified as results, registers or unreadable.
@@ -59,7 +61,11 @@ pub(super) fn classify_sheets<'t>(
     choices: &DraftChoices,
 ) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
     let (mut sorted, mut unclear, mut asked) = (ClassifiedTables::default(), Vec::new(), 0);
-    let all: Vec<_> = opened.tables.iter().map(|open| (open, totals::read(open, choices))).collect();
+    let all: Vec<_> = sorted
+        .without_member_lists(opened, choices)
+        .into_iter()
+        .map(|open| (open, totals::read(open, choices)))
+        .collect();
     let clear = all.iter().filter(|(_, checked)| matches!(checked.verdict, Verdict::Read(_))).map(|(open, _)| *open);
     let mut models: Vec<&OpenTable> = clear.collect();
     if models.is_empty() {
@@ -114,7 +120,7 @@ pub(super) fn classify<'t>(
     let (mut sorted, mut first_without) = (ClassifiedTables::default(), None);
     sorted.left_out.extend(opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))));
     let (mut told, mut lacking) = (choices.clone(), None);
-    for open in &opened.tables {
+    for open in sorted.without_member_lists(opened, choices) {
         if let Some(mut register) =
             Register::detect(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
         {
@@ -155,6 +161,25 @@ pub(super) fn classify<'t>(
 }
 
 impl<'t> ClassifiedTables<'t> {
+    /// The tables that may have votes. The dues of members would pass for theirs.
+    fn without_member_lists(&mut self, opened: &'t OpenFiles, choices: &DraftChoices) -> Vec<&'t OpenTable> {
+        let is_list = |open: &&OpenTable| {
+            opened.tables.len() > 1
+                && !open.is_cut_out()
+                && open.headers.iter().any(|header| has(header, "clerical"))
+                && open.files.iter().all(|file| members::is_clerical(&file.path, &file.wanted, choices))
+        };
+        let (lists, others): (Vec<_>, Vec<_>) = opened.tables.iter().partition(is_list);
+        if others.is_empty() {
+            return lists;
+        }
+        let files = lists.iter().flat_map(|open| &open.files);
+        self.left_out.extend(files.map(|file| {
+            members::note(file.sheet().unwrap_or(&file.path.file_name().unwrap_or_default().to_string_lossy()))
+        }));
+        others
+    }
+
     fn leave_out(&mut self, open: &'t OpenTable, note: Message) {
         self.left_out.push(note.clone());
         self.unread.push((open, Some(note)));

@@ -1,5 +1,7 @@
 //! Says whether a sheet with several tables is counted by these or as a whole, and asks how they belong together.
 
+use saylau_columns::words::is_signature;
+use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;
 use saylau_tally::message::say;
 
@@ -12,11 +14,13 @@ use crate::check::totals::sheets::{are_explained, kept_apart, ways_to_count};
 use crate::count::totals::expected_votes;
 use crate::open::File;
 use crate::propose::totals::reading::{TableReading, label};
-use crate::propose::totals::sheets::are_places;
+use crate::propose::totals::sheets::{are_places, by_candidates};
 use crate::propose::{totals, typed_lists};
 use crate::request::Request;
 use crate::state::OpenFiles;
 use crate::state::rows::RowOptions;
+use crate::words::has;
+use crate::words::votes::office;
 use crate::words::wording::quoted_names;
 
 /// Whether an option speaks of these `sheets`, so that they count whatever else it takes.
@@ -33,6 +37,22 @@ pub(super) fn are_meant(sheets: &[File], request: &Request) -> bool {
 /// Whether some rows do not fit the `whole` sheet as one table. They may be the titles of its sections.
 pub(super) fn has_misfits(whole: &OpenFiles) -> bool {
     whole.tables.iter().flat_map(|open| &open.table.others).any(|(_, class)| matches!(class, Class::SetAside(_)))
+}
+
+/// Whether the `whole` sheet has the title of one of its later `sections` among its names.
+pub(super) fn mistakes_titles(whole: &OpenFiles, sections: &[File]) -> bool {
+    whole.tables.iter().flat_map(|open| &open.table.columns).any(|column| {
+        let has = |section: &File| column.texts.iter().any(|text| section.sheet() == Some(text));
+        column.kind == Kind::Text && !has(&sections[0]) && sections[1..].iter().any(has)
+    })
+}
+
+/// Whether each of the `tables` has its own candidates, below an office or the title of one who signs.
+pub(super) fn may_be_offices(tables: &[TableReading]) -> bool {
+    by_candidates(tables).len() == tables.len()
+        && tables.iter().map(label).all(|title| {
+            (office(&title).is_some() || is_signature(&title) || has(&title, "teller")) && !has(&title, "continued")
+        })
 }
 
 /// The readings of the `cut` tables, if each holds totals beyond doubt, and no option says where the votes are in the

@@ -1,6 +1,7 @@
 //! Sorts the input files into sets of ballots with one header, and the files beside them.
 
 use std::collections::{BTreeSet, VecDeque};
+use std::mem::take;
 
 use rayon::prelude::*;
 use saylau_sheets::error::{Error, ErrorKind};
@@ -11,12 +12,14 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::classify::{OtherFiles, open_other_files, voting_sheets};
+use super::members;
 use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::compile::source::Source;
 use crate::open::heads::Head;
+use crate::open::members::MemberList;
 use crate::open::strays::Stated;
 use crate::open::{self, files};
 use crate::propose::sample::{ColumnMatches, FileSet};
@@ -35,6 +38,12 @@ pub(crate) struct DescribedFiles {
     pub assumed: Vec<Assumed>,
     /// The options that leave out whole files or sheets.
     pub skips: Vec<Argument>,
+    /// The tables in which no ballots were found.
+    pub unread: Vec<Head>,
+    /// The names of the lists of members that are left out.
+    lists: Vec<String>,
+    without_ballots: Vec<InputPath>,
+    without_rows: Vec<InputPath>,
 }
 
 /// Samples every input file, and sorts them into sets of ballot files and other sources.
@@ -45,34 +54,13 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     {
         return Err(Stop::NoBallots);
     }
-    let (mut described, mut others) = (DescribedFiles::default(), Vec::new());
-    let (mut met, mut empty) = (vec![None; choices.columns.len()], Vec::new());
+    let (mut described, mut met) = (DescribedFiles::default(), vec![None; choices.columns.len()]);
     for (paths, is_second) in files_by_round(request)? {
-        let sets = group_by_header(&paths, is_second, request, asking.stated(), &mut others)?;
-        let mut sets = sheets_by_round(sets, is_second, request);
-        while let Some((mut heads, is_second)) = sets.pop_front() {
-            heads.retain(|head| !described.skip(head, request.filters));
-            let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
-            empty.extend(without_rows.into_iter().filter(|head| head.dialect.sheet.is_none()).map(|head| head.path));
-            match if heads.is_empty() { None } else { describe(&heads, asking, &mut met)? } {
-                // A form's description fixes the number of rows above its header, so split files that differ in it.
-                Some(files)
-                    if files.form.is_some()
-                        && files.dialects.iter().any(|dialect| dialect.titles != files.dialects[0].titles) =>
-                {
-                    let (one, others) =
-                        heads.into_iter().partition(|head| head.dialect.titles == files.dialects[0].titles);
-                    sets.extend([(one, is_second), (others, is_second)]);
-                }
-                Some(files) => {
-                    let vote = vote_of(&heads[0], request);
-                    described.ballots.push((FileSet { is_second, vote, ..files }, heads));
-                }
-                None if is_second && !heads.is_empty() => return Err(Stop::NoBallots),
-                None => described.leave_out(heads, &mut others),
-            }
-        }
+        let sets = group_by_header(&paths, is_second, request, asking.stated(), &mut described.without_ballots)?;
+        described.add_round(sheets_by_round(sets, is_second, request), request, asking, &mut met, ledger)?;
     }
+    let (mut others, empty) = (take(&mut described.without_ballots), take(&mut described.without_rows));
+    described.assumed.extend(described.lists.iter().map(|name| members::note(name).into()));
     described.name_sheets();
     let heads = || described.ballots.iter().flat_map(|(_, heads)| heads);
     if let ([file, ..], [], None, false) = (&empty[..], &others[..], heads().next(), request.purpose == Purpose::Draft)
@@ -97,7 +85,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         || (!insists
             && has_books
             && !choices.has_sheet_for_each_station()
-            && !voting_sheets(paths, look, options).is_empty())
+            && voting_sheets(paths, look, options).iter().filter(|sheet| !described.lists.contains(sheet)).count() > 1)
     {
         return Err(Stop::NoBallots);
     }
@@ -117,14 +105,21 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     Ok(described)
 }
 
-/// Describes files with the same header. A question about a single sheet offers to leave it out.
-fn describe(heads: &[Head], asking: &BallotContext, met: &mut ColumnMatches) -> Result<Option<FileSet>, Stop> {
-    FileSet::describe(heads, asking, met).map_err(|stop| match (stop, heads[0].dialect.sheet.as_deref()) {
-        (Stop::Error(error), Some(sheet)) if heads.len() == 1 => {
-            Stop::Error(error.offering(&[leave_out("sheet", sheet)]))
-        }
+/// Describes files with the same header. A question about a single one that `has_others` beside it offers to leave it out.
+fn describe(
+    heads: &[Head],
+    has_others: bool,
+    asking: &BallotContext,
+    met: &mut ColumnMatches,
+) -> Result<Option<FileSet>, Stop> {
+    FileSet::describe(heads, asking, met).map_err(|stop| match (stop, heads) {
+        (Stop::Error(error), [only]) if has_others => Stop::Error(error.offering(&[members::skip(only)])),
         (stop, _) => stop,
     })
+}
+
+fn is_roll_call(heads: &[Head], asking: &BallotContext) -> bool {
+    matches!(FileSet::describe(heads, asking, &mut Vec::new()), Ok(Some(files)) if !files.voters.columns.is_empty())
 }
 
 /// The input files of the first and the second round, each list flagged with whether it is the second. Tables named by
@@ -219,12 +214,71 @@ fn heads_of(
 }
 
 impl DescribedFiles {
+    /// Describes the `sets` of files with one header, each with whether it is the second round.
+    fn add_round(
+        &mut self,
+        mut sets: VecDeque<(Vec<Head>, bool)>,
+        request: &Request,
+        asking: &BallotContext,
+        met: &mut ColumnMatches,
+        ledger: &mut Ledger,
+    ) -> Result<(), Stop> {
+        for (heads, _) in &mut sets {
+            heads.retain(|head| !self.skip(head, request.filters));
+            let empty = heads.extract_if(.., |head| !head.has_rows);
+            self.without_rows.extend(empty.filter(|head| head.dialect.sheet.is_none()).map(|head| head.path));
+        }
+        sets.retain(|(heads, _)| !heads.is_empty());
+        let has_others = sets.len() > 1;
+        let list = |heads: &[Head]| has_others.then(|| members::list(heads, &request.choices)).flatten();
+        let lists: Vec<_> = sets.iter().map(|(heads, _)| list(heads)).collect();
+        while let Some((heads, is_second)) = sets.pop_front() {
+            let list = list(&heads);
+            if list == Some(MemberList::Clerical) && lists.iter().any(|other| *other != list) {
+                self.lists.extend(heads.iter().map(Head::name));
+                continue;
+            }
+            match describe(&heads, has_others, asking, met)? {
+                // A form's description fixes the number of rows above its header, so split files that differ in it.
+                Some(files)
+                    if files.form.is_some()
+                        && files.dialects.iter().any(|dialect| dialect.titles != files.dialects[0].titles) =>
+                {
+                    let (one, others) =
+                        heads.into_iter().partition(|head| head.dialect.titles == files.dialects[0].titles);
+                    sets.extend([(one, is_second), (others, is_second)]);
+                }
+                Some(files) => {
+                    if let Some(MemberList::Unclear(header)) = list.filter(|_| lists.contains(&None)) {
+                        members::warn(&heads, &header, ledger);
+                    }
+                    for name in heads.iter().filter(|head| head.is_cut_off).map(|head| visible(&head.name())) {
+                        ledger.remark(say!(
+                            "the last row of {name} ends after its first cell; check that the file is not cut off"
+                        ));
+                    }
+                    let vote = vote_of(&heads[0], request);
+                    self.ballots.push((FileSet { is_second, vote, ..files }, heads));
+                }
+                None if is_second => return Err(Stop::NoBallots),
+                // Taken together, roll calls of the same people have no column in which each row has its own voter.
+                None if has_others && heads.len() > 1 && is_roll_call(&heads[..1], asking) => {
+                    sets.extend(heads.into_iter().map(|head| (vec![head], false)));
+                }
+                None => self.leave_out(heads),
+            }
+        }
+        Ok(())
+    }
+
     /// Reads the files that are not ballots as a register, or as protocols to check the ballots against. Asks about any
     /// that fit neither.
     fn add_other_files(&mut self, paths: &[InputPath], request: &Request, asking: &BallotContext) -> Result<(), Stop> {
         let OtherFiles { sources, left_out, other_ballots, unknown } =
             open_other_files(paths, &request.look, asking.choices)?;
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
+            let path = paths.iter().find(|path| file.starts_with(&*path.to_string_lossy())).unwrap_or(&paths[0]);
+            let skip = leave_out("file", &path.file_name().unwrap_or_default().to_string_lossy());
             return Err(BallotContext { file, ..asking.clone() }.unclear(
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
                 [
@@ -234,7 +288,7 @@ impl DescribedFiles {
                         [Argument::column("choice", "N").with_placeholder()],
                         say!("ballots too, with the choice in column N"),
                     ),
-                    Answer::advice(say!("Otherwise leave it out.")),
+                    skip,
                 ],
             ));
         }
@@ -277,13 +331,14 @@ impl DescribedFiles {
         true
     }
 
-    /// Moves files that hold no ballots to `others`, and notes each sheet that is therefore not counted.
-    fn leave_out(&mut self, heads: Vec<Head>, others: &mut Vec<InputPath>) {
+    /// Sets aside files that hold no ballots, and notes each sheet that is therefore not counted.
+    fn leave_out(&mut self, heads: Vec<Head>) {
         for head in heads {
             if let Some(sheet) = &head.dialect.sheet {
                 self.assumed.push(say!("the sheet “{sheet}” holds no ballots, and is not counted").into());
             }
-            others.push(head.path);
+            self.without_ballots.push(head.path.clone());
+            self.unread.push(head);
         }
     }
 }

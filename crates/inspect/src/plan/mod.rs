@@ -11,6 +11,7 @@ pub(crate) mod classify;
 mod codes;
 mod cut;
 mod files;
+mod members;
 mod parts;
 mod reading;
 mod spellings;

@@ -106,7 +106,10 @@ fn plan_cut(
 ) -> Result<Option<Plan>, TallyError> {
     let is_meant = cut::are_meant(&sheets, request);
     let are_sections = are_sections(&sheets);
-    let is_one = |whole: &OpenFiles| whole.tables.iter().all(is_document) || (are_sections && !cut::has_misfits(whole));
+    let is_mistaken = are_sections && whole.is_some_and(|whole| cut::mistakes_titles(whole, &sheets));
+    let is_one = |whole: &OpenFiles| {
+        whole.tables.iter().all(is_document) || (are_sections && !is_mistaken && !cut::has_misfits(whole))
+    };
     if !is_meant && whole.map_or(are_sections, is_one) {
         return Ok(None);
     }
@@ -119,12 +122,15 @@ fn plan_cut(
     let Ok(opened) = opened else { return Ok(None) };
     let Some(mut sorted) = cut::proposed(&opened, request) else { return Ok(None) };
     let is_sound = |taken: &TableReading| taken.set_aside().is_empty() && taken.reading.missing.1.is_none();
-    if are_sections && !(sorted.results.iter().all(is_sound) && are_explained(&sorted.results, &request.choices)) {
+    let are_votes = is_mistaken && cut::may_be_offices(&sorted.results);
+    if are_sections
+        && !(sorted.results.iter().all(is_sound) && (are_votes || are_explained(&sorted.results, &request.choices)))
+    {
         return Ok(None);
     }
     ensure_no_cell_is_lost(&opened, request)?;
     let mut request = request.clone();
-    if let Some((options, warning)) = cut::assumption(&sorted.results, whole, &request)? {
+    if let Some((options, warning)) = cut::assumption(&sorted.results, whole.filter(|_| !are_votes), &request)? {
         request.choices.columns.extend(options.into_iter().map(|option| option.value));
         sorted.warning = Some(warning);
     }

@@ -303,6 +303,11 @@ pub(crate) fn answer(cell: &str) -> Option<bool> {
     }
 }
 
+/// A choice however it is spelt, and in whatever language it says yes or no.
+pub(crate) fn choice_key(name: &str) -> String {
+    answer(name).map_or_else(|| match_key(name), |is_yes| is_yes.to_string())
+}
+
 /// The words of the name of a file or a sheet, where `round2` is two.
 fn words_of_name(name: &str) -> String {
     let letters: Vec<char> = norm(name).chars().collect();

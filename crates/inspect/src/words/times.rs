@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 
-use super::phrase_index;
+use super::{has_digit, is_all, phrase_index};
 
 /// The highest day of a month; a greater number in a date is the year.
 const LAST_DAY: u32 = 31;
@@ -71,6 +71,17 @@ pub(crate) fn days_in(cell: &str) -> impl Iterator<Item = Date> {
     orders
         .into_iter()
         .filter_map(|(year, month, day)| Date::new(year, month.try_into().ok()?, day.try_into().ok()?).ok())
+}
+
+/// Whether a cell is a date, or has a day beside the name of a month.
+pub(crate) fn names_day(cell: &str) -> bool {
+    let is_day = |word: &str| word.trim_end_matches(',').parse().is_ok_and(|day: u8| (1..=31).contains(&day));
+    let words: Vec<&str> = cell.split(' ').collect();
+    let is_written =
+        |pair: &[&str]| pair.iter().any(|word| is_day(word)) && pair.iter().any(|word| is_all(word, "month"));
+    // Besides the month, only a weekday or the word for a year.
+    let is_short = words.iter().filter(|word| !has_digit(word)).count() <= 2;
+    days_in(cell).next().is_some() || (is_short && words.windows(2).any(is_written))
 }
 
 #[cfg(test)]

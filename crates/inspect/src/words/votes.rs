@@ -84,6 +84,7 @@ pub(crate) fn without_stage(name: &str) -> (String, Option<bool>) {
 
 /// The office that a text is, or whose election it speaks of. The chambers of a parliament may vote together.
 pub(crate) fn office(text: &str) -> Option<String> {
+    let text = text.split_once([':', '(']).filter(|(_, rest)| has(rest, "seats")).map_or(text, |(own, _)| own.trim());
     let words = words_of_name(text);
     let words: Vec<&str> = words.split(' ').filter(|word| !is_all(word, "before-office")).collect();
     let is_bare = Word::Office.is(text) && !has(text, "chamber");

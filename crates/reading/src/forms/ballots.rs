@@ -6,7 +6,7 @@ use saylau_tally::message::{Message, say};
 
 use super::{Extracted, Proof, Proposal, Roles, Votes, is, positions, title};
 use crate::column::{Column, Groups, Kind};
-use crate::facts::{Fact, Facts, Name, Places};
+use crate::facts::{Fact, Facts, NAMELESS, Name, Places};
 use crate::grid::Class;
 use crate::index;
 use crate::table::Table;
@@ -193,6 +193,19 @@ fn duplicate_ballots_note(table: &Table, choice: &Column) -> Option<Message> {
         .then(|| say!("{again} {again|ballot has|ballots have} the number of an earlier one; all are counted"))
 }
 
+/// Tells which rows without a choice are ballots: they are numbered like the others. Those at the end may have been
+/// numbered in advance, and a column of remarks may say that one was never issued.
+fn blank_ballots(table: &Table, choice: &Column) -> impl Fn(usize) -> bool {
+    let numbers = table.columns.iter().find(|column| column.numbering || column.header == Some(Header::Ballot));
+    let form = move |row: usize| {
+        let number = numbers?.text(row);
+        number.contains(char::is_numeric).then(|| number.replace(char::is_numeric, ""))
+    };
+    let last = (0..table.rows()).rfind(|row| choice.name_code(*row) != 0 && form(*row).is_some());
+    let has_remarks = table.columns.iter().any(|column| 2 * column.filled < table.rows());
+    move |row| !has_remarks && last.is_some_and(|last| row < last && form(row) == form(last))
+}
+
 /// With fewer rows per choice than this, a table is a list of names rather than of ballots.
 const MIN_BALLOTS_PER_CHOICE: Ratio = percent(150);
 
@@ -207,8 +220,9 @@ fn read_ballots<'t>(
     let (contests, choices) = (Groups::by(headed, rows), Groups::by(&[column], rows));
     let mut list = Vec::with_capacity(rows);
     let mut aside = Vec::new();
+    let is_blank = blank_ballots(table, column);
     for (row, number) in (0..rows).zip(0_u32..) {
-        if column.name_code(row) == 0 {
+        if column.name_code(row) == 0 && !is_blank(row) {
             aside.push((number, Class::Account));
             continue;
         }
@@ -218,10 +232,15 @@ fn read_ballots<'t>(
     // Without ballot numbers or yes/no answers, choices must repeat; otherwise this is a list of names.
     let numbered = table.columns.iter().any(|column| column.header == Some(Header::Ballot));
     let answers = column.header == Some(Header::Votes) && (0..rows).all(|row| words::is_answer(column.text(row)));
-    if !numbered && !answers && ratio(list.len(), choices.with(&contests).count()) < MIN_BALLOTS_PER_CHOICE {
+    let votes = (0..rows).filter(|row| column.name_code(*row) != 0).count();
+    if !numbered && !answers && ratio(votes, choices.with(&contests).count()) < MIN_BALLOTS_PER_CHOICE {
         return None;
     }
-    let names = choices.first.iter().map(|&row| Name::new(column.name_of(row as usize))).collect();
+    let name = |&row: &u32| match column.name_code(row as usize) {
+        0 => Name { text: NAMELESS.to_owned(), account: Some(words::Account::Invalid) },
+        _ => Name::new(column.name_of(row as usize)),
+    };
+    let names = choices.first.iter().map(name).collect();
     let mut facts = Facts {
         list,
         places: Places::default(),

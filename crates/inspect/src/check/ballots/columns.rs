@@ -116,6 +116,8 @@ impl LooseEnds<'_> {
         without_choice.retain(|value| !says_why && values.iter().any(|(other, _)| other == value));
         if column.hint.is_none() && !is_export && read.looks_weighted(at, &values) {
             ledger.warn(may_be_weights(&column.display_name(), at + 1));
+        } else if used.is_empty() && self.decides_as_weights(table, column) {
+            ledger.remark(may_be_weights(&column.display_name(), at + 1));
         }
         let loose =
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
@@ -127,6 +129,21 @@ impl LooseEnds<'_> {
         if used.is_empty() && column.hint == Some(Role::Choice) {
             self.check_namesakes(table, column, ledger);
         }
+    }
+
+    /// Whether the unexplained numbers beside named voters would give another outcome as their weights.
+    fn decides_as_weights(&self, table: usize, column: &Column) -> bool {
+        let voters = &self.all[table].files.voters;
+        if column.hint.is_some() || !column.varies() || voters.columns.is_empty() || voters.weight.is_some() {
+            return false;
+        }
+        let weights: Option<Vec<u64>> = column.values.iter().map(|value| words::whole_number(value)).collect();
+        weights.filter(|_| self.asking.choices.decides()).is_some_and(|weights| {
+            self.differs_with(&|own, group| {
+                let weight = if own == table { weights[column.code(group)] } else { 1 };
+                self.all[own].table.votes[group].saturating_mul(weight)
+            })
+        })
     }
 
     /// Doubts weights that are only headed as an area or a share: owners may have one vote each all the same. It is a

@@ -9,7 +9,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use crate::Role;
-use crate::ask::common::{add_constituencies, add_up, count_apart, count_only, each_file_elects};
+use crate::ask::common::{add_constituencies, add_up, count_only, each_file_elects, each_sheet_alone};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::rivals;
@@ -139,7 +139,7 @@ fn check_society(
     let sheets = sets().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
     // Marks under different names cannot be added up.
     let together = (!contest.is_closed).then(add_up);
-    let ways = together.into_iter().chain(sheets.map(|sheet| count_only("sheet", sheet))).chain([count_apart()]);
+    let ways = together.into_iter().chain([each_sheet_alone()]).chain(sheets.map(|sheet| count_only("sheet", sheet)));
     Err(asking.ask(rivals::are_places(names), ways))
 }
 

@@ -1,5 +1,6 @@
 //! Checks the loose ends of a ballot count: unused columns, possible copies of files, and options without effect.
 
+pub(crate) mod apart;
 mod columns;
 pub(crate) mod constituencies;
 mod copies;
@@ -144,9 +145,12 @@ impl LooseEnds<'_> {
         }
     }
 
-    /// Warns of questions that some voters left empty, where blank ballots would count towards a majority or a quorum.
+    /// Warns of questions that some voters left empty, where blank ballots would count towards a majority, a quorum or
+    /// a control figure.
     fn check_skipped_questions(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
-        let matters = self.request.quorum.is_some() || self.asking.choices.base.as_deref() == Some("ballots");
+        let matters = self.request.quorum.is_some()
+            || !self.request.is_unreconciled()
+            || self.asking.choices.base.as_deref() == Some("ballots");
         let Some(questions) = files.form.as_ref().map(|guess| &guess.form.questions).filter(|_| matters) else {
             return;
         };

@@ -56,6 +56,7 @@ pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<Dr
         column.kind != Kind::Text
             && column.distinct > 1
             && (heads_weight(&column.name)
+                || (column.account == Some(words::Account::Total) && !column.numbering)
                 || (column.header.is_none() && !column.coded() && words::ends_in_votes(&column.name)))
     };
     let column = open.table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;

@@ -8,7 +8,8 @@ use saylau_columns::words::{begins_total, key};
 use super::lists::{under_labels, under_places};
 use super::{Block, Line, are_marks};
 use crate::Role;
-use crate::words::choices::is_personal_name;
+use crate::open::strays::codes::Codes;
+use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::figures::is_figure;
 use crate::words::votes::{may_name_vote, names_part, office};
 use crate::words::{Spoilt, answer, has, has_digit, heads_voters, is_marked, repeated, suggested_role};
@@ -37,7 +38,7 @@ fn in_strips(lines: &[Line]) -> Option<Vec<Block>> {
     let strips: Vec<Vec<Block>> = starts.iter().zip(ends).map(strip).collect::<Option<_>>()?;
     let is_in_band = |block: &Block| {
         strips[0].iter().any(|first| first.header.number == block.header.number)
-            && lines.iter().any(|line| line.number == block.header.number && line.may_be_header())
+            && lines.iter().any(|line| line.number == block.header.number && may_be_header(line))
     };
     (!strips.iter().flatten().all(is_in_band)).then(|| strips.concat())
 }
@@ -46,9 +47,11 @@ fn in_strips(lines: &[Line]) -> Option<Vec<Block>> {
 fn in_bands(lines: &[Line]) -> Option<Vec<Block>> {
     let first = (0..lines.len().min(MAX_TITLE_ROWS)).find(|at| is_header(&lines[*at..]))?;
     let (margin, label) = lines[first].filled().next()?;
+    let codes = Codes::of(lines[first + 1..].iter().filter(|line| line.has_neighbours()).map(|line| line.cell(margin)));
     let is_again = |at: &usize| {
         let cell = lines[*at].cell(margin);
-        lines[*at].may_be_header() && (key(cell) == key(label) || heads_numbers(cell) && heads_numbers(label))
+        may_be_header(&lines[*at])
+            && (key(cell) == key(label) || heads_numbers(cell) && heads_numbers(label) && !codes.fit(cell))
     };
     let headers: Vec<usize> = (first..lines.len()).filter(is_again).collect();
     let tops = headers.windows(2).map(|pair| pair[1] - titles_above(&lines[pair[0] + 1..pair[1]]));
@@ -67,6 +70,11 @@ fn in_bands(lines: &[Line]) -> Option<Vec<Block>> {
     Some(all.into_iter().flat_map(under_titles).flat_map(under_headings).flat_map(beside_merged_cells).collect())
 }
 
+fn may_be_header(line: &Line) -> bool {
+    let fits: fn(&str) -> bool = if line.has_neighbours() { |cell| !is_figure(cell) } else { names_the_choice };
+    !line.is_empty() && line.texts().all(fits)
+}
+
 fn heads_numbers(cell: &str) -> bool {
     ["№", "#"].contains(&cell)
         || !has_digit(cell) && matches!(suggested_role(cell), Some(Role::Ballot | Role::RowNumber))
@@ -82,7 +90,7 @@ fn is_header(lines: &[Line]) -> bool {
     };
     let next = lines[1..].iter().find(|line| line.filled().nth(1).is_some());
     let start = |line: &Line| line.filled().next().map(|(at, _)| at);
-    lines[0].may_be_header()
+    may_be_header(&lines[0])
         && next.is_none_or(|next| start(next) >= start(&lines[0]))
         && (lines[0].filled().any(is_known)
             || next.and_then(|next| next.filled().next()).is_some_and(|cell| is_serial(cell.1)))
@@ -98,10 +106,15 @@ fn title_among(rows: &[Line]) -> impl Fn(&Line) -> bool + use<> {
     let shape = |cell: &str| cell.replace(char::is_numeric, "");
     let has_vote = |line: &Line| line.has_neighbours() || line.filled().any(|(_, cell)| is_marked(cell).is_some());
     let firsts = rows.iter().filter(|line| has_vote(line)).filter_map(|line| line.filled().next());
+    let codes = Codes::of(firsts.clone().map(|(_, cell)| cell));
     let shapes: BTreeSet<String> = firsts.map(|(_, cell)| shape(cell)).collect();
+    let apart: BTreeSet<u64> = rows.windows(2).filter(|pair| pair[0].is_empty()).map(|pair| pair[1].number).collect();
     move |line| {
+        let is_code = |cell: &str| codes.fit(cell) && !apart.contains(&line.number) && office(cell).is_none();
         !has_vote(line)
-            && line.filled().all(|(_, cell)| !is_serial(cell) && !begins_total(cell) && !shapes.contains(&shape(cell)))
+            && line.filled().all(|(_, cell)| {
+                !is_serial(cell) && !is_code(cell) && !begins_total(cell) && !shapes.contains(&shape(cell))
+            })
     }
 }
 
@@ -159,7 +172,7 @@ fn side_by_side(band: &Block, margin: usize, first: Option<&Block>) -> Vec<Block
         }
     });
     starts.retain(|_| are_blocks.next() == Some(true));
-    cut(&starts)
+    if starts.len() == blocks.len() { blocks } else { cut(&starts) }
 }
 
 /// The block in these `columns` of a band. The first has the titles of the whole sheet.
@@ -219,7 +232,7 @@ fn under_headings(block: Block) -> Vec<Block> {
     if block.headers().count() < 2 {
         return vec![block];
     }
-    let (rows, margin) = (&block.rows, block.margin());
+    let (rows, margin) = (&block.rows, block.header.margin());
     let serials = rows.iter().filter(|line| is_serial(line.cell(margin))).count();
     let is_ballot = |line: &Line| line.filled().nth(1).is_some() || is_serial(line.cell(margin));
     let is_numbered = 2 * serials > block.ballots().count();
@@ -257,7 +270,7 @@ fn under_headings(block: Block) -> Vec<Block> {
 
 /// Cuts a block whose first column has a text only where other ballots begin, as merged cells leave it.
 fn beside_merged_cells(block: Block) -> Vec<Block> {
-    let margin = block.margin();
+    let margin = block.header.margin();
     let has_label = |line: &Line| !line.cell(margin).is_empty();
     let begins = |at: &usize| {
         let next = block.rows.get(at + 1).filter(|next| !has_label(next) && !next.is_empty());
@@ -288,6 +301,9 @@ fn beside_merged_cells(block: Block) -> Vec<Block> {
 /// The sections of a block that begin at these rows, each with the `headings` that are taken out of it; the whole block
 /// unless several hold ballots.
 fn sections(block: Block, starts: &[usize], headings: impl Fn(&mut Block) -> Vec<String>) -> Vec<Block> {
+    if starts.len() < 2 {
+        return vec![block];
+    }
     let ends = starts.iter().skip(1).copied().chain([block.rows.len()]);
     let mut all: Vec<Block> = Vec::new();
     for (start, end) in starts.iter().zip(ends) {

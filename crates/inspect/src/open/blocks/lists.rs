@@ -1,16 +1,13 @@
 //! Finds the blocks of a sheet that has nothing but the name on each ballot, in lists with a title and no header.
 
 use super::layout::MAX_TITLE_ROWS;
-use super::{Block, Line};
+use super::{Block, Line, REPEATS_ONE_IN};
 use crate::Role;
 use crate::open::strays::MIN_BALLOTS;
 use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::figures::is_figure;
 use crate::words::votes::{may_name_vote, names_part};
 use crate::words::{Spoilt, has, has_digit, repeated};
-
-/// Fewer than one ballot in this many has a name twice.
-const REPEATS_ONE_IN: usize = 8;
 
 /// The `rows` below the title in this `column`, with a header in its place.
 fn list(titles: &Line, column: usize, rows: &[Line]) -> Block {

@@ -5,25 +5,26 @@ mod lists;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
-use std::ops::Range;
 
 use saylau_columns::words::{begins_total, key};
 use saylau_reading::grid;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Unseen, Wanted, is_workbook};
-use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::one_line;
 use saylau_tally::message::Message;
 
+use super::lines::{self, Line};
 use super::strays::MIN_BALLOTS;
 use super::{HEAD_BYTES, is_markup, read_head};
 use crate::Role;
-use crate::words::choices::{names_the_choice, role};
-use crate::words::figures::is_figure;
-use crate::words::votes::names_part;
+use crate::words::choices::role;
+use crate::words::votes::{may_name_vote, names_part};
 use crate::words::{
     Spoilt, answer, counts, has, heads_voters, heads_weight, is_all, is_marked, suggested_role, whole_number,
 };
+
+/// Fewer than one ballot in this many has a name twice.
+pub(crate) const REPEATS_ONE_IN: usize = 8;
 
 /// A file, or a sheet of a workbook, that is short enough to be typed by hand.
 pub(crate) struct Sheet {
@@ -59,7 +60,7 @@ impl Sheet {
             name: wanted.sheet.clone(),
             unseen: worksheet.map(|sheet| Unseen::of(path, &sha256, sheet).remarks()).unwrap_or_default(),
             encoding: opened.read_as.and_then(|read_as| read_as.encoding).filter(|name| !name.starts_with("utf-")),
-            blocks: layout::blocks(&lines(&text, delimiter)?).unwrap_or_default(),
+            blocks: layout::blocks(&lines::read(text.as_bytes(), delimiter)?).unwrap_or_default(),
             sha256,
             text,
             delimiter,
@@ -72,68 +73,6 @@ impl Sheet {
 
     pub(crate) fn is_side_by_side(&self) -> bool {
         self.blocks.iter().any(|block| block.column != self.blocks[0].column)
-    }
-}
-
-/// The rows of a text, with one for each run of empty lines; `None` if a quotation mark is never closed.
-fn lines(text: &str, delimiter: u8) -> Option<Vec<Line>> {
-    let (mut records, mut record) = (Records::new(text.as_bytes(), delimiter, 1), Record::default());
-    let (mut lines, mut next) = (Vec::new(), 1);
-    while let Some(place) = records.next(&mut record) {
-        if record.is_open() {
-            return None;
-        }
-        lines.extend((place.line > next).then(|| Line::new(next, Vec::new())));
-        let cells = record.iter().map(|cell| String::from_utf8_lossy(cell).trim().to_owned());
-        lines.push(Line::new(place.line, cells.collect()));
-        next = place.line + 1 + text[place.start..place.end].trim_end().matches('\n').count() as u64;
-    }
-    Some(lines)
-}
-
-/// A row of a sheet, with the number of its line.
-#[derive(Clone)]
-struct Line {
-    number: u64,
-    cells: Vec<String>,
-}
-
-impl Line {
-    fn new(number: u64, cells: Vec<String>) -> Self {
-        Self { number, cells }
-    }
-
-    /// Its cells in these `columns`, behind so many empty ones.
-    fn within(&self, columns: &Range<usize>, margin: usize) -> Self {
-        let cells = self.cells.iter().take(columns.end).skip(columns.start).cloned();
-        Self::new(self.number, vec![String::new(); margin].into_iter().chain(cells).collect())
-    }
-
-    /// The number of its cells up to the last filled one.
-    fn width(&self) -> usize {
-        self.filled().last().map_or(0, |(at, _)| at + 1)
-    }
-
-    fn cell(&self, at: usize) -> &str {
-        self.cells.get(at).map_or("", String::as_str)
-    }
-
-    fn filled(&self) -> impl Iterator<Item = (usize, &str)> {
-        self.cells.iter().map(String::as_str).enumerate().filter(|(_, cell)| !cell.is_empty())
-    }
-
-    fn is_empty(&self) -> bool {
-        self.filled().next().is_none()
-    }
-
-    /// Whether two filled cells touch. Titles side by side stand apart.
-    fn has_neighbours(&self) -> bool {
-        self.filled().any(|(at, _)| !self.cell(at + 1).is_empty())
-    }
-
-    fn may_be_header(&self) -> bool {
-        let fits: fn(&str) -> bool = if self.has_neighbours() { |cell| !is_figure(cell) } else { names_the_choice };
-        !self.is_empty() && self.filled().all(|(_, cell)| fits(cell))
     }
 }
 
@@ -161,17 +100,13 @@ impl Block {
         Self { titles, is_stated_vote: false, place: None, column: 0, above, header: header.clone(), rows }
     }
 
-    fn margin(&self) -> usize {
-        self.header.filled().next().map_or(0, |(at, _)| at)
-    }
-
     pub(crate) fn headers(&self) -> impl Iterator<Item = &str> {
-        self.header.filled().map(|(_, cell)| cell)
+        self.header.texts()
     }
 
     /// Whether it has a header in this zero-based column of the sheet.
     pub(crate) fn covers(&self, column: usize) -> bool {
-        column.checked_sub(self.column).is_some_and(|at| !self.header.cell(self.margin() + at).is_empty())
+        column.checked_sub(self.column).is_some_and(|at| !self.header.cell(self.header.margin() + at).is_empty())
     }
 
     /// Whether both have the same headers, in any order.
@@ -242,6 +177,14 @@ impl Block {
             && self.choices().is_empty()
     }
 
+    /// Whether its title says that its ballots do not count.
+    pub(crate) fn is_set_aside(&self) -> bool {
+        let says_so = |title: &String| title.split(['-', '–', '—', ',', '(']).any(|clause| is_all(clause, "uncounted"));
+        self.titles.first().is_some_and(|title| {
+            says_so(title) && !may_name_vote(title) && !has(title, "spoilt") && !has(title, "abstains")
+        })
+    }
+
     pub(crate) fn has_stations(&self) -> bool {
         self.headers().any(|header| suggested_role(header) == Some(Role::Station))
     }
@@ -298,23 +241,21 @@ impl Block {
             && self.ballots().all(|line| line.filled().skip(1).any(|(_, cell)| is_choice(cell)))
     }
 
-    /// As a spreadsheet would save it alone, with every row on the line that it has in the sheet. A row that ends too soon
-    /// stays short, and one with a further ballot stays long, so that both are noticed.
+    /// As a spreadsheet would save it alone. A row that ends too soon stays short, and one with a further ballot stays
+    /// long, so that both are noticed.
     pub(crate) fn text(&self, delimiter: u8) -> String {
-        let (mut text, mut next) = (Vec::new(), 1);
         let own = self.header.width();
         let is_remark =
             |line: &&Line| line.filled().find(|(at, _)| *at >= own).is_some_and(|(_, cell)| !layout::is_serial(cell));
         let width = self.rows.iter().filter(is_remark).map(Line::width).max().unwrap_or(own);
-        for line in self.above.iter().chain([&self.header]).chain(&self.rows).filter(|line| !line.is_empty()) {
-            text.extend((next..line.number).map(|_| b'\n'));
-            next = line.number + 1 + line.cells.iter().map(|cell| cell.matches('\n').count() as u64).sum::<u64>();
-            let mut writer = csv::WriterBuilder::new().delimiter(delimiter).from_writer(&mut text);
+        let cells = |line: &Line| {
             let is_short = line.number > self.header.number && line.cells.len() < own;
-            let cells = if is_short { line.cells.len() } else { width.max(line.width()) };
-            // Writing to memory cannot fail.
-            _ = writer.write_record((0..cells).map(|at| line.cell(at)));
-        }
+            if is_short { line.cells.len() } else { width.max(line.width()) }
+        };
+        let text = lines::write(
+            self.above.iter().chain([&self.header]).chain(&self.rows).map(|line| (line, cells(line))),
+            delimiter,
+        );
         String::from_utf8_lossy(&text).into_owned()
     }
 }

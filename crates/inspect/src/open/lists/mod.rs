@@ -245,7 +245,9 @@ impl List {
         let is_part = |row: &Vec<String>| {
             let listed = fold(&row[0]);
             chosen.iter().any(|name| name.contains(&listed))
-                || row[0].split(' ').any(|word| word.len() > 2 && chosen.contains(&fold(word)))
+                || row[0]
+                    .split(' ')
+                    .any(|word| word.len() > 2 && chosen.iter().any(|name| name.starts_with(&fold(word))))
         };
         let is_shortened = first.len() == 1 && self.rows[1..].iter().any(is_part);
         let key = self

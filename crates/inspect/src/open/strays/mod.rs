@@ -2,12 +2,14 @@
 //! votes, or raise the majority that is needed.
 
 pub(super) mod above;
+pub(super) mod codes;
 pub(crate) mod looks;
 mod pattern;
 pub(crate) mod search;
 mod unused;
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use saylau_sheets::alike::fold;
 use saylau_statement::says_total;
@@ -18,10 +20,11 @@ use self::looks::{
 };
 use self::pattern::Pattern;
 use crate::request::hints::Hints;
-use crate::words::choices::is_personal_name;
+use crate::words::choices::{has_capitals, is_personal_name, is_sentence};
 use crate::words::rounds::round_named;
-use crate::words::votes::{may_name_vote, number_of, office};
-use crate::words::{has_digit, heads_voters, is_all, is_named, whole_number};
+use crate::words::times::names_day;
+use crate::words::votes::{may_name_vote, names_part, number_of, office};
+use crate::words::{has, has_digit, heads_voters, is_all, is_named, whole_number};
 
 /// The fewest rows that show what ballots look like.
 pub(super) const MIN_BALLOTS: usize = 8;
@@ -42,7 +45,7 @@ pub(crate) struct Stray {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
-    /// It is left out.
+    /// It is left out, and the result does not quote it: it names one who signed, or who was absent.
     Signature,
     /// It is left out, and the result names it.
     Remark,
@@ -156,11 +159,13 @@ struct Sheet<'s> {
     gap: usize,
     /// The rows from `end` on that are signatures, dates, sentences or sums.
     evident: Vec<usize>,
+    /// The list of those who were absent, with its heading.
+    absentees: Range<usize>,
 }
 
 impl<'s> Sheet<'s> {
     fn new(headers: &'s [String], rows: &'s [Row], pattern: Pattern<'s>) -> Self {
-        let mut sheet = Self { headers, rows, pattern, end: 0, gap: 0, evident: Vec::new() };
+        let mut sheet = Self { headers, rows, pattern, end: 0, gap: 0, evident: Vec::new(), absentees: 0..0 };
         let is_ballot = |row: &Row| {
             let is_labelled =
                 || (signs(row) || names_winner(row) || is_field(row)) && !sheet.pattern.begins_like_others(row);
@@ -173,7 +178,32 @@ impl<'s> Sheet<'s> {
         let end = rows.iter().rposition(is_ballot).map_or(rows.len(), |last| last + 1);
         (sheet.end, sheet.gap) = (end, end + rows[end..].iter().take_while(|row| !is_empty(row)).count());
         sheet.evident = (end..rows.len()).filter(|at| sheet.is_evident(*at)).collect();
+        let heads_absentees = |row: &Row| {
+            is_alone(row)
+                && filled(row).all(|(at, cell)| {
+                    !sheet.pattern.may_have_choices_in(at) && sheet.names_voters(at) && is_all(cell, "absent")
+                })
+        };
+        if let Some(start) = rows.iter().position(heads_absentees) {
+            let is_name = |(_, cell): (usize, &String)| {
+                has_capitals(cell)
+                    && !(may_name_vote(cell) || names_part(cell) || has(cell, "void") || cell.contains(':'))
+            };
+            let names = rows[start + 1..].iter().take_while(|row| is_alone(row) && filled(row).all(is_name)).count();
+            sheet.absentees = start..start + 1 + names;
+        }
         sheet
+    }
+
+    /// Whether a row has nothing but a day, in a column where ballots have none.
+    fn is_day(&self, row: &Row) -> bool {
+        // Among addresses, `12 March Road` is one more.
+        let may_be_day = |cell: &str| names_day(cell) || (has_digit(cell) && cell.contains(' '));
+        let is_odd = |at: usize| {
+            !self.pattern.may_have_choices_in(at)
+                && self.rows[self.end - 1].get(at).is_some_and(|usual| !usual.is_empty() && !may_be_day(usual))
+        };
+        is_alone(row) && filled(row).all(|(at, cell)| names_day(cell) && is_odd(at))
     }
 
     /// Whether a row below the ballots shows by itself that it is none.
@@ -226,6 +256,10 @@ impl<'s> Sheet<'s> {
         let row = &self.rows[at];
         if (at == 0 && self.numbers_columns()) || (at >= self.end && self.is_total(row)) {
             Some(Kind::Remark)
+        } else if at < self.end && self.is_day(row) {
+            Some(Kind::Unlikely)
+        } else if self.absentees.contains(&at) {
+            Some(Kind::Signature)
         } else if self.pattern.has_key(row) && ((at < self.end && !is_alone(row)) || !self.is_numbered_remark(at)) {
             None
         } else if self.is_sum(at) {
@@ -346,14 +380,25 @@ impl<'s> Sheet<'s> {
             }
             () if is_in_block || (is_apart && (is_out_of_place || is_beside_evident)) => Some(self.remark(row)),
             () if is_out_of_place && is_label => Some(self.remark(row)),
-            () => (is_suspect || is_formal(row) || (is_out_of_place && (evident > 0 || !is_alone(row))))
-                .then_some(Kind::Doubtful),
+            () => (is_suspect
+                || is_formal(row)
+                || (is_out_of_place && (evident > 0 || !is_alone(row) || !has(label, "unnumbered"))))
+            .then_some(Kind::Doubtful),
         }
     }
 
     /// What a row without a key is that ballots follow.
     fn between_ballots(&self, row: &Row) -> Option<Kind> {
-        let (_, label) = filled(row).next().filter(|_| self.pattern.key.is_some())?;
+        let (column, label) = filled(row).next()?;
+        if self.pattern.key.is_none() {
+            // A company or an estate may have a long name too.
+            let is_text = is_alone(row)
+                && (is_sentence(label) || is_field(row) || has(label, "void"))
+                && self.names_voters(column);
+            let is_note = label.split_once(':').is_some_and(|(word, rest)| rest.is_empty() || has(word, "remarks"));
+            let kind = if is_note { Kind::Unlikely } else { Kind::Doubtful };
+            return (is_text && !self.pattern.may_have_choices_in(column)).then_some(kind);
+        }
         let (is_alone, is_out_of_place) = (is_alone(row), self.is_out_of_place(row));
         // Such a heading may begin another vote, or ballots that do not count.
         let may_divide = || may_name_vote(label) || is_named(label, "void") || is_named(label, "spoilt");

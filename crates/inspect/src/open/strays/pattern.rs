@@ -4,10 +4,11 @@ use rustc_hash::FxHashMap;
 use saylau_columns::words::is_signature;
 
 use super::Row;
+use super::codes::Codes;
 use super::looks::{filled, is_key, is_spoilt, punctuation};
 use crate::Role;
 use crate::words::choices::{is_personal_name, is_sentence};
-use crate::words::{is_marked, suggested_role, whole_number};
+use crate::words::{heads_voters, is_marked, suggested_role, whole_number};
 
 /// Numbers that begin anew, or that the marks of one ballot share, still stand in fewer rows each than this.
 const ROWS_PER_KEY: usize = 4;
@@ -28,6 +29,7 @@ enum Holds {
 pub(super) struct Pattern<'r> {
     /// The column of the ballots' numbers, times or addresses.
     pub key: Option<usize>,
+    codes: Codes,
     /// Further such columns, each with the punctuation of its cells.
     more_keys: Vec<(usize, String)>,
     /// The usual number of words in a key.
@@ -60,8 +62,16 @@ impl<'r> Pattern<'r> {
         };
         let columns: Vec<_> = (0..width).map(column).collect();
         let first = (0..width).find(|at| cells(*at).next().is_some());
+        let may_be_coded = |at: &usize| {
+            let is_headed = matches!(suggested_role(&headers[*at]), None | Some(Role::Ballot | Role::RowNumber));
+            is_headed && !heads_voters(&headers[*at]) && columns.iter().all(|(holds, _)| *holds != Holds::Figures)
+        };
+        let codes = Codes::of(first.filter(may_be_coded).into_iter().flat_map(cells).map(String::as_str));
         let has_keys = |at: &usize| {
-            2 * cells(*at).filter(|cell| is_key(cell) && !is_mark(cell)).count() > rows.len()
+            2 * cells(*at)
+                .filter(|cell| (is_key(cell) || Some(*at) == first && codes.fit(cell)) && !is_mark(cell))
+                .count()
+                > rows.len()
                 && (Some(*at) == first || ROWS_PER_KEY * columns[*at].1.len() > rows.len())
                 && !matches!(suggested_role(&headers[*at]), Some(Role::Choice | Role::Party))
         };
@@ -72,7 +82,7 @@ impl<'r> Pattern<'r> {
         let form = |at: usize| Some((at, punctuation(cells(at).find(|cell| is_key(cell))?)));
         let more_keys = (0..width).filter(has_keys).skip(1).filter_map(form).collect();
         let places = (0..width).filter(|at| suggested_role(&headers[*at]).is_some_and(Role::is_place)).collect();
-        let mut pattern = Self { key, places, more_keys, key_words, other_keys: FxHashMap::default(), columns };
+        let mut pattern = Self { key, codes, places, more_keys, key_words, other_keys: FxHashMap::default(), columns };
         pattern.find_figures(rows);
         for row in rows {
             if let Some(word) = key.and_then(|at| row.get(at)).filter(|cell| !cell.is_empty() && !is_key(cell))
@@ -135,13 +145,12 @@ impl<'r> Pattern<'r> {
     pub(super) fn has_key(&self, row: &Row) -> bool {
         let is_text =
             |cell: &str| filled(row).count() == 1 && cell.split(' ').count() > self.key_words + 1 && !is_spoilt(cell);
-        self.key
-            .and_then(|at| row.get(at))
-            .is_some_and(|cell| (is_key(cell) && !is_text(cell)) || self.other_keys.get(cell.as_str()) > Some(&1))
-            || self
-                .more_keys
-                .iter()
-                .any(|(at, form)| row.get(*at).is_some_and(|cell| is_key(cell) && punctuation(cell) == *form))
+        self.key.and_then(|at| row.get(at)).is_some_and(|cell| {
+            (is_key(cell) && !is_text(cell)) || self.codes.fit(cell) || self.other_keys.get(cell.as_str()) > Some(&1)
+        }) || self
+            .more_keys
+            .iter()
+            .any(|(at, form)| row.get(*at).is_some_and(|cell| is_key(cell) && punctuation(cell) == *form))
     }
 
     pub(super) fn has_choices_in(&self, column: usize) -> bool {

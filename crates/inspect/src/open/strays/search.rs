@@ -36,6 +36,7 @@ impl Head {
         } else {
             Vec::new()
         };
+        self.is_cut_off = self.ends_early();
     }
 }
 

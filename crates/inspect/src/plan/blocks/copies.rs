@@ -7,7 +7,7 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
 use super::sheets::Sheets;
-use super::votes::labels;
+use super::votes::{by_titles, labels};
 use crate::amend::Election;
 use crate::amend::plan::Plan;
 use crate::ask::error::TallyError;
@@ -60,7 +60,7 @@ impl Sheets<'_> {
         let mut rounds = [Vec::new(), Vec::new()];
         let (sheets, blocks): (Vec<_>, Vec<_>) =
             self.runoff.iter().flat_map(|sheet| sheet.blocks.iter().map(move |block| (sheet, block))).unzip();
-        let names = distinct(labels(&blocks, &self.request.choices).iter().map(String::as_str));
+        let names = distinct(labels(&blocks, &by_titles(&blocks, &self.request.choices)).iter().map(String::as_str));
         let runoff: Vec<_> =
             sheets.into_iter().zip(blocks).zip(names).map(|((sheet, block), name)| (sheet, block, name)).collect();
         for (at, (sheet, block, label)) in self.blocks.iter().chain(&runoff).enumerate() {

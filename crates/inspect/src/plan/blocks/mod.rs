@@ -8,7 +8,7 @@ mod sheets;
 mod votes;
 
 use saylau_tally::count::Account;
-use saylau_tally::finding::Severity;
+use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::{Message, say};
 
 use self::relation::Relation;
@@ -57,6 +57,8 @@ impl Sheets<'_> {
         let is_stacked_vote = relation == Relation::Parts && !self.is_side_by_side();
         let stated = if is_told { Vec::new() } else { relation.answer().arguments };
         match (whole, self.plan_as(relation)) {
+            // Plain ballots between headings are counted as a form, whose rows may end early.
+            (Ok(whole), Ok(cut)) if whole.groups.is_some() && is_sound(&whole) && has_short_row(&cut) => Ok(cut),
             (Ok(whole), Ok(cut)) if figures(&whole) == figures(&cut) && (is_sound(&whole) || !is_sound(&cut)) => {
                 Ok(whole)
             }
@@ -124,8 +126,11 @@ impl Sheets<'_> {
     /// sorted piles do not.
     fn has_open_headings(&self) -> bool {
         let mixed = self.blocks.iter().filter(|(_, block, _)| block.choices().len() > 1);
-        let is_open = self.request.filters.is_empty() && self.request.is_unreconciled();
-        is_open && self.all.len() == 1 && !self.is_side_by_side() && self.votes.len() > 1 && mixed.count() > 1
+        let mut titles = self.blocks.iter().flat_map(|(_, block, _)| &block.titles);
+        let is_skipped = titles.any(|title| self.filters.iter().any(|filter| filter.fits(title)));
+        let is_one_sheet = self.blocks.iter().all(|(sheet, ..)| std::ptr::eq(*sheet, self.blocks[0].0));
+        let is_open = !is_skipped && self.request.is_unreconciled();
+        is_open && is_one_sheet && !self.is_side_by_side() && self.votes.len() > 1 && mixed.count() > 1
     }
 
     fn labels(&self) -> Vec<&str> {
@@ -180,6 +185,10 @@ fn is_sound(plan: &Plan) -> bool {
     plan.count.as_ref().is_ok_and(|loaded| {
         loaded.set_aside.is_empty() || loaded.findings.iter().all(|finding| finding.severity != Severity::Blocking)
     })
+}
+
+fn has_short_row(plan: &Plan) -> bool {
+    plan.count.as_ref().is_ok_and(|loaded| loaded.findings.iter().any(|finding| finding.code == Code::RowLength))
 }
 
 /// The votes and the invalid ballots of each ballot paper, in an order that no name affects.

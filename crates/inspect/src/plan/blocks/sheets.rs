@@ -13,8 +13,9 @@ use crate::Role;
 use crate::check::named_votes::names_vote;
 use crate::open;
 use crate::open::blocks::{Block, Sheet};
-use crate::plan::ballots;
+use crate::plan::classify::not_counted;
 use crate::plan::files::files_by_round;
+use crate::plan::{ballots, members};
 use crate::request::columns::ColumnOption;
 use crate::request::filters::RowFilter;
 use crate::request::{ByProfile, Request};
@@ -54,6 +55,9 @@ pub(super) fn open_sheets(request: &Request) -> Option<[Vec<Sheet>; 2]> {
     if blocks().all(|own| own.len() < 2) || blocks().flatten().count() > MAX_BLOCKS || has_file_column {
         return None;
     }
+    for sheet in first.iter_mut().filter(|sheet| sheet.blocks.len() == 1 && lists_members(sheet, request)) {
+        sheet.blocks.clear();
+    }
     if first.iter().filter(|sheet| !sheet.blocks.is_empty()).count() > 1 {
         for sheet in first.iter_mut().filter(|sheet| !sheet.blocks.is_empty()) {
             name_blocks(sheet, request);
@@ -82,6 +86,11 @@ fn name_blocks(sheet: &mut Sheet, Request { choices, .. }: &Request) {
             _ => block.place = Some(label.clone()),
         }
     }
+}
+
+fn lists_members(sheet: &Sheet, request: &Request) -> bool {
+    let wanted = open::wanted("", &request.look).map(|wanted| Wanted { sheet: sheet.name.clone(), ..wanted });
+    wanted.is_ok_and(|wanted| members::is_clerical(&sheet.path, &wanted, &request.choices))
 }
 
 fn is_one_vote(sheet: &Sheet, request: &Request) -> bool {
@@ -137,12 +146,16 @@ impl<'s> Sheets<'s> {
             columns,
             request,
         };
-        let labels = votes::labels(&found, &request.choices);
+        let labels = votes::labels(&found, &sheets.votes);
         for ((sheet, block), label) in blocks().zip(distinct(labels.iter().map(String::as_str))) {
             if block.lists_absentees() {
                 sheets.left_out.push(say!("the names under “{}” have no ballots", visible(&block.titles[0])));
             } else if !sheets.skip(sheet, &label) {
-                sheets.blocks.push((sheet, block, label));
+                if block.column > sheet.blocks[0].column && block.is_set_aside() {
+                    sheets.left_out.push(not_counted(&block.titles[0], &say!("its title says so")));
+                } else {
+                    sheets.blocks.push((sheet, block, label));
+                }
             }
         }
         // A block that is left out may still have the title of those that follow it.
@@ -159,6 +172,7 @@ impl<'s> Sheets<'s> {
         for sheet in all.iter().filter(|sheet| sheet.blocks.is_empty()) {
             match &sheet.name {
                 _ if sheets.skip(sheet, &sheet.label()) => {}
+                _ if lists_members(sheet, request) => sheets.left_out.push(members::note(&sheet.label())),
                 Some(name) if !names_place(name) && !sheets.has_ballots(sheet) => {
                     sheets
                         .left_out

@@ -9,8 +9,8 @@ use crate::check::named_votes::{name_different_votes, names_vote};
 use crate::open::blocks::{Block, are_nearly_all};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::rounds::round_named;
-use crate::words::votes::names_part;
-use crate::words::{answer, has, has_digit, header_role, is_all, match_key, repeated, suggested_role};
+use crate::words::votes::{names_part, office};
+use crate::words::{choice_key, has, has_digit, header_role, is_all, repeated, suggested_role};
 
 /// A longer phrase without a number is the title of a vote, even if it speaks of a place.
 const MAX_PLACE_WORDS: usize = 2;
@@ -33,10 +33,8 @@ pub(super) struct Part<'b> {
 }
 
 impl Part<'_> {
-    /// Its choices, however they are spelt, and in whatever language they say yes and no.
     fn choices(&self) -> BTreeSet<String> {
-        let compared = |name| answer(name).map_or_else(|| match_key(name), |is_yes| is_yes.to_string());
-        self.block.choices().into_iter().map(compared).collect()
+        self.block.choices().into_iter().map(choice_key).collect()
     }
 }
 
@@ -48,9 +46,12 @@ struct Titles {
 }
 
 impl Titles {
-    fn read(titles: &[&str], may_be_motion: bool, choices: &DraftChoices) -> Self {
+    fn read(titles: &[&str], may_be_motion: bool, may_sign: bool, choices: &DraftChoices) -> Self {
         let mut read = Self::default();
-        for title in titles {
+        let is_line_to_sign = |title: &str| {
+            is_signature(title) && title.split_once(':').is_some_and(|(_, rest)| is_all(rest, "clerical"))
+        };
+        for title in titles.iter().filter(|title| !is_line_to_sign(title)) {
             let clauses = title.split(" - ").flat_map(|part| part.split([',', ';', '(', ')', '–', '—']));
             let mut rest: Vec<&str> = clauses.map(str::trim).filter(|clause| !clause.is_empty()).collect();
             let all = rest.len();
@@ -59,7 +60,7 @@ impl Titles {
             let is_aside = |clause: &str| {
                 (has(clause, "teller")
                     || has(clause, "continued")
-                    || clause.contains([':', '_']) && is_signature(clause))
+                    || (clause.contains('_') || may_sign && clause.contains(':')) && is_signature(clause))
                     && !names_vote(clause, choices)
             };
             rest.retain(|clause| !is_aside(clause));
@@ -93,6 +94,9 @@ fn is_place(clause: &str, may_be_motion: bool, choices: &DraftChoices) -> bool {
 /// Groups `blocks` by the subjects of their titles. One without a subject belongs to the vote before it, unless it alone is
 /// named like a place.
 pub(super) fn by_titles<'b>(blocks: &[&'b Block], choices: &DraftChoices) -> Vec<Vote<'b>> {
+    // `Chair: Ann Ash` is a signature, unless all blocks stand right below offices, and these differ.
+    let offices = blocks.iter().filter_map(|block| office(block.titles.first()?.split([':', '(']).next()?));
+    let may_sign = offices.clone().count() < blocks.len() || offices.collect::<BTreeSet<_>>().len() < 2;
     let read = |block: &&Block| {
         let own = block.titles.iter().filter(|title| !blocks.iter().all(|other| other.titles.contains(title)));
         let mut titles: Vec<&str> = own.map(String::as_str).collect();
@@ -106,7 +110,7 @@ pub(super) fn by_titles<'b>(blocks: &[&'b Block], choices: &DraftChoices) -> Vec
         if block.headers().count() == 1 && block.is_motion() && !titles.iter().any(|title| has_digit(title)) {
             return Titles { subjects: titles.into_iter().map(str::to_owned).collect(), places: Vec::new() };
         }
-        Titles::read(&titles, choices.kind == DraftKind::Custom && block.is_motion(), choices)
+        Titles::read(&titles, choices.kind == DraftKind::Custom && block.is_motion(), may_sign, choices)
     };
     let titles: Vec<Titles> = blocks.iter().map(read).collect();
     // The first block has the titles of the whole sheet too.
@@ -115,7 +119,12 @@ pub(super) fn by_titles<'b>(blocks: &[&'b Block], choices: &DraftChoices) -> Vec
     for (at, (block, own)) in blocks.iter().zip(&titles).enumerate() {
         let own_place = own.places.iter().rev().map(String::as_str).collect::<Vec<_>>().join(", ");
         match own.subject(lines, choices) {
-            Some(subject) if name.starts_with(&subject) && block.titles.iter().any(|title| has(title, "continued")) => {
+            Some(subject) if block.titles.iter().any(|title| has(title, "continued")) => {
+                let goes_on = |vote: &&Vote| {
+                    vote.name.strip_prefix(&subject).is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+                };
+                let earlier = votes.iter().filter(goes_on).max_by_key(|vote| vote.name == subject);
+                name = earlier.map_or(subject, |vote| vote.name.clone());
             }
             Some(subject) => name = subject,
             None if at > 0 && place.is_empty() && !own_place.is_empty() && !has_digit(&own_place) => {
@@ -147,9 +156,9 @@ pub(super) fn by_titles<'b>(blocks: &[&'b Block], choices: &DraftChoices) -> Vec
 }
 
 /// What tells each of the `blocks` from the others: its vote and its place. It is empty where nothing does.
-pub(super) fn labels(blocks: &[&Block], choices: &DraftChoices) -> Vec<String> {
-    let (votes, mut labels) = (by_titles(blocks, choices), vec![String::new(); blocks.len()]);
-    for vote in &votes {
+pub(super) fn labels(blocks: &[&Block], votes: &[Vote]) -> Vec<String> {
+    let mut labels = vec![String::new(); blocks.len()];
+    for vote in votes {
         for part in &vote.parts {
             let telling =
                 [(&vote.name, votes.len() > 1), (&part.place, vote.has_places() || votes[0].has_places())].into_iter();

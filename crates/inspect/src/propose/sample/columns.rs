@@ -17,7 +17,7 @@ use crate::Role;
 use crate::words::address::without_your;
 use crate::words::choices::{is_full_name, is_head_count};
 use crate::words::heads_weight;
-use crate::words::{counts, has, has_digit, is_address, is_all, is_flag, is_unanswered, suggested_role};
+use crate::words::{counts, has, has_digit, is, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
 /// The most distinct values that a status column may have.
 const MOST_STATUSES: usize = 6;
@@ -184,6 +184,11 @@ impl<'s> Sample<'s> {
         let is_choice = |column: &Column| column.kind == Kind::Counted && !column.is_told && !column.mostly(is_answer);
         let mut lists = self.columns.iter().filter(|column| column.lists_candidates());
         lists.any(|column| !open.is_empty() || (is_choice(column) && self.columns.iter().any(has_figures)))
+    }
+
+    /// Whether a column that is headed as the vote has yes and no. The people beside it are then voters, not candidates.
+    pub(super) fn has_answers(&self) -> bool {
+        self.columns.iter().any(|column| is(&column.heading.text, "chosen") && column.mostly(is_answer))
     }
 
     /// Whether most numbers in a column are one more than the one above.

@@ -156,7 +156,7 @@ impl FormEvidence {
         } else if self.is_form {
             return (self.named.is_some() || self.places.is_empty() || is_ranked) && figures <= questions.len();
         } else if self.named.is_some() {
-            let most = usize::from(self.named == Some(Voter::Member));
+            let most = usize::from(self.named == Some(Voter::Member) || sample.has_answers());
             // Each deputy has a constituency of their own, but a protocol would have figures.
             let is_roll_call = sample.own_constituency().is_some()
                 && figures == 0
@@ -224,7 +224,7 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     let (voters, rows) = columns.as_ref().map_or((0, 0), |columns| sample.voters(columns));
     // A column of members whose names keep repeating may hold candidates.
     let is_long = matches!(&questions[..], [only] if only.contest.is_some() || is_voted_on(sample, only));
-    let are_totals = !around.is_form && sample.has_figures_of_candidates(&figures);
+    let are_totals = !around.is_form && !sample.has_answers() && sample.has_figures_of_candidates(&figures);
     if are_totals
         || !around.are_ballots(sample, &questions, figures.len(), asked)
         || (100 * voters < ONE_ROW_EACH_PERCENT * rows && voter < Some(Voter::Headed) && !is_long)

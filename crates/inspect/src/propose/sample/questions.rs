@@ -16,6 +16,7 @@ use super::grids::{self, Cell, Grid};
 use super::header::Numbered;
 use super::ranks::rank_in;
 use crate::Role;
+use crate::open::blocks::REPEATS_ONE_IN;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
@@ -29,9 +30,6 @@ const NO_RANK_WORDS_LIMIT: usize = 3;
 
 /// A column names the motion if, together with the voter, it is unique in this share of the rows.
 const UNIQUE_PAIRS_PERCENT: usize = 95;
-
-/// Columns belong to one contest only if at most one in this many ballots repeats a name across them.
-const REPEATS_ONE_IN: usize = 8;
 
 /// The most distinct values in a column whose short numbers are codes for choices.
 const MOST_CODES: usize = 12;

@@ -229,8 +229,11 @@ impl SampledRows<'_> {
             let is_serial = !is_placed && one.filled >= FEW && (one.all_differ() || like_number);
             let is_named = matches!(hint, Some(Role::Ballot | Role::RowNumber | Role::Beside));
             if is_serial {
-                let is_code =
-                    if is_number { is_named || one.count_up() || one.is_even } else { one.nearly_all(one.with_digit) };
+                let is_code = if is_number {
+                    is_named || one.count_up() || one.is_even
+                } else {
+                    one.nearly_all(one.with_digit) || hint == Some(Role::RowNumber)
+                };
                 if !(is_code || is_told || ((insists || is_numbered) && !is_number && hint != Some(Role::Choice))) {
                     return None;
                 }

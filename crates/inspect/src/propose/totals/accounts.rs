@@ -328,7 +328,7 @@ pub(crate) fn among_choices(reading: &Reading) -> BTreeMap<String, Account> {
         lines.extend(totals.map(|name| (name.text.clone(), Account::Valid)));
     }
     // Publishers count blank ballots separately from invalid ones, whereas a protocol includes them.
-    if lines.iter().any(|(name, line)| *line == Account::Invalid && name != line.name()) {
+    if reading.facts.ballots || lines.iter().any(|(name, line)| *line == Account::Invalid && name != line.name()) {
         lines
             .values_mut()
             .filter(|line| matches!(line, Account::Blank | Account::Overvoted))

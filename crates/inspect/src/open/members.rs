@@ -1,0 +1,111 @@
+//! Recognises the lists of members that a secretary keeps beside the ballots. With a name and a mark in each row, they
+//! look like roll calls.
+
+use saylau_columns::headers::counts_votes;
+use saylau_columns::words::{Word, norm};
+
+use super::blocks::are_nearly_all;
+use super::heads::Head;
+use super::strays::MIN_BALLOTS;
+use crate::Role;
+use crate::words::choices::{is_personal_name, names_the_choice};
+use crate::words::votes::{may_name_vote, number_of};
+use crate::words::{answer, has, has_digit, heads_voters, is_all, is_marked, suggested_role, whole_number};
+
+/// A table with a row for each person, in which no header speaks of a vote.
+#[derive(PartialEq)]
+pub(crate) enum MemberList {
+    /// Its headers say who came, signed, paid or gave a proxy, and nothing else could be a vote.
+    Clerical,
+    /// The column under this header may hold a motion, or say something else of the members.
+    Unclear(String),
+}
+
+impl MemberList {
+    pub(crate) fn of(head: &Head) -> Option<Self> {
+        let headers = || head.headers.iter().map(String::as_str);
+        if !headers().any(heads_voters)
+            || headers().any(speaks_of_vote)
+            || number_of(&head.name(), "question").is_some()
+        {
+            return None;
+        }
+        let (rows, _) = head.sample().ok()?;
+        let cells = |at: usize| rows.iter().map(|row| row[at].as_str()).filter(|cell| !cell.is_empty()).collect();
+        let mut columns: Vec<_> = headers().zip(0..).map(|(header, at)| Column { header, cells: cells(at) }).collect();
+        columns.retain(|column| !column.cells.is_empty());
+        let is_own = |column: &Column| are_nearly_all(column.cells.iter().copied(), rows.len());
+        let people = columns.iter().position(|column| heads_voters(column.header) && is_own(column))?;
+        let others = columns[..people].iter().filter(|column| !is_own(column)).chain(&columns[people + 1..]);
+        let (figures, open): (Vec<_>, Vec<_>) = others
+            .filter(|column| !column.is_record() && !column.is_aside())
+            .partition(|column| column.mostly(is_figure));
+        let is_cross = |cell: &str| cell.chars().count() == 1 && is_marked(cell).is_some();
+        let is_vote = figures.len() > 1
+            || open.iter().filter(|column| column.mostly(is_cross)).count() > 1
+            || open
+                .iter()
+                .chain(&figures)
+                .any(|column| answer(column.header).is_some() || is_personal_name(column.header));
+        let record = columns.iter().find(|column| column.is_record());
+        // A few names may be ballots that all differ, and names with figures may be the candidates.
+        let is_clerical = if rows.len() < MIN_BALLOTS {
+            record.is_some() && figures.is_empty() && !has(columns[people].header, "person")
+        } else {
+            record.is_some() || figures.is_empty()
+        };
+        match open.first().copied().or(record.filter(|_| !is_clerical)) {
+            _ if is_vote => None,
+            Some(column) => Some(Self::Unclear(column.header.to_owned())),
+            None => is_clerical.then_some(Self::Clerical),
+        }
+    }
+}
+
+struct Column<'c> {
+    header: &'c str,
+    /// The filled ones.
+    cells: Vec<&'c str>,
+}
+
+impl Column<'_> {
+    fn mostly(&self, fits: impl Fn(&str) -> bool) -> bool {
+        2 * self.cells.iter().filter(|cell| fits(cell)).count() > self.cells.len()
+    }
+
+    /// Whether its header is clerical, and its cells bear that out. `Received` may head the votes of candidates, and
+    /// `Proxy` those of proxies.
+    fn is_record(&self) -> bool {
+        let may_be_vote = |cell: &str| match is_marked(cell) {
+            Some(_) => answer(cell).is_some() && has(self.header, "proxy"),
+            None if cell.starts_with(char::is_numeric) => whole_number(cell).is_some(),
+            None => !has(cell, "clerical") && !is_all(cell, "absent") && !has(self.header, "names-person"),
+        };
+        is_clerical(self.header) && !self.cells.iter().copied().any(may_be_vote)
+    }
+
+    /// Whether it has notes, times or the numbers of its rows.
+    fn is_aside(&self) -> bool {
+        Word::Notes.heads(self.header)
+            || matches!(suggested_role(self.header), Some(Role::Beside | Role::RowNumber)) && self.mostly(is_figure)
+    }
+}
+
+fn speaks_of_vote(header: &str) -> bool {
+    !is_clerical(header)
+        && (names_the_choice(header)
+            || may_name_vote(header)
+            || counts_votes(header)
+            || has(header, "elects")
+            || has(header, "opinion"))
+}
+
+/// `Paid` is, and `Paid parking` may be a motion.
+fn is_clerical(header: &str) -> bool {
+    has(header, "clerical")
+        && norm(header).split(' ').all(|word| is_all(word, "clerical") || is_all(word, "of-clerical"))
+}
+
+fn is_figure(cell: &str) -> bool {
+    has_digit(cell) && !cell.contains(char::is_alphabetic)
+}

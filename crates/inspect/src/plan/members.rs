@@ -1,0 +1,48 @@
+//! Keeps lists of members from being counted as further votes.
+
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::Wanted;
+use saylau_statement::compile::visible;
+use saylau_tally::message::{Message, say};
+
+use super::classify::not_counted;
+use crate::Role;
+use crate::ask::common::leave_out;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Remark};
+use crate::open::heads::Head;
+use crate::open::members::MemberList;
+use crate::request::choices::DraftChoices;
+
+/// What kind of list all these files or sheets are, unless `--column` says that they have votes.
+pub(super) fn list(heads: &[Head], choices: &DraftChoices) -> Option<MemberList> {
+    let names: Vec<[&str; 2]> = heads[0].headers.iter().map(|header| [header.as_str(); 2]).collect();
+    let mut votes = choices.told().filter(|told| matches!(told.role, Role::Choice | Role::Option | Role::Votes));
+    let is_open = choices.decides() && votes.all(|told| told.find(&names).is_err());
+    let list = is_open.then(|| MemberList::of(&heads[0]))??;
+    heads[1..].iter().all(|head| MemberList::of(head).as_ref() == Some(&list)).then_some(list)
+}
+
+/// Whether a file or sheet only says who came, signed, paid or gave a proxy.
+pub(super) fn is_clerical(path: &InputPath, wanted: &Wanted, choices: &DraftChoices) -> bool {
+    Head::open(path, wanted).ok().flatten().and_then(|head| list(&[head], choices)) == Some(MemberList::Clerical)
+}
+
+pub(super) fn note(name: &str) -> Message {
+    not_counted(name, &say!("it is a list of members, with no votes"))
+}
+
+/// The answer that leaves a file or sheet out.
+pub(super) fn skip(head: &Head) -> Answer {
+    leave_out(if head.dialect.sheet.is_some() { "sheet" } else { "file" }, &head.name())
+}
+
+/// Warns of the lists that are counted, although only other tables are headed as votes.
+pub(super) fn warn(heads: &[Head], header: &str, ledger: &mut Ledger) {
+    for head in heads {
+        let (name, header, options) = (visible(&head.name()), visible(header), skip(head).arguments);
+        let text =
+            say!("“{header}” in “{name}” is counted as a vote; if that is only a list of members, add {}", options[0]);
+        ledger.remark(Remark::new(&text, options));
+    }
+}
