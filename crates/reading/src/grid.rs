@@ -255,6 +255,13 @@ impl Grid {
         (0..self.rows()).map(|row| (self.line(row), self.row(row, self.stores.len())))
     }
 
+    /// Empties the row at this line.
+    #[doc(hidden)]
+    pub fn clear(&mut self, line: u64) {
+        let row = self.row_in(line);
+        self.stores.iter_mut().filter_map(|store| store.cells.get_mut(row)).for_each(|cell| *cell = 0);
+    }
+
     /// The number of empty lines, computed as the lines that start no row.
     pub(crate) fn blank(&self) -> u64 {
         self.last_line().max(1).saturating_sub(self.rows() as u64)

@@ -91,9 +91,12 @@ fn an_answer_counts_every_office_of_a_ballot() {
 }
 
 #[test]
-fn a_control_figure_that_differs_by_skipped_questions_says_so() {
+fn a_control_figure_includes_the_voters_who_skipped_a_question() {
     let form = roll_call("Voter,Chair,Treasurer", "Hill", ["Ann Ash,Cy Oak", "Bo Elm,Cy Oak", "Ann Ash,"]);
-    Election::of(&CLUB, &form).stops(&TWELVE, "left a question empty");
+    let election = Election::of(&CLUB, &form);
+    election.finds(&TWELVE, "“Treasurer” is left empty on 4 of the expected ballots (12)");
+    election.stops(&["--expect=ballots=13"], "13 expected and 8 counted");
+    election.stops(&[TWELVE[0], "--quorum=50", "--voters=20"], "left a question empty");
 }
 
 #[test]
@@ -164,4 +167,52 @@ fn a_slip_with_a_remark_and_no_choice_is_left_out_with_a_warning() {
     let [one, other] = [(ASH, ""), (OAK, "14,Cy Oak,\n")]
         .map(|(names, more)| format!("Slip,Vote,Note\n1,,not issued\n{}{more}", rows(2, names).replace('\n', ",\n")));
     Election::of_sheets(&CLUB, &[("Chair", &one), ("Treasurer", &other)]).finds(&[], "are not counted (1)");
+}
+
+#[test]
+fn votes_under_a_clerical_header_are_no_list_of_members() {
+    for header in ["Member,By proxy", "Member,Ballot signed for"] {
+        let sheets = [("Hall", block(1, ASH)), ("More", roll_call(header, "Hill", ASH))];
+        Election::of_sheets(&CLUB, &sheets.each_ref().map(|(name, text)| (*name, &**text))).finds(&[], ",warning,");
+    }
+}
+
+#[test]
+fn an_absentee_among_secret_ballots_has_a_warning() {
+    let election = Election::of(&CLUB, &(block(1, ASH) + "13,Absent\n"));
+    election.finds(&[], "--skip Vote=Absent");
+    assert_eq!(election.votes(&["--skip=Vote=Absent", TWELVE[0]]), ELECTED);
+}
+
+#[test]
+fn each_list_of_absentees_is_left_out() {
+    let table = roll_call("Member,Vote", "Hill", ASH) + "Absent:,\nMax Page,\nApologies:,\nTom Wood,\n";
+    assert_eq!(Election::of(&CLUB, &table).votes(&TWELVE), ELECTED);
+}
+
+#[test]
+fn a_slip_that_was_not_issued_is_a_question() {
+    let table = format!("Slip,Vote,Note\n1,,not issued\n{}", rows(2, ASH).replace('\n', ",\n"));
+    assert_eq!(Election::of(&CLUB, &table).answered("Do such rows count?", &["--skip", "Note=not issued"]), ELECTED);
+}
+
+#[test]
+fn the_total_on_each_sheet_of_ballots_is_no_candidate() {
+    let [one, other] =
+        [ASH, ["Bo Elm", "Ann Ash", "Bo Elm"]].map(|names| block(1, names) + "13,\n14,Ann Ash\nTotal,14\n");
+    assert_eq!(Election::of_sheets(&CLUB, &[("Box 1", &one), ("Box 2", &other)]).votes(&[]), "Ann Ash 14, Bo Elm 12");
+}
+
+#[test]
+fn last_empty_lines_are_a_question_if_they_decide() {
+    let one = block(1, ASH) + "13,Bo Elm\n14,Bo Elm\n15,Bo Elm\n16,\n";
+    let rule = ["--rule=majority", "--base=ballots", "--date=2026-03-14"];
+    Election::of_sheets(&rule, &[("Chair", &one), ("Treasurer", &block(1, OAK))])
+        .asks(&[], "The outcome depends on it");
+}
+
+#[test]
+fn shared_initials_are_no_second_name() {
+    let table = block(1, ["Ashby S.B.", "Elmer S.B.", "Ashby S.B."]) + &rows(13, ["Ashby", "Elmer", "Ashby S.B."]);
+    Election::of(&CLUB, &table).finds(&[], "it is nearly “Ashby S.B.”");
 }

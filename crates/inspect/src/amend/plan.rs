@@ -1,5 +1,6 @@
 //! A drafted election with its count, as the amendments change it.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -50,6 +51,8 @@ pub struct Plan {
     pub(crate) listed: Option<Vec<Candidate>>,
     pub(crate) tables: Vec<TableRoles>,
     pub(crate) forms: Vec<Export>,
+    /// For each contest of a form, how many voters left it empty and answered another.
+    pub(crate) skipped: BTreeMap<String, u64>,
     /// What was read from the original files, if a copy of their figures is counted.
     pub(crate) originals: Option<Originals>,
     /// The names and contents of the copied tables that belong to other parts of the election.
@@ -77,6 +80,7 @@ impl Plan {
             are_tables: false,
             tables: Vec::new(),
             forms: Vec::new(),
+            skipped: BTreeMap::new(),
             originals: None,
             piped: None,
             copies: Vec::new(),
@@ -110,8 +114,7 @@ impl Plan {
             originals.restore(&mut loaded);
         } else if self.are_tables {
             loaded.sources.retain(|source| source.path != "election.toml");
-            let paths: std::collections::BTreeMap<&String, &PathBuf> =
-                self.draft.files.iter().map(|(path, name)| (name, path)).collect();
+            let paths: BTreeMap<&String, &PathBuf> = self.draft.files.iter().map(|(path, name)| (name, path)).collect();
             for source in &mut loaded.sources {
                 source.path =
                     paths.get(&source.path).map_or_else(|| source.path.clone(), |path| path.display().to_string());

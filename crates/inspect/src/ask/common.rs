@@ -50,6 +50,11 @@ pub(crate) fn count_only(what: &'static str, name: &str) -> Answer {
     Answer::new([Argument::new(what, name)], say!("count this one"))
 }
 
+/// Asks whether the tables with these `names` are added up.
+pub(crate) fn are_parts(names: &Message) -> Message {
+    say!("There are several tables: {names}. Are they parts of one vote?")
+}
+
 /// The answer that the sheets or files are places of one vote.
 pub(crate) fn add_up() -> Answer {
     Answer::new([Argument::column("station", "file")], say!("yes, add them up"))

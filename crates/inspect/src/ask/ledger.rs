@@ -158,6 +158,10 @@ impl Ledger {
         self.lines.iter().map(|line| line.text.clone())
     }
 
+    pub(crate) fn into_warnings(self) -> Vec<Remark> {
+        self.warnings
+    }
+
     /// The warnings and notes that name options.
     pub(crate) fn offers(&self) -> impl Iterator<Item = Remark> {
         let all = self.warnings.iter().map(Remark::as_finding).chain(self.lines.iter().cloned());

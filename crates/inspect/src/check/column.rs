@@ -174,6 +174,7 @@ impl<'c> LooseColumn<'c> {
             (_, Some(_)) => is_all(value, "void"),
             (None, None) => {
                 has(value, "void")
+                    || (is_all(value, "unissued") && self.without_choice.contains(&value))
                     || (is_all(value, "absent")
                         && (has(self.header(), "admits") || self.without_choice.contains(&value)))
                     || (!value.is_empty()

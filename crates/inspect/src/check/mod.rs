@@ -7,5 +7,5 @@ pub(crate) mod law;
 pub(crate) mod named_votes;
 pub(crate) mod names;
 mod rivals;
-mod strays;
+pub(crate) mod strays;
 pub(crate) mod totals;

@@ -121,31 +121,39 @@ impl LooseEnds<'_> {
 
 /// Checks ballots that only the reader of tables could read.
 pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    let TableReading { open, table, reading, .. } = taken;
-    let is_in = |Stray { column, label, .. }: &Stray, row: usize| {
-        table.columns.get(*column).is_some_and(|column| column.text(row) == label)
-    };
-    let is_counted = |stray: &&Stray| reading.facts.list.iter().any(|fact| is_in(stray, fact.row as usize));
+    let TableReading { open, reading, .. } = taken;
     let decides = |strays: &[&Stray]| {
         request.is_unreconciled()
             && Paper::of_table(papers, taken).any(|paper| {
                 paper.depends_on(|place, figure| {
-                    std::ptr::eq(place.taken, taken) && strays.iter().any(|stray| is_in(stray, figure.row))
+                    std::ptr::eq(place.taken, taken) && strays.iter().any(|stray| is_in(stray, taken, figure.row))
                 })
             })
     };
     let empty = reading.classes.iter().filter(|(_, class)| reading.facts.ballots && *class == Class::Account).count();
     if empty > 0 && request.choices.decides() && request.is_unreconciled() {
         let name = visible(&label(taken));
-        ledger.remark(say!(
+        let doubt = say!(
             "the empty lines of {name} are not counted ({empty}); if they are blank ballots, write “blank” in each"
-        ));
+        );
+        let matters = |paper: &Paper| paper.changes_outcome(&paper.votes, paper.invalid().saturating_add(empty as u64));
+        ledger.doubt(&open.called(), doubt, Paper::of_table(papers, taken).any(matters), []);
     }
-    let files = open.files.iter().filter(|_| reading.facts.ballots).map(|file| (&file.path, &file.wanted));
-    for head in searched(files.collect(), request) {
-        ask_about_heading(head.strays.iter().filter(is_counted), &open.called(), &open.headers, request, ledger);
-        doubt_counted(head.strays.iter().filter(is_counted), &open.called(), &open.headers, &decides, ledger);
-    }
+    let strays = counted_strays(taken, request);
+    ask_about_heading(strays.iter(), &open.called(), &open.headers, request, ledger);
+    doubt_counted(strays.iter(), &open.called(), &open.headers, &decides, ledger);
+}
+
+fn is_in(Stray { column, label, .. }: &Stray, taken: &TableReading, row: usize) -> bool {
+    taken.table.columns.get(*column).is_some_and(|column| column.text(row) == label)
+}
+
+/// The headings, sums and remarks that a table counts as ballots.
+pub(crate) fn counted_strays(taken: &TableReading, request: &Request) -> Vec<Stray> {
+    let facts = &taken.reading.facts;
+    let files = taken.open.files.iter().filter(|_| facts.ballots).map(|file| (&file.path, &file.wanted));
+    let strays = searched(files.collect(), request).flat_map(|head| head.strays);
+    strays.filter(|stray| facts.list.iter().any(|fact| is_in(stray, taken, fact.row as usize))).collect()
 }
 
 /// The starts of these files, each with its strays.

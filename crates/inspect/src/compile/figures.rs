@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::invariants::Misfit;
 use saylau_reading::words;
-use saylau_statement::DraftRule;
+use saylau_statement::{DraftRule, Meaning};
 use saylau_tally::count::Count;
 use saylau_tally::text::Id;
 
@@ -93,12 +93,12 @@ impl<'f> Figures<'f> {
         names.map(|names| abstentions(&names, first, request)).collect()
     }
 
-    /// Merges the contests of several sheets into one, or into their `constituencies`. Each sheet becomes a place named
+    /// Merges the contests of several sheets into one, or into those that `ids` names. Each sheet becomes a place named
     /// by its entry in `labels`, and also a region if `are_regions`.
-    pub(crate) fn merge_sheets(&mut self, labels: &[String], constituencies: Option<&[String]>, are_regions: bool) {
+    pub(crate) fn merge_sheets(&mut self, labels: &[String], ids: Option<&[String]>, are_regions: bool) {
         let mut votes: BTreeMap<String, Vec<_>> = BTreeMap::new();
         for (at, sheet) in std::mem::take(&mut self.contests).into_iter().zip(labels).enumerate() {
-            let id = constituencies.and_then(|all| identifier(&all[at])).unwrap_or_else(|| "contest".to_owned());
+            let id = ids.and_then(|all| identifier(&all[at])).unwrap_or_else(|| "contest".to_owned());
             votes.entry(id).or_default().push(sheet);
         }
         for (id, sheets) in votes {
@@ -109,16 +109,17 @@ impl<'f> Figures<'f> {
     fn add_merged(&mut self, id: String, sheets: Vec<(Copied, &String)>, are_regions: bool) {
         let votes_each = sheets.iter().map(|(sheet, _)| sheet.votes_each).max().unwrap_or(1);
         let mut all = Copied { id, votes_each, names: Vec::new(), stations: Vec::new() };
-        let place =
-            |names: &[String], name: &String| names.iter().position(|other| words::key(other) == words::key(name));
         for name in sheets.iter().flat_map(|(sheet, _)| &sheet.names) {
-            all.names.extend(place(&all.names, name).is_none().then(|| name.clone()));
+            all.names.extend(all.names.iter().all(|other| !is_same_choice(other, name)).then(|| name.clone()));
         }
         for (sheet, label) in sheets {
             let label = identifier(label).unwrap_or_default();
             for (station, count) in sheet.stations {
-                let votes =
-                    all.names.iter().map(|name| place(&sheet.names, name).map_or(0, |at| count.votes[at])).collect();
+                let votes_for = |name: &String| {
+                    let own = sheet.names.iter().zip(&count.votes).filter(|(own, _)| is_same_choice(own, name));
+                    own.map(|(_, votes)| *votes).fold(0, u64::saturating_add)
+                };
+                let votes = all.names.iter().map(votes_for).collect();
                 let station =
                     if station == Id::nation().as_str() { label.clone() } else { format!("{label}/{station}") };
                 self.regions.extend(are_regions.then(|| (station.clone(), label.clone())));
@@ -127,4 +128,11 @@ impl<'f> Figures<'f> {
         }
         self.contests.push(all);
     }
+}
+
+/// One sheet may say `For` where another says `Yes`.
+fn is_same_choice(one: &str, other: &str) -> bool {
+    words::key(one) == words::key(other)
+        || (matches!(Meaning::of_word(one), Some(Meaning::Answer(_)))
+            && Meaning::of_word(one) == Meaning::of_word(other))
 }

@@ -20,7 +20,7 @@ use crate::compile::totals::contests::from_sources;
 use crate::count::Attempt;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
-use crate::propose::totals::sheets::{are_places, are_stations, constituencies};
+use crate::propose::totals::sheets::{are_places, are_stations, constituencies, have_several_motions};
 use crate::request::Request;
 
 /// Drafts and counts an election that reads the tables in place; `None` if `election.toml` cannot describe them.
@@ -130,10 +130,11 @@ pub(crate) fn count_copy(
     }
     let mut figures = Figures::from_tables(results, &request.choices);
     if are_places(results, &request.choices) {
-        let labels: Vec<String> = results.iter().map(label).collect();
+        let parts = results.iter().flat_map(|taken| taken.contests().map(|own| (label(taken), own.title.clone())));
+        let (labels, motions): (Vec<_>, Vec<_>) = parts.unzip();
         figures.merge_sheets(
             &labels,
-            constituencies(results, &request.choices).as_deref(),
+            constituencies(results, &request.choices).or(have_several_motions(results).then_some(motions)).as_deref(),
             request.choices.answers() && !are_stations(results, &request.choices),
         );
     }

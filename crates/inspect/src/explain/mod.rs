@@ -244,6 +244,9 @@ fn layout_heading(taken: &TableReading) -> Message {
     let file = table_name(taken);
     match (taken.is_wide(), taken.table.turned) {
         _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
+        _ if taken.lists_motions() && !taken.table.turned => {
+            say!("{file}: each motion is read as a row with these columns:")
+        }
         (true, true) => say!("{file}: each column is a place. Its rows:"),
         (true, false) => say!("{file}: each row is a place. Its columns:"),
         (false, _) if taken.open.is_rearranged && taken.open.statement.is_none() => {

@@ -2,7 +2,7 @@
 //! look like roll calls.
 
 use saylau_columns::headers::counts_votes;
-use saylau_columns::words::{Word, norm};
+use saylau_columns::words::Word;
 
 use super::blocks::are_nearly_all;
 use super::heads::Head;
@@ -10,7 +10,9 @@ use super::strays::MIN_BALLOTS;
 use crate::Role;
 use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::votes::{may_name_vote, number_of};
-use crate::words::{answer, has, has_digit, heads_voters, is_all, is_marked, suggested_role, whole_number};
+use crate::words::{
+    answer, consists_of, has, has_digit, heads_voters, is_all, is_marked, suggested_role, whole_number,
+};
 
 /// A table with a row for each person, in which no header speaks of a vote.
 #[derive(PartialEq)]
@@ -39,7 +41,7 @@ impl MemberList {
         let others = columns[..people].iter().filter(|column| !is_own(column)).chain(&columns[people + 1..]);
         let (figures, open): (Vec<_>, Vec<_>) = others
             .filter(|column| !column.is_record() && !column.is_aside())
-            .partition(|column| column.mostly(is_figure));
+            .partition(|column| column.mostly(is_numeric));
         let is_cross = |cell: &str| cell.chars().count() == 1 && is_marked(cell).is_some();
         let is_vote = figures.len() > 1
             || open.iter().filter(|column| column.mostly(is_cross)).count() > 1
@@ -76,10 +78,13 @@ impl Column<'_> {
     /// Whether its header is clerical, and its cells bear that out. `Received` may head the votes of candidates, and
     /// `Proxy` those of proxies.
     fn is_record(&self) -> bool {
+        // Everybody signs with their own name, whereas votes repeat.
+        let names_people = has(self.header, "names-person")
+            || (has(self.header, "signs") && are_nearly_all(self.cells.iter().copied(), self.cells.len()));
         let may_be_vote = |cell: &str| match is_marked(cell) {
             Some(_) => answer(cell).is_some() && has(self.header, "proxy"),
             None if cell.starts_with(char::is_numeric) => whole_number(cell).is_some(),
-            None => !has(cell, "clerical") && !is_all(cell, "absent") && !has(self.header, "names-person"),
+            None => !has(cell, "clerical") && !is_all(cell, "absent") && !names_people,
         };
         is_clerical(self.header) && !self.cells.iter().copied().any(may_be_vote)
     }
@@ -87,7 +92,7 @@ impl Column<'_> {
     /// Whether it has notes, times or the numbers of its rows.
     fn is_aside(&self) -> bool {
         Word::Notes.heads(self.header)
-            || matches!(suggested_role(self.header), Some(Role::Beside | Role::RowNumber)) && self.mostly(is_figure)
+            || matches!(suggested_role(self.header), Some(Role::Beside | Role::RowNumber)) && self.mostly(is_numeric)
     }
 }
 
@@ -102,10 +107,10 @@ fn speaks_of_vote(header: &str) -> bool {
 
 /// `Paid` is, and `Paid parking` may be a motion.
 fn is_clerical(header: &str) -> bool {
-    has(header, "clerical")
-        && norm(header).split(' ').all(|word| is_all(word, "clerical") || is_all(word, "of-clerical"))
+    consists_of(header, "clerical", &["of-clerical"])
 }
 
-fn is_figure(cell: &str) -> bool {
+/// Whether a cell is a number, a day or a time.
+fn is_numeric(cell: &str) -> bool {
     has_digit(cell) && !cell.contains(char::is_alphabetic)
 }

@@ -244,6 +244,7 @@ fn plan_grouped(
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),
         names_voters,
+        skipped: election.skipped(&all, request),
         listed: election.listed,
         groups: grouped,
         form_groups: all[0].survey.as_mut().and_then(|survey| survey.grouped.take()),

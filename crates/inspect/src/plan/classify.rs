@@ -13,6 +13,7 @@ use crate::ask::error::{DraftError, TallyError};
 use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
 use crate::count::totals::expected_votes;
+use crate::open::cut::MAX_BYTES;
 use crate::open::export::Export;
 use crate::open::heads::Head;
 use crate::open::register::Register;
@@ -52,6 +53,22 @@ pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options:
         .map(|sorted| sorted.results)
         .filter(|results| results.len() > 1);
     results.iter().flatten().map(label).collect()
+}
+
+/// Whether all files are minutes. Their recurring `For` and `Carried` would pass for ballots.
+pub(super) fn are_minutes(Request { paths, look, choices, .. }: &Request) -> bool {
+    let look = &InspectOptions { described: true, ..*look };
+    let has_minutes = |path: &InputPath| {
+        path.length().is_some_and(|length| length <= MAX_BYTES && !path.is_dir())
+            && state::open(
+                std::slice::from_ref(path),
+                look,
+                &DraftChoices { columns: Vec::new(), ..choices.clone() },
+                false,
+            )
+            .is_ok_and(|opened| !opened.tables.is_empty() && opened.tables.iter().all(OpenTable::is_minutes))
+    };
+    choices.may_have_minutes() && paths.iter().all(has_minutes)
 }
 
 /// Reads each sheet of a workbook as its own table. `None` if most sheets with figures are ambiguous, since the
@@ -130,6 +147,10 @@ pub(super) fn classify<'t>(
             sorted.registers.push((open, register));
             continue;
         }
+        if others && open.is_minutes() {
+            sorted.leave_out(open, not_counted(&open.called(), &say!("it is no table")));
+            continue;
+        }
         let Checked { verdict, check } = totals::read(open, choices);
         match verdict {
             Verdict::Ask(question)
@@ -190,10 +211,11 @@ impl<'t> ClassifiedTables<'t> {
     }
 
     /// Completes the only table of votes with the voters and ballots that stand elsewhere, perhaps among the `voters`.
-    pub(super) fn complete(&mut self, voters: &'t [OpenTable]) {
+    pub(super) fn complete(&mut self, voters: &'t [OpenTable], request: &Request) {
         let others: Vec<&OpenTable> = self.unread().into_iter().chain(voters).collect();
         let [only] = &mut self.results[..] else { return };
         only.complete(&others);
+        only.complete_for_quorum(request);
         let Some(other) = only.elsewhere.table else { return };
         for (_, note) in self.unread.extract_if(.., |(open, _)| std::ptr::eq(*open, other)) {
             self.left_out.retain(|other| Some(other) != note.as_ref());

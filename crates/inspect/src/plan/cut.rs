@@ -3,11 +3,10 @@
 use saylau_columns::words::is_signature;
 use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;
-use saylau_tally::message::say;
 
 use super::classify::{ClassifiedTables, classify_sheets};
 use super::reading::choose_reading;
-use crate::ask::common::{add_up, added_up, each_sheet_alone};
+use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Argument, Remark};
 use crate::check::totals::sheets::{are_explained, kept_apart, ways_to_count};
@@ -102,7 +101,7 @@ pub(super) fn assumption(
     } else if votes == Some(expected_votes(tables, true)) {
         (true, add_up(), added_up(&names))
     } else {
-        let question = say!("There are several tables: {names}. Are they parts of one vote?");
+        let question = are_parts(&names);
         let last = &tables[tables.len() - 1];
         let line = last.table.head_line.filter(|_| !last.table.turned).map(|line| format!(":{line}"));
         return Err(DraftError::ask(

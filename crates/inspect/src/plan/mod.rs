@@ -5,6 +5,7 @@
 //! voting system.
 
 mod alternatives;
+mod ballot_sheets;
 mod ballots;
 mod blocks;
 pub(crate) mod classify;
@@ -95,6 +96,9 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, PlanError> {
     let other = |error| PlanError { error, are_ballots: false };
     if let Some(plan) = by_profile(request).map_err(other)? {
         return Ok(plan);
+    }
+    if classify::are_minutes(request) {
+        return tables::plan_as_table(request).map_err(other);
     }
     let ballots = ballots::plan(request, false).map_err(|error| PlanError { error, are_ballots: true })?;
     ballots.map_or_else(|| tables::plan(request).map_err(other), Ok)

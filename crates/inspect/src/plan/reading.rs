@@ -56,7 +56,9 @@ pub(crate) fn choose_reading<'t>(
         (Verdict::Read(reading), None | Some(1)) => *reading,
         // Earlier releases asked about figures that are known to be no votes now, and such an answer left them out.
         (Verdict::Read(mut reading), Some(number @ 2..=3))
-            if counts_votes_for(open, &reading) || (number == 2 && has_protocol_lines(open, &reading)) =>
+            if open.has_derived
+                || counts_votes_for(open, &reading)
+                || (number == 2 && has_protocol_lines(open, &reading)) =>
         {
             reading.notes.push(say!("--reading {number} changes nothing, as this table has only one reading"));
             *reading

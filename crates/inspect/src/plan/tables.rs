@@ -9,7 +9,7 @@ use saylau_reading::verdict::Checked;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::Caveats;
-use saylau_statement::{Assumed, DraftRule, Open, Statement, Vote};
+use saylau_statement::{Assumed, DraftRule, Open, Vote};
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 
@@ -17,7 +17,7 @@ use super::classify::{
     ClassifiedTables, check_sources, classify, classify_sheets, not_counted, voters_with_invalid, voting_sheets,
 };
 use super::reading::choose_reading;
-use super::{alternatives, ballots, cut, spellings};
+use super::{alternatives, ballot_sheets, ballots, cut, spellings};
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
@@ -108,7 +108,7 @@ fn plan_cut(
     let are_sections = are_sections(&sheets);
     let is_mistaken = are_sections && whole.is_some_and(|whole| cut::mistakes_titles(whole, &sheets));
     let is_one = |whole: &OpenFiles| {
-        whole.tables.iter().all(is_document) || (are_sections && !is_mistaken && !cut::has_misfits(whole))
+        whole.tables.iter().all(OpenTable::is_document) || (are_sections && !is_mistaken && !cut::has_misfits(whole))
     };
     if !is_meant && whole.map_or(are_sections, is_one) {
         return Ok(None);
@@ -135,11 +135,6 @@ fn plan_cut(
         sorted.warning = Some(warning);
     }
     plan_classified(sorted, &[], &request).map(Some)
-}
-
-/// Whether a table was gathered from protocols, in which every row is explained.
-fn is_document(open: &OpenTable) -> bool {
-    open.is_rearranged && open.statement.as_ref().is_some_and(Statement::is_protocol)
 }
 
 fn ensure_no_cell_is_lost(opened: &OpenFiles, Request { look, choices, .. }: &Request) -> Result<(), TallyError> {
@@ -171,7 +166,7 @@ fn plan_opened(mut opened: OpenFiles, request: &Request) -> Result<Plan, TallyEr
     }
     // Some protocols of a set may look like lists of ballots.
     if !opened.tables.is_empty()
-        && opened.tables.iter().all(is_document)
+        && opened.tables.iter().all(OpenTable::is_document)
         && !look.described
         && exports.iter().any(|export| export.system == System::List)
     {
@@ -296,7 +291,7 @@ fn plan_as_ballots(TableReading { reading, .. }: &TableReading, request: &Reques
 }
 
 /// Plans files again as tables of results, after they turned out not to be lists of ballots.
-fn plan_as_table(request: &Request) -> Result<Plan, TallyError> {
+pub(super) fn plan_as_table(request: &Request) -> Result<Plan, TallyError> {
     plan(&Request { look: InspectOptions { described: true, ..request.look }, ..request.clone() })
 }
 
@@ -336,9 +331,14 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     let mut sorted = sorted;
     tell_stations_apart(&mut sorted.results);
     let summary = sheets::remove_summary(&mut sorted.results, &request.choices)?;
+    if summary.is_none()
+        && let Some(plan) = ballot_sheets::plan(&sorted, request)?
+    {
+        return Ok(plan);
+    }
     sheets::name_constituencies(&mut sorted.results, &request.choices);
     if completes {
-        sorted.complete(&voters);
+        sorted.complete(&voters, request);
     }
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
         return count_classified(sorted, exports, &Caveats::default(), request);

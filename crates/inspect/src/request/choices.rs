@@ -218,6 +218,11 @@ impl DraftChoices {
         }
     }
 
+    /// Whether a society votes on motions.
+    pub(crate) fn may_have_minutes(&self) -> bool {
+        self.kind == DraftKind::Custom && self.answers()
+    }
+
     /// Whether the vote is a yes/no question.
     pub(crate) fn answers(&self) -> bool {
         self.kind == DraftKind::Referendum || self.rule == Some(DraftRule::Question)

@@ -1,10 +1,12 @@
-//! Takes out of a table what stands among its votes and is none of them.
+//! Rewrites the cells of a table, so that only figures stand among its votes.
+
+use std::collections::BTreeMap;
 
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 
-use crate::words::figures::without_words;
+use crate::words::figures::{is_nil, without_words};
 use crate::words::whole_number;
 
 /// Empties the columns from `first` on. A row that has nothing else becomes a note.
@@ -32,4 +34,28 @@ pub(super) fn without_shares(table: &mut Table) -> bool {
         has_any = true;
     }
     has_any
+}
+
+/// Writes 0 for each dash or word that means it, in the `rows` that are true. Returns whether there was one.
+pub(super) fn with_zeros(votes: &mut Column, rows: &[bool]) -> bool {
+    let is_zero = |row: usize| rows[row] && is_nil(votes.text(row));
+    let has_any = (0..rows.len()).any(is_zero);
+    if has_any {
+        *votes =
+            column(votes.at, &votes.name, (0..rows.len()).map(|row| if is_zero(row) { "0" } else { votes.text(row) }));
+    }
+    has_any
+}
+
+pub(super) fn column<'c>(at: usize, header: &str, cells: impl Iterator<Item = &'c str>) -> Column {
+    let (mut codes, mut texts, mut last) = (BTreeMap::from([("", 0)]), vec!["".into()], 0);
+    let code = |cell: &'c str| {
+        *codes.entry(cell).or_insert_with(|| {
+            texts.push(cell.into());
+            last += 1;
+            last
+        })
+    };
+    let cells = cells.map(code).collect();
+    Column::new(at, header.to_owned(), String::new(), cells, texts)
 }

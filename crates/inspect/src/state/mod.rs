@@ -2,9 +2,12 @@
 
 mod cells;
 pub(crate) mod columns;
+mod derived;
 pub(crate) mod headers;
+mod motions;
 pub(crate) mod protocol;
 pub(crate) mod rows;
+mod sheet;
 pub(crate) mod statement;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,8 +24,10 @@ use saylau_statement::{Paper, Statement};
 use self::cells::{without_columns_from, without_shares};
 use self::columns::{AssignedRole, apply_roles, role_of, with_roles};
 use self::headers::{blank_ballots, join_contests, spelt_twice};
+use self::motions::Motions;
 use self::rows::{RowOptionEffects, RowOptions};
-use self::statement::{applies, may_split_figures, name_lines_of_lists};
+use self::sheet::{Document, Sheet};
+use self::statement::{applies, may_split_figures, name_lines};
 use crate::Role;
 use crate::ask::error::{TallyError, stray_quote};
 use crate::open::export::Export;
@@ -35,10 +40,14 @@ use crate::request::opening::{BYTES, InspectOptions};
 /// A sheet with more rows was written by a program, and is a table.
 const MAX_ROWS: usize = 20_000;
 
+/// The most rows of a declaration or of minutes.
+const MAX_TYPED_ROWS: usize = 500;
+
 /// The most distinct values that a column may have to count as a category of rows.
 pub(crate) const MAX_CATEGORIES: usize = 12;
 
 /// A table parsed from one or more files with the same columns.
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub(crate) struct OpenTable {
     pub table: Table,
     pub files: Vec<File>,
@@ -53,6 +62,11 @@ pub(crate) struct OpenTable {
     pub unused: Option<Groups>,
     /// Whether cells were moved to other rows or columns, so that positions do not match the file's.
     pub is_rearranged: bool,
+    document: Option<Document>,
+    /// Whether lines such as the turnout were taken out.
+    pub has_derived: bool,
+    /// Whether its statement has the role of every column, with one for the motions.
+    pub has_motions: bool,
     /// The effects of `--only`, `--skip`, `--same` and `--invalid` on this table.
     pub applied: RowOptionEffects,
     /// For each text that is read in a tidier form than it is written, the ways in which it is written.
@@ -147,33 +161,30 @@ fn build_tables(
             untidy.entry(read.clone()).or_default().insert(written.clone());
         }
     }
-    let skipped: BTreeMap<_, _> =
-        grids.iter().map(|(grid, file)| (file.name.clone(), said.skipped_labels(grid))).collect();
     let is_unwrapped = grids.iter().any(|(grid, _)| grid.is_unwrapped());
-    let (grids, files): (Vec<_>, Vec<File>) =
-        grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
-    let mut files: BTreeMap<String, File> = files.into_iter().map(|file| (file.name.clone(), file)).collect();
-    let mut gathered = BTreeMap::new();
+    let (mut files, mut sheets, mut cells) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
+    for (mut grid, file) in grids {
+        sheets.insert(file.name.clone(), Sheet::prepare(&mut grid, choices, said));
+        cells.push((grid, file.name.clone()));
+        files.insert(file.name.clone(), file);
+    }
     let may_turn = |table: &Table| columns::may_turn(table, choices);
-    let joined = Table::joined_with(grids, may_turn, |grid, name| {
-        let (table, columns) = protocol::gather(grid, choices)?;
-        gathered.insert(name.to_owned(), columns.map(|at| table.columns[at].name.clone()));
-        Some(table)
-    });
+    let joined = Table::joined_with(cells, may_turn, |_, name| sheets.get_mut(name)?.table.take());
     let first = joined.iter().position(|table| Register::detect(table).is_none()).unwrap_or(0);
     let finished = |(at, table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let mut applied = RowOptionEffects::default();
         let mut table = said.filtered(table, &mut applied);
-        for row in files.iter().flat_map(|file| &skipped[&file.name]) {
+        for row in files.iter().flat_map(|file| &sheets[&file.name].skipped) {
             applied.skip_idle_row(row, &table);
         }
+        let has_gaps = sheet::note_derived(&sheets, &mut table);
         let mut given = if at == first && is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
         said.for_and_against(&mut table, &mut given, choices);
-        let gathered = files.iter().find_map(|file| gathered.get(&file.name));
+        let gathered = files.iter().find_map(|file| sheets[&file.name].document.as_ref());
         let is_unused = |at: usize| role_of(&given, at).is_none_or(|role| role == Role::Beside);
         let lines_beside = choices.decides().then(|| protocol::lines::beside(&table)).flatten();
         let lines_beside = lines_beside.filter(|at| is_unused(*at) && is_unused(at + 1));
@@ -181,13 +192,14 @@ fn build_tables(
             table = without_columns_from(at, table);
         }
         let has_shares = choices.decides() && without_shares(&mut table);
-        let statement = state(&table, &given, said.paper, gathered, choices);
+        let (statement, motions) = state(&mut table, &given, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));
         let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
         let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
             .into_iter()
+            .chain(motions.iter().flat_map(Motions::hints))
             .filter(|(at, _)| role_of(&given, *at).is_none())
             .collect();
         let mut table = apply_roles(table, &given, documented, &applied.filtered, choices)?;
@@ -197,10 +209,13 @@ fn build_tables(
         let lost_header = table.columns.len() == untold.len() && names(&table).iter().zip(&untold).any(is_emptied);
         let headers = if given.is_empty() && !lost_header { names(&table) } else { untold };
         let statement = statement.filter(|_| !is_rearranged);
+        let has_moved_lines = statement.as_ref().is_some_and(|statement| name_lines(statement, &mut table, choices));
         let is_rearranged = is_rearranged
             || gathered.is_some()
             || has_shares
-            || statement.as_ref().is_some_and(|statement| name_lines_of_lists(statement, &mut table));
+            || has_gaps
+            || motions.as_ref().is_some_and(|motions| motions.has_nils)
+            || has_moved_lines;
         said.rename(&mut table, choices, &mut applied);
         blank_ballots(&mut table, choices);
         join_contests(&mut table);
@@ -208,6 +223,8 @@ fn build_tables(
         let table = with_roles(table, apart.into_iter().collect());
 
         Ok(OpenTable {
+            has_derived: files.iter().any(|file| sheets[&file.name].has_derived()),
+            has_motions: motions.is_some(),
             table,
             files,
             headers,
@@ -216,6 +233,7 @@ fn build_tables(
             unused,
             paper: said.paper.cloned().unwrap_or_default(),
             is_rearranged,
+            document: gathered.cloned(),
             applied,
             untidy: untidy.clone(),
             is_unwrapped,
@@ -245,6 +263,15 @@ impl OpenTable {
     pub(crate) fn header_rows(&self) -> usize {
         let first = self.table.lines.first().copied().unwrap_or(0);
         if self.table.turned { self.table.head.len() } else { self.rows(1 + self.table.files[0].before..first).len() }
+    }
+
+    pub(crate) fn is_minutes(&self) -> bool {
+        matches!(self.document, Some(Document::Minutes))
+    }
+
+    /// Whether it was gathered from protocols or minutes, in which every row is explained.
+    pub(crate) fn is_document(&self) -> bool {
+        self.is_minutes() || (self.is_rearranged && self.statement.as_ref().is_some_and(Statement::is_protocol))
     }
 
     /// Whether it is one of several tables in its sheet.
@@ -295,26 +322,30 @@ impl OpenTable {
     }
 }
 
-/// States what the headers of a table, the options and the ballot paper say of it, if that is enough. A
-/// protocol that was `gathered` has its labels and figures under these headers.
+/// States what the headers of a table, the options and the ballot paper say of it, if that is enough.
 fn state(
-    table: &Table,
+    table: &mut Table,
     given: &[AssignedRole],
     paper: Option<&Paper>,
-    gathered: Option<&[String; 2]>,
+    gathered: Option<&Document>,
     choices: &DraftChoices,
-) -> Option<Statement> {
+) -> (Option<Statement>, Option<Motions>) {
     let headers: Vec<&str> = table.columns.iter().map(|column| column.name.as_str()).collect();
     let options: Vec<_> = (0..headers.len()).filter_map(|at| Some((at, role_of(given, at)?))).collect();
     let mut statement = Statement::new(&headers, &options, &paper.cloned().unwrap_or_default(), choices.vote());
-    if let Some([labels, figures]) =
-        gathered.map(|own| own.each_ref().map(|name| headers.iter().position(|header| header == name)))
-    {
-        protocol::propose(&mut statement, table, [labels?, figures?]);
+    let mut motions = None;
+    if let Some(Document::Protocol(own)) = gathered {
+        let [Some(labels), Some(figures)] = own.each_ref().map(|name| headers.iter().position(|header| header == name))
+        else {
+            return (None, None);
+        };
+        protocol::propose(&mut statement, table, [labels, figures]);
     } else if choices.decides() && choices.reading.is_none() {
         protocol::complete(&mut statement, table);
+        motions = choices.answers().then(|| Motions::find(table, &statement)).flatten();
+        motions.iter().flat_map(|motions| &motions.roles).for_each(|(at, role)| statement.propose(*at, *role));
     }
-    applies(&statement, table).then_some(statement)
+    (applies(&statement, table).then_some(statement), motions)
 }
 
 impl OpenTable {

@@ -205,19 +205,21 @@ impl<'s> RowOptions<'s> {
         }
     }
 
+    /// Whether the ballot paper or `--same` says what a name is.
+    pub(super) fn states(self, name: &str) -> bool {
+        self.paper.is_some_and(|paper| paper.has(name))
+            || self.same.iter().any(|(written, _)| key(written) == key(name))
+    }
+
     /// Those of `names` that stand for ballots without a vote, as they do on ballots. Beside a yes they are an answer.
     pub(crate) fn no_votes<'n>(
         self,
         mut names: impl Iterator<Item = &'n str> + Clone,
         choices: &DraftChoices,
     ) -> BTreeSet<String> {
-        let is_stated = |name: &str| {
-            self.paper.is_some_and(|paper| paper.has(name))
-                || self.same.iter().any(|(written, _)| key(written) == key(name))
-        };
         let found: BTreeSet<String> = names
             .clone()
-            .filter(|name| choices.decides() && !choices.answers() && is_no_vote(name) && !is_stated(name))
+            .filter(|name| choices.decides() && !choices.answers() && is_no_vote(name) && !self.states(name))
             .map(str::to_owned)
             .collect();
         if found.is_empty() || names.any(|name| answer(name) == Some(true)) { BTreeSet::new() } else { found }

@@ -8,7 +8,9 @@ use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::{Basis, Role, Shape, Statement, Vote, says_total};
 
+use super::MAX_TYPED_ROWS;
 use super::columns::hint;
+use crate::request::choices::DraftChoices;
 use crate::words::choices;
 
 /// Tells the guesser the documented headers that its own vocabulary takes for something else, and the open columns
@@ -42,25 +44,29 @@ pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<St
     table.columns.iter().filter_map(of).collect()
 }
 
-/// Where lists are chosen, gives a row without a party the line of the ballot paper that it has in place of a name,
-/// such as "against all". Returns whether there was one.
-pub(crate) fn name_lines_of_lists(statement: &Statement, table: &mut Table) -> bool {
+/// Gives a row without a choice the line that it has in the other column of names: "against all" in place of a list's
+/// candidate, or "turnout" in place of a candidate's party. Returns whether there was one.
+pub(crate) fn name_lines(statement: &Statement, table: &mut Table, choices: &DraftChoices) -> bool {
     let is_person = |at: &usize| statement.basis(*at) == Some(Basis::Header);
-    let (&[at], Some(people)) = (&statement.choice()[..], statement.columns(Role::Beside).into_iter().find(is_person))
-    else {
-        return false;
+    let has_lines = |at: &usize| {
+        choices.decides()
+            && table.rows() <= MAX_TYPED_ROWS
+            && table.columns[*at].texts.iter().any(|text| choices::is_protocol_line(text))
     };
-    let (parties, people) = (&table.columns[at], &table.columns[people]);
-    let (mut cells, mut texts) = (parties.cells.clone(), parties.texts.clone());
+    let people = statement.columns(Role::Beside).into_iter().find(is_person);
+    let other = people.or_else(|| statement.columns(Role::Party).into_iter().find(has_lines));
+    let (&[at], Some(other)) = (&statement.choice()[..], other) else { return false };
+    let (own, other) = (&table.columns[at], &table.columns[other]);
+    let (mut cells, mut texts) = (own.cells.clone(), own.texts.clone());
     let is_line = |name: &str| words::account(name).is_some() || choices::role(name).is_some();
-    for (row, cell) in cells.iter_mut().enumerate().filter(|(row, cell)| **cell == 0 && is_line(people.text(*row))) {
-        let line = people.text(row).into();
+    for (row, cell) in cells.iter_mut().enumerate().filter(|(row, cell)| **cell == 0 && is_line(other.text(*row))) {
+        let line = other.text(row).into();
         *cell = (1..).zip(&texts).take_while(|(_, text)| **text != line).last().map_or(0, |(code, _)| code);
         texts.extend((*cell as usize == texts.len()).then_some(line));
     }
-    let has_lines = cells != parties.cells;
+    let has_lines = cells != own.cells;
     if has_lines {
-        table.columns[at] = Column::new(at, parties.name.clone(), parties.above.clone(), cells, texts);
+        table.columns[at] = Column::new(at, own.name.clone(), own.above.clone(), cells, texts);
     }
     has_lines
 }

@@ -39,6 +39,12 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
         let said = (name.len() <= LONGEST_LINE).then(|| words::norm(name)).filter(|said| {
             said.contains(' ') && said.split(' ').any(|word| Word::Yes.has(word) || Word::No.has(word))
         })?;
+        // `Votes in favour of NO`.
+        if let Some((_, last)) =
+            said.rsplit_once(" of ").filter(|(_, last)| ["yes", "no"].contains(last) && may_count_votes(name))
+        {
+            return Some(if last == "yes" { Says::Yes } else { Says::No });
+        }
         let is_filler = |word: &&str| has(word, "of-lines") || Word::Number.has(word);
         let rest = said.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" ");
         headers::read(&rest).filter(|says| matches!(says, Says::Yes | Says::No))

@@ -24,6 +24,23 @@ pub(crate) fn is_figure(cell: &str) -> bool {
         || is_spreadsheet_error(cell)
 }
 
+/// Whether a cell is a percentage, or a number below 100 with decimals that are neither zeros nor thousands.
+pub(crate) fn is_share(cell: &str) -> bool {
+    let are_digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    let is_fraction = |(whole, decimals): (&str, &str)| {
+        (are_digits(whole) && whole.len() < 3 && are_digits(decimals))
+            && !decimals.trim_matches('0').is_empty()
+            && (decimals.len() != 3 || whole == "0")
+    };
+    (cell.ends_with('%') && has_digit(cell) && !cell.contains(char::is_alphabetic))
+        || cell.trim_start_matches(['+', '-']).split_once(['.', ',']).is_some_and(is_fraction)
+}
+
+/// Whether a cell is a dash or a word for 0.
+pub(crate) fn is_nil(cell: &str) -> bool {
+    is(cell, "nil")
+}
+
 /// The digits of `43 (forty-three)` or `43 (12.5%)`. A cell whose words say something else stays as it is, and so is no number.
 pub(crate) fn without_words(cell: &str) -> &str {
     let agree = |(digits, words): &(&str, &str)| {

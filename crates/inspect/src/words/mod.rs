@@ -6,6 +6,7 @@ pub(crate) mod figures;
 pub(crate) mod near;
 pub(crate) mod neighbours;
 pub(crate) mod rounds;
+pub(crate) mod tallies;
 pub(crate) mod times;
 pub(crate) mod votes;
 pub(crate) mod wording;
@@ -84,6 +85,12 @@ pub(crate) fn is(text: &str, meaning: &str) -> bool {
 /// Whether `text` equals one of the phrases listed under `meaning` in `words.txt`, ignoring case and punctuation.
 pub(crate) fn is_all(text: &str, meaning: &str) -> bool {
     phrase_index(text, meaning).is_some()
+}
+
+/// Whether `text` has a word listed under `meaning`, and none but those and the ones listed under `beside`.
+pub(crate) fn consists_of(text: &str, meaning: &str, beside: &[&str]) -> bool {
+    let is_known = |word: &str| beside.iter().chain([&meaning]).any(|meaning| is_all(word, meaning));
+    has(text, meaning) && norm(text).split(' ').filter(|word| word.contains(char::is_alphanumeric)).all(is_known)
 }
 
 /// The 0-based index of the phrase that `text` equals among those listed under `meaning`, such as a month's number.

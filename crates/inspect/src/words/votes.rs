@@ -2,7 +2,7 @@
 
 use saylau_columns::words::{Word, is_way, norm};
 
-use super::{has, has_digit, header_role, is_all, is_named, padded, whole_number, words_of_name};
+use super::{consists_of, has, has_digit, header_role, is_all, is_named, padded, whole_number, words_of_name};
 use crate::Role;
 
 /// The ending of an ordinal number has fewer letters, as in `2nd` and `2-ші`.
@@ -52,6 +52,16 @@ pub(crate) fn names_place(heading: &str) -> bool {
         || Word::Poll.is_in(heading)
         || is_named(heading, "station")
         || header_role(&heading.to_lowercase()).is_some_and(Role::is_place)
+}
+
+/// Whether a header says that its column has the titles of motions, and is not itself one.
+pub(crate) fn heads_motions(header: &str) -> bool {
+    consists_of(header, "agenda", &["of-agenda"])
+}
+
+/// Whether a name is like `Postal`, `Proxies` or `Box 2`.
+pub(crate) fn is_way_of_voting(name: &str) -> bool {
+    (names_place(name) || has(name, "proxy")) && !may_name_vote(name)
 }
 
 /// Whether a heading names a place, or some of its ballots: `Bundle 2`, `Papers 21-40`.

@@ -7,7 +7,7 @@ use saylau_sheets::error::Error;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use crate::ask::common::{add_up, each_sheet_alone};
+use crate::ask::common::{add_up, are_parts, each_sheet_alone};
 use crate::ask::ledger::Ledger;
 use crate::check::totals::sheets::kept_apart;
 use crate::open::heads::Head;
@@ -15,16 +15,12 @@ use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election};
 use crate::propose::sample::questions::UNTITLED;
-use crate::words::votes::{may_name_vote, names_place};
+use crate::words::votes::is_way_of_voting;
 use crate::words::wording::quoted_names;
 use crate::words::{answer, choice_key, has, has_digit, repeated};
 
 fn choices(contest: &Contest) -> BTreeSet<String> {
     contest.papers.iter().flat_map(|paper| &paper.options).map(|option| choice_key(&option.name)).collect()
-}
-
-fn is_way_of_voting(name: &str) -> bool {
-    (names_place(name) || has(name, "proxy")) && !may_name_vote(name)
 }
 
 /// Doubts two contests with the same choices, if no header says what either is about. All motions have the same answers,
@@ -41,12 +37,13 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
             && (is_untitled(contest) || is_way_of_voting(&contest.name))
     };
     let open: Vec<&Contest> = election.contests.iter().filter(is_open).collect();
-    for pair in open.windows(2).filter(|pair| pair[0].parts[0].table != pair[1].parts[0].table) {
-        let [one, other] = [pair[0], pair[1]].map(choices);
+    let pairs = open.iter().enumerate().flat_map(|(at, one)| open[at + 1..].iter().map(move |other| [*one, *other]));
+    for pair in pairs.filter(|pair| pair[0].parts[0].table != pair[1].parts[0].table) {
+        let [one, other] = pair.map(choices);
         if 2 * one.intersection(&other).count() <= one.len().min(other.len()) {
             continue;
         }
-        let labels = [pair[0], pair[1]].map(files).map(|files| {
+        let labels = pair.map(files).map(|files| {
             let file = || files.paths[0].file_stem().unwrap_or_default().to_string_lossy().into_owned();
             files.dialects[0].sheet.clone().unwrap_or_else(file)
         });
@@ -55,8 +52,7 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
         if is_motion || !pair.iter().copied().all(is_untitled) || !labels.iter().any(|label| is_way_of_voting(label)) {
             ledger.remark(kept_apart(&names));
         } else {
-            let question = say!("There are several tables: {names}. Are they parts of one vote?");
-            ledger.ask(&asking.file, question, [add_up(), each_sheet_alone()]);
+            return ledger.ask(&asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
         }
     }
 }
@@ -73,7 +69,10 @@ pub(crate) fn check_unread(election: &Election, unread: &[Head], ledger: &mut Le
         }
         let has_choices = |at: &usize| {
             let cells = || rows.iter().map(|row| row[*at].as_str()).filter(|cell| counted.contains(&choice_key(cell)));
-            let may_list = || (*at == 0 || has(&head.headers[*at], "candidates")) && repeated(cells()).is_empty();
+            let may_list = || {
+                ((*at == 0 && !is_way_of_voting(&head.name())) || has(&head.headers[*at], "candidates"))
+                    && repeated(cells()).is_empty()
+            };
             2 * cells().filter(|cell| cell.contains(char::is_alphabetic)).count() > rows.len() && !may_list()
         };
         if let Some(at) = (0..head.headers.len()).find(has_choices) {

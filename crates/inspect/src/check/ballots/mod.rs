@@ -154,11 +154,7 @@ impl LooseEnds<'_> {
         let Some(questions) = files.form.as_ref().map(|guess| &guess.form.questions).filter(|_| matters) else {
             return;
         };
-        let skips_some = |row: &Vec<String>| {
-            let empty = questions.iter().filter(|question| question.positions().all(|at| row[at].is_empty()));
-            (1..questions.len()).contains(&empty.count())
-        };
-        if files.rows.iter().any(skips_some) {
+        if questions.iter().any(|question| files.skipping(question) > 0) {
             ledger.remark(say!(
                 "a voter who left a question empty has no ballot in it; to count a blank one, write “blank” there"
             ));

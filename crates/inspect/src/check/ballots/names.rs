@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::{Law, sum};
 use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::propose::ballots::BallotSet;
@@ -21,10 +21,10 @@ use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
-use crate::words::answer;
 use crate::words::choices::{is_personal_name, role};
 use crate::words::near::meant_by;
 use crate::words::wording::{range, sanitized};
+use crate::words::{answer, is_all};
 
 /// What people put between names, and what occurs within a name too.
 const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
@@ -107,9 +107,26 @@ impl ContestBallots<'_> {
             names.check(ledger);
             self.warn_of_joined_names(&ballots, ledger);
         }
+        self.warn_of_absentees(ledger);
         self.check_stray_quotes(ledger)?;
         // With a ballot paper, the other contests are searched for unknown names too.
         if found.allowed.is_some() { Ok(()) } else { Ok(ledger.ensure_all_listed()?) }
+    }
+
+    /// Where ballots name no voter, `absent` may be said of the voter or of the mark.
+    fn warn_of_absentees(&self, ledger: &mut Ledger) {
+        let Self { contest, all, asking, .. } = *self;
+        for part in contest.parts.iter().filter(|_| asking.choices.decides()) {
+            let (headers, choice) = (&all[part.table].files.headers, &all[part.table].table.columns[part.choice]);
+            let ColumnSource::Cell(at) = choice.at else { continue };
+            for (cell, _) in contest.meanings.iter().filter(|(_, meaning)| matches!(meaning, Meaning::Spoilt(_))) {
+                if is_all(cell, "absent") && !asking.hints.invalid.contains(cell) && choice.values.contains(cell) {
+                    let option = filter_option(headers, at, cell, RowFilter::skip);
+                    let text = say!("“{cell}” counts as a blank ballot; if no ballot was cast, add {option}");
+                    ledger.remark(Remark::new(&sanitized(&text), [option]));
+                }
+            }
+        }
     }
 
     /// The title and the columns of this contest, if it is one of several questions of a form.
@@ -157,7 +174,9 @@ impl ContestBallots<'_> {
         let mut ends: BTreeMap<&str, usize> = BTreeMap::new();
         ballots.keys().flat_map(|name| halves(name).flatten()).for_each(|end| *ends.entry(end).or_default() += 1);
         let stands = |part: &str| ballots.contains_key(&part.to_owned()) || allowed.contains(&part);
-        let recurs = |part: &str| ends[part] > 1;
+        let are_initials =
+            |part: &str| part.contains('.') && part.split(['.', ' ']).all(|word| word.chars().count() < 2);
+        let recurs = |part: &str| ends[part] > 1 && !are_initials(part);
         // Rivals may share a given name or a surname, but the same word is seldom both.
         let pairs: Option<Vec<_>> = ballots.keys().map(|name| name.split_once(' ')).collect();
         let (firsts, others): (BTreeSet<_>, BTreeSet<_>) = pairs.into_iter().flatten().unzip();

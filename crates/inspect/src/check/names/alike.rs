@@ -145,8 +145,8 @@ impl Names<'_> {
         }
     }
 
-    /// Warns of a name that is one slip from a more frequent one, or on a single ballot. Unless it is long and rare, only
-    /// if the outcome depends on it.
+    /// Warns of a name that is one slip from a more frequent one, or on a single ballot. Unless it is long and rare, or
+    /// differs by initials, only if the outcome depends on it.
     pub(super) fn check_slips(&self, near: &BTreeMap<&str, Vec<&str>>, ledger: &mut Ledger) {
         let is_open = |name: &str| self.law.request.hints.same.iter().all(|(_, meant)| meant != name);
         for (at, paper) in self.papers.iter().enumerate().filter(|_| self.origin != Origin::Totals) {
@@ -159,7 +159,9 @@ impl Names<'_> {
                 let decides = |meant: &&&str| self.depends_on(&[(name, Some(meant))]);
                 let is_typo =
                     |meant: &str| votes(name).saturating_mul(STRAY_RARITY) < votes(meant) && is_one_slip(name, meant);
-                let is_likely = |meant: &&&str| name.chars().count() > MEDIUM_NAME && is_typo(meant);
+                let is_likely = |meant: &&&str| {
+                    (name.chars().count() > MEDIUM_NAME && is_typo(meant)) || differ_by_initials(name, meant)
+                };
                 let is_slip = |meant: &&&str| {
                     (votes(name), name) < (votes(meant), **meant)
                         && name.chars().count() >= SHORT_NAME

@@ -9,6 +9,7 @@ mod gaps;
 mod invalid;
 pub(crate) mod joined;
 pub(crate) mod long;
+mod motions;
 mod names;
 mod outsiders;
 pub(crate) mod papers;
@@ -73,6 +74,7 @@ pub(crate) fn check(
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, papers, request, ledger);
             super::strays::check_table(taken, papers, request, ledger);
+            motions::check(taken, request, ledger);
             rows::check_text_rows(taken, ledger);
             gaps::check_empty(taken, ledger);
             sums::check_excess(taken, papers, request, ledger);
@@ -80,6 +82,7 @@ pub(crate) fn check(
             sums::check_ways(taken, ledger);
         }
     }
+    motions::check_everywhere(results, papers, request, ledger);
     sums::check_voters(papers, request, ledger);
     names::check(papers, request, ledger);
     let has_runoff = papers.iter().any(|paper| files::ask_about_runoff(paper, &request.choices, ledger));

@@ -195,7 +195,7 @@ pub(super) fn check_people_as_places(paper: &Paper, request: &Request, ledger: &
 }
 
 /// Doubts a label that is left out because it speaks of voters, although they are fewer than the votes. A list may be
-/// named after its voters.
+/// named after its voters, and `Absolute majority` may be a choice in a vote on the rules.
 pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.hints.candidates.is_some() || !(paper.law.are_lists || request.choices.rule.is_some()) {
         return;
@@ -203,12 +203,14 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
     let taken = paper.places[0].taken;
     let (table, roles) = (taken.table, &taken.reading.roles);
     let names: BTreeSet<&str> = paper.names.iter().copied().collect();
-    let may_be_name = |label: &str| {
-        !names.contains(&label)
-            && header_role(label) == Some(Role::Account(Account::OnList))
+    let speaks_of_voters = |label: &str| {
+        header_role(label) == Some(Role::Account(Account::OnList))
             && words::account(label).is_none()
             && !["how-many", "of-which", "way", "summary"].iter().any(|meaning| has(label, meaning))
     };
+    let may_be_choice =
+        |label: &str| !taken.is_wide() && has(label, "lead") && !names.iter().any(|name| is_full_name(name));
+    let may_be_name = |label: &str| !names.contains(&label) && (speaks_of_voters(label) || may_be_choice(label));
     // Each label with its figure in the first place, its sum, the option that leaves it out, and its position.
     let mut labels = BTreeMap::<&str, (u64, u64, Argument, usize)>::new();
     let place = &paper.places[0];
@@ -235,7 +237,7 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
         labels.into_iter().filter(|(_, (first, ..))| (1..fewest_voters).contains(first))
     {
         let is_between = candidates.iter().any(|one| one + 1 == at) && candidates.contains(&(at + 1));
-        if is_between || paper.depends_on_rival(label, all) {
+        if speaks_of_voters(label) && (is_between || paper.depends_on_rival(label, all)) {
             ledger.ask(
                 &paper.file(),
                 sanitized(&say!("“{label}” stands among the candidates, and speaks of voters. What is it?")),

@@ -147,13 +147,13 @@ impl<'p> Paper<'p> {
         self.places[0].taken.open.called()
     }
 
-    pub(super) fn invalid(&self) -> u64 {
+    pub(crate) fn invalid(&self) -> u64 {
         sum(self.places.iter().map(|place| place.invalid))
     }
 
     /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only
     /// sums are wanted.
-    pub(super) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
+    pub(crate) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
         self.law.request.choices.decides()
             && self.law.differs(&self.names, (votes, invalid), (&self.votes, self.invalid()))
     }
@@ -189,8 +189,8 @@ impl<'p> Paper<'p> {
 
 impl<'p> PlaceResult<'p> {
     fn new(taken: &'p TableReading<'p>, row: usize, place: u32) -> Self {
-        let account = |account| match taken.elsewhere.of(place) {
-            Some(lines) => lines.get(&account).copied(),
+        let account = |account| match taken.elsewhere.of(place).and_then(|lines| lines.get(&account)) {
+            Some(figure) => Some(*figure),
             None => accounts::row_sum(taken.table, taken.accounts.get(&account)?, row),
         };
         let columns = taken.accounts.get(&Account::Blank).zip(taken.accounts.get(&Account::Invalid));

@@ -243,9 +243,10 @@ fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
     if paper.places.iter().all(|place| std::ptr::eq(place.taken, paper.places[0].taken)) {
         return;
     }
-    let mut shared = copies::of_shared_stations(paper.places.iter(), |place| {
-        (std::ptr::from_ref(place.taken), place.station().into_iter().map(place_key).collect())
-    });
+    let mut shared =
+        copies::of_shared_stations(paper.places.iter().filter(|place| !place.taken.lists_motions()), |place| {
+            (std::ptr::from_ref(place.taken), place.station().into_iter().map(place_key).collect())
+        });
     if let Some([first, again]) = shared.next() {
         ledger.warn(copies::both_counted(&first.called(), &again.called()));
     }

@@ -178,12 +178,14 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
 /// Doubts invalid ballots that only a title or a note gives.
 pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let mut accounts = taken.accounts.keys().chain(taken.account_rows.values());
-    if accounts.any(|account| *account == Account::Invalid) || !taken.elsewhere.is_empty() {
+    if accounts.any(|account| *account == Account::Invalid) || taken.elsewhere.has_invalid() {
         return;
     }
     let ballots = |cells: Vec<String>| {
         let note = cells.join(" ");
-        let is_spoilt = |cell: &String| cell.contains(char::is_alphabetic) && Spoilt::from_cell(cell).is_some();
+        let is_spoilt = |cell: &String| {
+            cell.contains(char::is_alphabetic) && Spoilt::from_cell(cell).is_some() && !has(cell, "present")
+        };
         let numbers = note.split(|sign: char| !sign.is_ascii_digit()).filter_map(|digits| digits.parse::<u64>().ok());
         let ballots = numbers.filter(|number| *number > 0).min();
         ballots.filter(|_| has(&note, "spoilt") || cells.iter().any(is_spoilt)).map(|ballots| (note, ballots))

@@ -151,8 +151,8 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
 fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
     let sheets: Vec<String> = results.iter().map(label).collect();
     let contests = sheets.iter().filter(|sheet| may_name_vote(sheet)).count();
-    let is_doubtful = choices.rule.is_some()
-        && results.iter().all(|taken| taken.contests().count() == 1)
+    let is_doubtful = (sheets::have_several_motions(results)
+        || (choices.rule.is_some() && results.iter().all(|taken| taken.contests().count() == 1)))
         && contests < sheets.len()
         && may_be_parts(results);
     if !is_doubtful {

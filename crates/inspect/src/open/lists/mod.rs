@@ -242,17 +242,20 @@ impl List {
         // Yes/no ballots for a sole candidate do not contain the name.
         let is_only = |at: &usize| self.only_name().is_some_and(|name| self.rows[self.rows.len() - 1][*at] == name);
         // Names that are all shortened, here or on the ballots, are still the ballot paper, and each is asked about.
-        let is_part = |row: &Vec<String>| {
-            let listed = fold(&row[0]);
-            chosen.iter().any(|name| name.contains(&listed))
-                || row[0]
+        let is_part = |listed: &String| {
+            let folded = fold(listed);
+            chosen.iter().any(|name| name.contains(&folded))
+                || listed
                     .split(' ')
                     .any(|word| word.len() > 2 && chosen.iter().any(|name| name.starts_with(&fold(word))))
         };
-        let is_shortened = first.len() == 1 && self.rows[1..].iter().any(is_part);
+        let has_none = self.columns().all(|at| self.among(at, chosen) == 0);
+        let is_shortened = |at: &usize| {
+            has_none && (first.len() == 1 || is_named(at)) && self.rows[1..].iter().any(|row| is_part(&row[*at]))
+        };
         let key = self
             .columns()
-            .filter(|at| (self.among(*at, chosen) > 0 || is_shortened || is_only(at)) && !facts.all().contains(at));
+            .filter(|at| (self.among(*at, chosen) > 0 || is_shortened(at) || is_only(at)) && !facts.all().contains(at));
         let key = key
             .max_by_key(|at| {
                 (!is_placed(at), is_named(at) && !is_code(at), self.among(*at, chosen), is_code(at), Reverse(*at))

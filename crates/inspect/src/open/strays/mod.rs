@@ -9,7 +9,6 @@ pub(crate) mod search;
 mod unused;
 
 use std::collections::BTreeSet;
-use std::ops::Range;
 
 use saylau_sheets::alike::fold;
 use saylau_statement::says_total;
@@ -23,7 +22,7 @@ use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, is_sentence};
 use crate::words::rounds::round_named;
 use crate::words::times::names_day;
-use crate::words::votes::{may_name_vote, names_part, number_of, office};
+use crate::words::votes::{may_name_vote, names_place, number_of, office};
 use crate::words::{has, has_digit, heads_voters, is_all, is_named, whole_number};
 
 /// The fewest rows that show what ballots look like.
@@ -159,13 +158,14 @@ struct Sheet<'s> {
     gap: usize,
     /// The rows from `end` on that are signatures, dates, sentences or sums.
     evident: Vec<usize>,
-    /// The list of those who were absent, with its heading.
-    absentees: Range<usize>,
+    /// The rows that list those who were absent, with their headings.
+    absentees: BTreeSet<usize>,
 }
 
 impl<'s> Sheet<'s> {
     fn new(headers: &'s [String], rows: &'s [Row], pattern: Pattern<'s>) -> Self {
-        let mut sheet = Self { headers, rows, pattern, end: 0, gap: 0, evident: Vec::new(), absentees: 0..0 };
+        let mut sheet =
+            Self { headers, rows, pattern, end: 0, gap: 0, evident: Vec::new(), absentees: BTreeSet::new() };
         let is_ballot = |row: &Row| {
             let is_labelled =
                 || (signs(row) || names_winner(row) || is_field(row)) && !sheet.pattern.begins_like_others(row);
@@ -184,13 +184,17 @@ impl<'s> Sheet<'s> {
                     !sheet.pattern.may_have_choices_in(at) && sheet.names_voters(at) && is_all(cell, "absent")
                 })
         };
-        if let Some(start) = rows.iter().position(heads_absentees) {
+        for start in (0..rows.len()).filter(|at| heads_absentees(&rows[*at])).collect::<Vec<_>>() {
             let is_name = |(_, cell): (usize, &String)| {
                 has_capitals(cell)
-                    && !(may_name_vote(cell) || names_part(cell) || has(cell, "void") || cell.contains(':'))
+                    && !(may_name_vote(cell)
+                        || names_place(cell)
+                        || has_digit(cell)
+                        || has(cell, "void")
+                        || cell.contains(':'))
             };
             let names = rows[start + 1..].iter().take_while(|row| is_alone(row) && filled(row).all(is_name)).count();
-            sheet.absentees = start..start + 1 + names;
+            sheet.absentees.extend(start..=start + names);
         }
         sheet
     }
@@ -203,7 +207,7 @@ impl<'s> Sheet<'s> {
             !self.pattern.may_have_choices_in(at)
                 && self.rows[self.end - 1].get(at).is_some_and(|usual| !usual.is_empty() && !may_be_day(usual))
         };
-        is_alone(row) && filled(row).all(|(at, cell)| names_day(cell) && is_odd(at))
+        is_alone(row) && filled(row).all(|(at, cell)| is_odd(at) && names_day(cell))
     }
 
     /// Whether a row below the ballots shows by itself that it is none.

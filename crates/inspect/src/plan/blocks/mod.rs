@@ -14,10 +14,11 @@ use saylau_tally::message::{Message, say};
 use self::relation::Relation;
 use self::sheets::{Sheets, open_sheets};
 use self::votes::Vote;
+use super::classify::are_minutes;
 use super::parts;
 use crate::amend::Election;
 use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, added_up, each_sheet_alone, leave_out};
+use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Answer, Remark};
 use crate::check::totals::sheets::kept_apart;
@@ -33,7 +34,7 @@ const MAX_OFFERED: usize = 6;
 /// Plans a request, by blocks if its ballots have several.
 pub(super) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let whole = || parts::plan_request(request);
-    let Some([all, runoff]) = open_sheets(request) else { return whole() };
+    let Some([all, runoff]) = open_sheets(request).filter(|_| !are_minutes(request)) else { return whole() };
     let sheets = Sheets::new(&all, &runoff, request);
     if sheets.blocks.is_empty() {
         return whole();
@@ -154,10 +155,7 @@ impl Sheets<'_> {
 
     fn ask(&self, labels: &[&str], ways: impl IntoIterator<Item = Answer>) -> TallyError {
         let skips = labels.iter().take(MAX_OFFERED).map(|label| leave_out("sheet", label));
-        let question = say!(
-            "There are several tables: {names}. Are they parts of one vote?",
-            names = quoted_names(labels.iter().copied())
-        );
+        let question = are_parts(&quoted_names(labels.iter().copied()));
         DraftError::ask(self.blocks[0].0.path.display().to_string(), question, ways.into_iter().chain(skips)).into()
     }
 

@@ -7,6 +7,7 @@ use saylau_cvr::ballot::folded;
 use saylau_cvr::describe::FileContest;
 use saylau_cvr::{System, votes_in};
 use saylau_ingest::grouped::Grouped;
+use saylau_sheets::form::Question;
 use saylau_sheets::form::{Form, Holds, Keep};
 use saylau_statement::compile::{ColumnSource, CsvDialect, visible};
 use saylau_tally::message::{Message, say};
@@ -36,6 +37,29 @@ pub(crate) struct Survey {
     pub members: Option<Members>,
     /// The rows of a form with weights, if the scanner has grouped them.
     pub grouped: Option<Grouped>,
+}
+
+impl FileSet {
+    /// How many of the sampled voters left this question of a form empty, and answered another.
+    pub(crate) fn skipping(&self, question: &Question) -> u64 {
+        let is_empty = |question: &Question, row: &[String]| question.positions().all(|at| row[at].is_empty());
+        let is_blank =
+            |row: &[String]| self.form.iter().flat_map(|guess| &guess.form.questions).all(|other| is_empty(other, row));
+        self.rows.iter().filter(|row| is_empty(question, row) && !is_blank(row)).count() as u64
+    }
+}
+
+impl super::contests::Election {
+    /// How many voters skipped each contest, if there are control figures for a form in which every row counts once.
+    pub(crate) fn skipped(&self, all: &[BallotSet], request: &Request) -> BTreeMap<String, u64> {
+        let of_contests = self.contests.iter().filter(|_| !request.controls.is_empty()).filter_map(|contest| {
+            let ([BallotSet { files, .. }], [], None) = (all, request.filters, request.hints.keep) else { return None };
+            let (form, name) = (&files.form.as_ref()?.form, &contest.in_file.as_ref()?.name);
+            let own = form.questions.iter().find(|question| folded(&question.title) == *name)?;
+            form.weight.is_none().then(|| (contest.id.clone(), files.skipping(own)))
+        });
+        of_contests.collect()
+    }
 }
 
 impl BallotSet {

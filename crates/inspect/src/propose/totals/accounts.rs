@@ -18,8 +18,8 @@ use crate::Role;
 use crate::state::OpenTable;
 use crate::state::columns::role_of;
 use crate::words::choices::account_named_by;
-use crate::words::header_role;
 use crate::words::wording::{self, joined};
+use crate::words::{header_role, is_all};
 
 /// The zero-based column indices of each account. An account with several columns is their sum.
 pub(crate) type Accounts = BTreeMap<Account, Vec<usize>>;
@@ -114,7 +114,16 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
         // French results count blank ballots separately from invalid ones, whereas a protocol includes them.
         let exceed =
             of_parts.whole() > invalid.whole() || (more > 1 && 100 * more > MAX_MISTYPED_PERCENT * table.rows());
-        if rest != Some(invalid.whole()) && (exceed || rest == Some(invalid.whole() + of_parts.whole())) {
+        let are_abstentions = of_parts.iter().any(|column| is_all(&column.name, "abstains"));
+        // At one station, as many ballots may have been taken home by chance.
+        let all = [&table.at(&roles.choices)[..], &invalid, &of_parts].concat();
+        let were_issued = accounts.get(&Account::Issued).map(|issued| table.at(issued)).is_some_and(|issued| {
+            (0..table.rows()).filter(|row| of_parts.sum_in(*row) > 0).count() > 1
+                && (0..table.rows()).all(|row| all.sum_in(row) == issued.sum_in(row))
+        });
+        if rest != Some(invalid.whole())
+            && (exceed || are_abstentions || were_issued || rest == Some(invalid.whole() + of_parts.whole()))
+        {
             accounts.entry(Account::Invalid).or_default().extend(parts);
         }
     }

@@ -5,10 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_reading::column::{Column, Kind};
 use saylau_statement::Role;
 use saylau_tally::count::Account;
+use saylau_tally::message::say;
 
 use super::reading::TableReading;
+use crate::request::Request;
+use crate::request::choices::DraftKind;
 use crate::state::OpenTable;
 use crate::state::protocol::lines::{self, Lines};
+use crate::words::figures::{is_figure, labelled_figure};
 use crate::words::{has_digit, header_role, place_key};
 
 /// The accounts that a table lacks.
@@ -23,6 +27,10 @@ pub(crate) struct Elsewhere<'t> {
 impl Elsewhere<'_> {
     pub(crate) fn is_empty(&self) -> bool {
         self.places.is_empty()
+    }
+
+    pub(crate) fn has_invalid(&self) -> bool {
+        self.places.iter().any(|lines| lines.contains_key(&Account::Invalid))
     }
 
     pub(crate) fn of(&self, place: u32) -> Option<&Lines> {
@@ -46,6 +54,37 @@ impl<'t> TableReading<'t> {
         });
         let mut found = in_notes.into_iter().chain(in_tables);
         self.elsewhere = found.find_map(|(places, table)| self.with_invalid(places, table)).unwrap_or_default();
+    }
+
+    /// Takes from the titles and notes what a quorum needs and nothing else gives. Motions are put to the same voters.
+    pub(crate) fn complete_for_quorum(&mut self, Request { choices, hints, quorum, .. }: &Request) {
+        let facts = &self.reading.facts;
+        let has = |line: Account| self.accounts.keys().chain(self.account_rows.values()).any(|own| *own == line);
+        let has_quorum = matches!(choices.kind, DraftKind::Senate | DraftKind::Referendum) || quorum.is_some();
+        let has_one_place = self.table.files.len() == 1
+            && (self.lists_motions() || (facts.places.count() < 2 && facts.contests.len() == 1));
+        if !(has_quorum && has_one_place && self.elsewhere.is_empty()) || facts.ballots {
+            return;
+        }
+        let notes = self.notes();
+        let mut lines = lines::among(&notes).unwrap_or_default();
+        let has_figure =
+            |note: &&Vec<String>| note.iter().any(|cell| is_figure(cell) || labelled_figure(cell).is_some());
+        // An unknown line may add voters.
+        let takes_voters =
+            hints.voters.is_none() && !has(Account::OnList) && lines.len() == notes.iter().filter(has_figure).count();
+        let fewest = self.contests().map(|own| own.options.iter().map(|(.., votes)| u128::from(*votes)).sum()).min();
+        lines.retain(|line, figure| match line {
+            _ if has(*line) => false,
+            Account::OnList => takes_voters,
+            Account::Present => takes_voters && choices.kind == DraftKind::Senate && hints.present.is_none(),
+            Account::InBoxes => takes_voters || (!self.has_invalid() && fewest < Some(u128::from(*figure))),
+            _ => false,
+        });
+        if !lines.is_empty() {
+            self.elsewhere.places = vec![lines; facts.places.count().max(1)];
+            self.reading.notes.push(say!("the quorum rests on figures in the notes around the table"));
+        }
     }
 
     /// The titles and notes, and the texts that stand in place of a name with no figure beside them.

@@ -44,7 +44,7 @@ pub(crate) fn read<'t>(open: &'t OpenTable, choices: &DraftChoices) -> Checked<'
     let accepted =
         |completed, guess| Checked { verdict: Verdict::Read(stated.reading(completed, guess).into()), check: "" };
     if choices.reading.is_none()
-        && (stated.statement.is_protocol() || (!stated.has_open_columns() && stated.has_stated_papers()))
+        && (stated.is_complete() || (!stated.has_open_columns() && stated.has_stated_papers()))
         && let Some(completed) = stated.complete(None).filter(|completed| stated.is_closed(completed))
     {
         return accepted(completed, None);
@@ -97,10 +97,14 @@ impl<'t> Stated<'t> {
         Some(Completed { rows: self.rows(&roles, guess)?, roles })
     }
 
+    /// Whether the table was recognised by its words, as a protocol or a list of motions.
+    fn is_complete(&self) -> bool {
+        self.statement.is_protocol() || self.open.has_motions
+    }
+
     /// Whether the guesser has nothing to add to the rows.
     fn is_closed(&self, Completed { roles, rows }: &Completed) -> bool {
-        self.statement.is_protocol()
-            || (!rows.has_open_places && !rows.has_open_names && self.has_one_paper(roles, rows))
+        self.is_complete() || (!rows.has_open_places && !rows.has_open_names && self.has_one_paper(roles, rows))
     }
 
     fn answers_differ(&self, readings: &[Reading]) -> bool {

@@ -26,9 +26,9 @@ use crate::open::roles::{Layout, Roles, Why};
 use crate::open::stations;
 use crate::state::OpenTable;
 use crate::state::columns::{self, role_of};
-use crate::words::choices::account_named_by;
+use crate::words::choices::{account_named_by, has_yes};
 use crate::words::wording::{column_names, sanitized};
-use crate::words::{has_digit, header_role, heads_weight};
+use crate::words::{has_digit, header_role, heads_weight, is_all};
 
 /// A catch-all option such as "Others" deserves a note if it has more than the leader's votes divided by this.
 const CATCH_ALL_DIVISOR: u64 = 20;
@@ -143,6 +143,16 @@ impl<'t> TableReading<'t> {
     /// Whether each row is a place, with a column for each choice.
     pub(crate) fn is_wide(&self) -> bool {
         self.reading.roles.votes.is_empty() && !self.reading.facts.ballots
+    }
+
+    /// Whether each row is a motion, with a column for each answer.
+    pub(crate) fn lists_motions(&self) -> bool {
+        let roles = &self.reading.roles;
+        self.is_wide()
+            && !roles.contests.is_empty()
+            && self.reading.facts.contests.len() == self.table.rows()
+            && !self.table.has_stations()
+            && has_yes(self.table.at(&roles.choices).iter().map(|column| column.name.as_str()))
     }
 
     /// The index of the region column. A column that is empty in a row with votes is not chosen, since that row would
@@ -314,6 +324,8 @@ impl<'t> TableReading<'t> {
             Some(say!("each row is a ballot, and {names} says what was chosen"))
         } else if !roles.votes.is_empty() {
             Some(say!("the votes are in {votes}, and the names in {names}"))
+        } else if self.lists_motions() {
+            Some(say!("each motion is a vote of its own, with its votes under {names}"))
         } else if let [first, .., last] = roles.choices[..] {
             let (first, last, columns) = (headed(&[first]), headed(&[last]), roles.choices.len());
             Some(say!("each row is a place, and the {columns} columns from {first} to {last} hold the votes"))
@@ -338,8 +350,12 @@ impl<'t> TableReading<'t> {
     fn blank_ballots_note(&self) -> Option<Message> {
         let (invalid, blank) = (self.accounts.get(&Account::Invalid)?, self.accounts.get(&Account::Blank)?);
         let is_said = role_of(&self.open.given, *blank.first()?).is_some();
-        (!is_said && invalid.contains(blank.first()?) && !self.accounts.contains_key(&Account::InBoxes))
-            .then(|| say!("the blank ballots are too many to be among the invalid ones, and are added to them"))
+        (!is_said
+            && !is_all(&self.table.columns[*blank.first()?].name, "abstains")
+            && invalid.contains(blank.first()?)
+            && !self.accounts.contains_key(&Account::InBoxes)
+            && !accounts::adds_up(self.table, &self.reading, &self.accounts))
+        .then(|| say!("the blank ballots are too many to be among the invalid ones, and are added to them"))
     }
 
     /// The placeholders in account columns, each with the row and column where it first occurs.

@@ -21,7 +21,7 @@ use crate::words::has_digit;
 use crate::words::rounds::round_named;
 use crate::words::votes::number_of;
 use crate::words::wording::sanitized;
-use crate::words::{has, is_named};
+use crate::words::{choice_key, has, is_named};
 
 /// In any of the votes at one meeting, at least this share of the largest number of votes is cast.
 const SAME_VOTERS_PERCENT: u128 = 90;
@@ -237,6 +237,9 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     if constituencies(results, choices).is_some() {
         return true;
     }
+    if have_several_motions(results) {
+        return are_stations(results, choices) && (may_be_parts(results) || choices.has_sheet_for_each_station());
+    }
     let is_referendum = choices.kind == DraftKind::Referendum;
     let title = |taken: &TableReading| taken.contests().map(|contest| contest.title.clone()).next();
     // Nobody stands in two constituencies, so sheets with the same candidates are the stations of one.
@@ -275,6 +278,11 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
             && results.iter().all(is_place)
             && (papers.iter().all(is_alike) || have_one_paper())
     }
+}
+
+/// Whether the sheets each list motions.
+pub(crate) fn have_several_motions(results: &[TableReading]) -> bool {
+    results.iter().all(TableReading::lists_motions) && results.iter().any(|taken| taken.contests().count() > 1)
 }
 
 /// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet
@@ -361,5 +369,5 @@ pub(crate) fn may_be_parts(results: &[TableReading]) -> bool {
 }
 
 fn titled_choices(contest: &saylau_reading::Contest) -> impl Iterator<Item = (&str, String)> {
-    contest.options.iter().map(|(_, name, _)| (contest.title.as_str(), key(name)))
+    contest.options.iter().map(|(_, name, _)| (contest.title.as_str(), choice_key(name)))
 }

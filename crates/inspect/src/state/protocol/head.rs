@@ -25,6 +25,7 @@ impl<'g> Head<'g> {
             words::names_choice(cell)
                 || is_all(cell, "full-name")
                 || has(cell, "candidates")
+                || (has(cell, "name") && has(cell, "party-list"))
                 || Word::Called.is(cell)
                 || matches!(words::header(cell), Some(Header::Choice | Header::Party | Header::List))
         };
@@ -34,7 +35,10 @@ impl<'g> Head<'g> {
             choices.told().filter(|told| told.role == role).flat_map(|told| told.find(&headers)).flatten().collect()
         };
         let are_votes = |cell: &str| {
-            role(cell).map_or_else(|| words::speaks_of_votes(cell) || heads_figures(cell), |role| role == "yes")
+            role(cell).map_or_else(
+                || words::speaks_of_votes(cell) || heads_figures(cell) || is_all(cell, "in-figures"),
+                |role| role == "yes",
+            )
         };
         let votes = (label + 1..cells.len()).find(|at| are_votes(cells[*at]) && !cells[*at].contains('%'));
         let votes = told(Role::Votes).pop().filter(|at| *at > label).or(votes)?;

@@ -30,7 +30,7 @@ use crate::words::{answer, has, is_named};
 /// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
 /// `None` if an option says that the sheet is something else.
 pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usize; 2])> {
-    if !choices.decides() || choices.reading.is_some() {
+    if choices.reading.is_some() {
         return None;
     }
     let (table, at @ [labels, figures]) = scattered::gather(grid, choices)?;

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::headers::labels_shares;
 use saylau_columns::words::{self, Account};
-use saylau_reading::column::Column;
 use saylau_reading::grid::Class;
 use saylau_reading::letterhead::heads_figures;
 use saylau_reading::{Grid, Table};
@@ -17,6 +16,7 @@ use super::lines;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_ROWS;
+use crate::state::cells::column;
 use crate::words::choices::heads_station;
 use crate::words::choices::may_be_line;
 use crate::words::choices::{bare_name, has_capitals, is_full_name, is_personal_name, is_protocol_line, role};
@@ -53,8 +53,8 @@ struct Sheet<'g> {
     head: Option<Head<'g>>,
     blocks: Vec<Block<'g>>,
     notes: Vec<(u64, Class)>,
-    /// The titles that name a constituency, a round or a question.
-    contests: BTreeSet<&'g str>,
+    /// The titles that name a constituency, a round or a question, each with its line.
+    contests: BTreeMap<&'g str, u64>,
     /// Whether figures above the table are neither votes nor known lines.
     has_other_figures: bool,
     /// Whether the voters and ballots stand in a row of their own, each under its label.
@@ -70,7 +70,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
         head: None,
         blocks: vec![Block::default()],
         notes: Vec::new(),
-        contests: BTreeSet::new(),
+        contests: BTreeMap::new(),
         has_other_figures: false,
         has_row_of_lines: false,
         has_note_like_entry: false,
@@ -218,8 +218,10 @@ impl<'g> Sheet<'g> {
             }
             self.blocks.push(Block { station: Some(station), ..Block::default() });
         } else if ["constituency", "round", "motion"].iter().any(|what| is_named(text, what)) {
-            // Below the first figures, another such title begins another contest.
-            return (!self.contests.insert(text) || self.blocks[0].entries.is_empty()).then_some(());
+            // Below the first votes, another such title begins another contest.
+            let is_head = |entry: &Entry| self.choices.answers() && is_protocol_line(entry.label);
+            return (self.contests.insert(text, line).is_some() || self.blocks[0].entries.iter().all(is_head))
+                .then_some(());
         } else if above == Some(line - 1) && !text.ends_with(':') {
             block.unexplained.insert(text);
         }
@@ -237,6 +239,15 @@ impl<'g> Sheet<'g> {
 
     fn has_names_in_texts(&self) -> bool {
         self.entries().any(|entry| entry.at[0] == entry.at[1] && is_name(entry.label))
+    }
+
+    /// Whether the wording of the question would pass for a header, or for a choice without its figure.
+    fn has_question_like_row(&self) -> bool {
+        let is_between =
+            |line: u64| self.entries().any(|entry| entry.line < line) && self.entries().any(|entry| entry.line > line);
+        self.choices.answers()
+            && self.head.is_none()
+            && self.contests.iter().any(|(text, line)| is_all(text, "question") || is_between(*line))
     }
 
     fn may_have_lost_candidate(&self) -> bool {
@@ -281,6 +292,7 @@ impl<'g> Sheet<'g> {
         (self.blocks.len() > 1 && !begins_with_head)
             || self.has_areas()
             || self.has_row_of_lines
+            || self.has_question_like_row()
             || self.has_names_in_texts()
             || self.head.as_ref().is_some_and(hides_head)
             || self.entries().any(|entry| {
@@ -375,17 +387,4 @@ impl<'g> Sheet<'g> {
             ..Table::default()
         }
     }
-}
-
-fn column<'c>(at: usize, header: &str, cells: impl Iterator<Item = &'c str>) -> Column {
-    let (mut codes, mut texts, mut last) = (BTreeMap::from([("", 0)]), vec!["".into()], 0);
-    let code = |cell: &'c str| {
-        *codes.entry(cell).or_insert_with(|| {
-            texts.push(cell.into());
-            last += 1;
-            last
-        })
-    };
-    let cells = cells.map(code).collect();
-    Column::new(at, header.to_owned(), String::new(), cells, texts)
 }

@@ -1,0 +1,178 @@
+//! Compares the votes on motions with what else their file says: who came, what was carried, and where.
+
+use std::collections::BTreeSet;
+
+use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::tolerance::Tolerance;
+use saylau_reading::words::Header;
+use saylau_statement::compile::visible;
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::papers::Paper;
+use crate::ask::common::{add_up, are_parts, count_apart};
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::check::law::sum;
+use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::sheets::are_places;
+use crate::request::Request;
+use crate::state::columns::{column_word, role_of};
+use crate::state::protocol::lines;
+use crate::words::tallies::outcome;
+use crate::words::votes::{heads_motions, is_way_of_voting};
+use crate::words::wording::quoted_names;
+use crate::words::{answer, has};
+
+pub(super) fn check(taken: &TableReading, request: &Request, ledger: &mut Ledger) {
+    if !request.choices.answers() {
+        return;
+    }
+    if taken.open.is_minutes() {
+        check_unread(taken, ledger);
+    }
+    check_added_up(taken, ledger);
+    if taken.lists_motions() {
+        check_attendance(taken, request, ledger);
+        check_outcomes(taken, request, ledger);
+        check_rule(taken, request, ledger);
+    } else {
+        check_files(taken, request, ledger);
+    }
+}
+
+/// Warns of the first outcome that follows no figures, as `Carried unanimously` may.
+fn check_unread(taken: &TableReading, ledger: &mut Ledger) {
+    let mut notes = taken.open.rows(taken.table.others.iter().map(|(line, _)| *line)).into_iter();
+    if let Some((line, _)) =
+        notes.find(|(_, row)| row.cells.iter().any(|cell| has(cell, "outcome") || has(cell, "unanimous")))
+    {
+        let place = visible(&taken.open.line_called(line));
+        ledger.remark(say!(
+            "line {place} may speak of a further vote; only motions with figures for and against are counted"
+        ));
+    }
+}
+
+/// Doubts the first motion with more votes than the titles and notes have people. Some may have come late, or hold
+/// proxies. In minutes nothing else checks the figures, so it is a question there.
+fn check_attendance(taken: &TableReading, request: &Request, ledger: &mut Ledger) {
+    let is_open = request.hints.voters.is_none() && taken.table.files.len() == 1;
+    let lines = is_open.then(|| lines::among(&taken.notes())).flatten().unwrap_or_default();
+    let Some(&people) = [Account::Present, Account::InBoxes, Account::OnList].iter().find_map(|line| lines.get(line))
+    else {
+        return;
+    };
+    let mut all =
+        taken.contests().map(|motion| (visible(&motion.title), sum(motion.options.iter().map(|(.., votes)| *votes))));
+    let Some((title, votes)) = all.find(|(_, votes)| *votes > people) else { return };
+    let doubt = say!("“{title}” has more votes ({votes}) than the file has voters ({people}); check both figures");
+    if taken.open.is_minutes() {
+        let entitled = Answer::new([Argument::new("voters", "N").with_placeholder()], say!("how many may vote"));
+        ledger.ask(&taken.open.called(), doubt, [Answer::advice(say!("Correct the file.")), entitled]);
+    } else {
+        ledger.remark(doubt);
+    }
+}
+
+/// Warns of each motion whose stated outcome is not that of a simple majority, unless the user has set another rule.
+fn check_outcomes(TableReading { table, reading, .. }: &TableReading, request: &Request, ledger: &mut Ledger) {
+    if request.choices.bar.is_some() || request.choices.base.is_some() || request.quorum.is_some() {
+        return;
+    }
+    let votes = |side| table.at(&reading.roles.choices).into_iter().find(|column| answer(&column.name) == Some(side));
+    let Some((yes, no)) = votes(true).zip(votes(false)) else { return };
+    for row in (0..table.rows()).filter(|row| !table.is_blank(&reading.roles.choices, *row)) {
+        let mut cells = table.columns[no.at..].iter().map(|column| column.text(row));
+        if let Some(said) = cells
+            .find(|cell| cell.split([',', '(']).next().and_then(outcome) == Some(yes.number(row) <= no.number(row)))
+        {
+            let (title, said) = (visible(table.columns[reading.roles.contests[0]].text(row)), visible(said));
+            ledger.remark(say!("the file says “{said}” of “{title}”, and a simple majority says otherwise; check its figures and the majority that it needs"));
+        }
+    }
+}
+
+/// Warns of the first remark on a casting vote, or on a majority that the command does not give.
+fn check_rule(taken: &TableReading, Request { choices, .. }: &Request, ledger: &mut Ledger) {
+    let cells = taken.table.columns.iter().flat_map(|column| &column.texts).map(ToString::to_string);
+    let is_qualified =
+        |text: &str| has(text, "qualified") || text.split([' ', '(', ')']).any(|word| ["2/3", "3/4"].contains(&word));
+    let is_rule = |text: &String| has(text, "casting") || (choices.bar.is_none() && is_qualified(text));
+    if let Some(text) =
+        taken.notes().into_iter().flatten().chain(cells).find(is_rule).filter(|_| choices.rule.is_some())
+    {
+        ledger.remark(say!(
+            "“{}” has no effect on the count; --threshold sets the majority that is needed",
+            visible(&text)
+        ));
+    }
+}
+
+/// Asks about recurring titles of motions that the guesser adds up.
+fn check_added_up(taken: &TableReading, ledger: &mut Ledger) {
+    let TableReading { open, table, reading, .. } = taken;
+    let is_added = |column: &&Column| {
+        (2..column.filled).contains(&column.distinct)
+            && heads_motions(&column.name)
+            && role_of(&open.given, column.at).is_none()
+            && !Groups::by(&table.at(&reading.roles.contests), table.rows()).determines(column, Tolerance::Exactly)
+    };
+    let mut labels = table.columns[..reading.roles.choices.first().copied().unwrap_or(0)]
+        .iter()
+        .filter(|column| column.kind == Kind::Text && taken.is_wide() && !taken.is_chosen);
+    if let Some(column) = labels.find(is_added) {
+        let names = quoted_names(column.texts[1..].iter().map(AsRef::as_ref));
+        let answer = |role, meaning| Answer::new([Argument::column(role, column_word(open, column.at))], meaning);
+        let ways = [answer("contest", say!("no, each stands alone")), answer("place", say!("yes, add them up"))];
+        ledger.ask(
+            &open.called(),
+            say!("{names} are different votes by their names. Are they places of one vote?"),
+            ways,
+        );
+    }
+}
+
+/// Doubts files with the same motions that are added up. They may be those of different meetings.
+fn check_files(TableReading { open, table, reading, .. }: &TableReading, request: &Request, ledger: &mut Ledger) {
+    let files = || open.files.iter().map(|file| file.name.as_str());
+    let are_added = open.has_motions && table.file_column().is_some_and(|file| reading.roles.places.contains(&file.at));
+    if !are_added || request.choices.told().any(|told| told.names_files()) || files().all(is_way_of_voting) {
+        return;
+    }
+    let names = quoted_names(files());
+    if open.is_minutes() {
+        ledger.ask(&open.called(), are_parts(&names), [add_up(), count_apart()]);
+    } else {
+        ledger.remark(say!("{names} are added up as places; if they are different votes, count each by itself"));
+    }
+}
+
+/// Warns of the first motion that some of the places lack. It may be spelt otherwise there.
+pub(super) fn check_everywhere(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let places = match results {
+        _ if !request.choices.answers() || papers.len() < 2 => return,
+        [only @ TableReading { open, table, reading, .. }] if only.is_wide() && !reading.roles.contests.is_empty() => {
+            let mut columns = table.at(&reading.roles.places);
+            columns.retain(|column| {
+                !reading.roles.contests.contains(&column.at)
+                    && (open.has_motions || column.header == Some(Header::Place))
+            });
+            let places = Groups::by(&columns, table.rows());
+            papers
+                .iter()
+                .flat_map(|paper| &paper.places)
+                .map(|place| places.of[place.row])
+                .collect::<BTreeSet<_>>()
+                .len()
+        }
+        _ if are_places(results, &request.choices) => results.len(),
+        _ => return,
+    };
+    if let Some(paper) = papers.iter().find(|paper| paper.places.len() < places) {
+        ledger.remark(say!(
+            "some places have no votes on “{}”; if they call it otherwise, give it one title everywhere",
+            visible(&paper.title)
+        ));
+    }
+}

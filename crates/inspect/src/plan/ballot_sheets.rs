@@ -1,0 +1,41 @@
+//! Plans a society's workbook with ballots on several sheets. As tables, the sheets show whether they are one vote, but
+//! only the reader of ballots tells a ballot from a signature or a sum.
+
+use super::ballots;
+use super::classify::ClassifiedTables;
+use crate::amend::Election;
+use crate::amend::plan::Plan;
+use crate::ask::common::{add_up, each_sheet_alone};
+use crate::ask::error::TallyError;
+use crate::ask::ledger::Ledger;
+use crate::check;
+use crate::check::strays::counted_strays;
+use crate::open::strays::Stray;
+use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::sheets::{are_places, are_sheets};
+use crate::request::Request;
+
+/// `None` if these are no such sheets, or if the tables count nothing but ballots.
+pub(super) fn plan(sorted: &ClassifiedTables, request: &Request) -> Result<Option<Plan>, TallyError> {
+    let (sheets, choices) = (&sorted.results, &request.choices);
+    let is_open = choices.decides() && !choices.picks_one_sheet() && !choices.told().any(|told| told.names_files());
+    let are_ballots =
+        are_sheets(sheets) && sheets.iter().all(|taken| taken.reading.facts.ballots && !taken.open.is_cut_out());
+    let is_misread = |taken: &TableReading| counted_strays(taken, request).iter().any(Stray::is_left_out);
+    if !(is_open && are_ballots && sorted.doubtful.is_empty() && sheets.iter().any(is_misread)) {
+        return Ok(None);
+    }
+    let mut ledger = Ledger::default();
+    check::totals::sheets::check(sheets, request, &mut ledger);
+    ledger.ensure_settled()?;
+    let relation = if are_places(sheets, choices) { add_up() } else { each_sheet_alone() };
+    let mut stated = request.clone();
+    stated.choices.columns.extend(relation.arguments.iter().map(|option| option.value.clone()));
+    let Some(mut plan) = ballots::plan(&stated, false)? else { return Ok(None) };
+    plan.reading.unsettled.push(relation);
+    let mut election = Election::new(plan, request)?;
+    for warning in ledger.into_warnings() {
+        election.remark(warning);
+    }
+    election.finished().map(Some)
+}

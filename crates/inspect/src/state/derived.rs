@@ -1,0 +1,105 @@
+//! Finds the lines that are worked out from the votes: turnout, the winner's lead, the majority needed and the outcome.
+//! With a label and a figure, each looks like one more candidate.
+
+use saylau_reading::grid::Class;
+use saylau_reading::{Grid, words};
+
+use super::MAX_TYPED_ROWS;
+use super::rows::RowOptions;
+use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
+use crate::words::figures::is_share;
+use crate::words::tallies::outcome;
+use crate::words::{consists_of, has, has_digit, is_all, whole_number};
+
+/// A lead or a majority is worked out from so many rows above it.
+const MAX_RIVALS: usize = 40;
+
+pub(super) struct Line {
+    pub number: u64,
+    pub label: String,
+    pub class: Class,
+}
+
+struct Row<'g> {
+    line: u64,
+    label: &'g str,
+    /// The filled cells after the label, each with its column.
+    cells: Vec<(usize, &'g str)>,
+}
+
+/// Those of a sheet. A name that the user has `said` to count is never among them.
+pub(super) fn lines(grid: &Grid, said: RowOptions) -> Vec<Line> {
+    let (mut above, mut found) = (Vec::new(), Vec::new());
+    let rows = (grid.lines().len() <= MAX_TYPED_ROWS).then(|| grid.lines()).into_iter().flatten();
+    for row in rows.filter_map(Row::new) {
+        match row.class(&above[above.len().saturating_sub(MAX_RIVALS)..]).filter(|_| !said.states(row.label)) {
+            Some(class) => found.push(Line { number: row.line, label: row.label.to_owned(), class }),
+            None => above.push(row),
+        }
+    }
+    found
+}
+
+impl<'g> Row<'g> {
+    fn new((line, cells): (u64, Vec<&'g str>)) -> Option<Self> {
+        let mut cells = cells.into_iter().enumerate().filter(|(_, cell)| !cell.is_empty());
+        let (_, label) = cells.find(|(_, cell)| cell.contains(char::is_alphabetic))?;
+        Some(Self { line, label, cells: cells.collect() })
+    }
+
+    fn figure(&self, column: usize) -> Option<u64> {
+        self.cells.iter().find(|(at, _)| *at == column).and_then(|(_, cell)| whole_number(cell))
+    }
+
+    fn class(&self, above: &[Self]) -> Option<Class> {
+        let is_percentage = |(_, cell): &(usize, &str)| {
+            is_share(cell) || (self.label.contains('%') && whole_number(cell).is_some_and(|number| number <= 100))
+        };
+        let is_worded = |meaning| consists_of(self.label, meaning, &["of-derived", "of-lines", "rate", "lead"]);
+        match self.cells[..] {
+            [] => (outcome(self.label).is_some()
+                && above.last()?.line + 1 == self.line
+                && above.iter().any(Self::is_answer))
+            .then_some(Class::Note),
+            [(_, name)] if !has_digit(name) => {
+                let has_votes = |row: &Self| row.label == name && row.cells.iter().any(|(_, cell)| has_digit(cell));
+                ((is_all(self.label, "elected") && above.iter().any(has_votes))
+                    || (outcome(&format!("{} {name}", self.label)).is_some() && above.iter().any(Self::is_answer)))
+                .then_some(Class::Note)
+            }
+            _ if self.cells.iter().all(is_percentage) => {
+                (is_worded("rate") || is_worded("lead")).then_some(Class::Shares)
+            }
+            [(at, _), ref rest @ ..] => {
+                (rest.iter().all(is_percentage) && is_worded("lead") && self.follows_from(at, above))
+                    .then_some(Class::Note)
+            }
+        }
+    }
+
+    fn is_answer(&self) -> bool {
+        role(self.label) == Some("yes") && self.cells.iter().any(|(_, cell)| has_digit(cell))
+    }
+
+    /// Whether its figure in this `column` is the difference between two names above, or half of a run of figures.
+    fn follows_from(&self, column: usize, above: &[Self]) -> bool {
+        let Some(own) = self.figure(column) else { return false };
+        let rows = || above.iter().filter_map(|row| Some((row.label, row.figure(column)?)));
+        let names = rows().filter(|(label, _)| has_capitals(label) && !is_protocol_line(label));
+        let votes: Vec<u64> = names.map(|(_, votes)| votes).collect();
+        let figures: Vec<u128> = rows().map(|(_, figure)| figure.into()).collect();
+        let is_lead = || (0..votes.len()).any(|at| votes[..at].iter().any(|other| other.abs_diff(votes[at]) == own));
+        let mut runs = (1..=figures.len()).flat_map(|length| figures.windows(length));
+        // Right below `Copper` or `Consensus`, it may be one more choice.
+        let is_apart = |last: &Self| {
+            last.line + 1 < self.line
+                || is_full_name(last.label)
+                || words::account(last.label).is_some()
+                || is_protocol_line(last.label)
+        };
+        votes.len() > 1
+            && above.last().is_some_and(is_apart)
+            && !rows().any(|(label, _)| has(label, "lead"))
+            && (is_lead() || runs.any(|run| run.iter().sum::<u128>() / 2 + 1 == u128::from(own)))
+    }
+}

@@ -1,0 +1,110 @@
+//! The totals of a meeting's motions: in a row each, or below their titles in minutes.
+
+use super::Election;
+use super::blocks::QUESTION;
+
+const TABLE: &str = "Motion,For,Against,Abstain\nBudget,30,10,2\nRoof,15,25,2\n";
+const POSTAL: &str = "Motion,For,Against,Abstain\nBudget,3,32,0\nRoof,14,1,1\n";
+const VOTES: &str = "Against 35, For 45";
+const ROOF_IS_LOST: &str = "Roof” is not adopted";
+const ADDED: [&str; 2] = ["--column", "station=file"];
+const ALL: [&str; 1] = ["--expect=ballots=42"];
+const IN_A_TEXT: &str = "For: {yes}; Against: {no}; Abstained: 2,";
+
+/// The motions of [`TABLE`], with their votes written in this `form`.
+fn minutes(form: &str) -> String {
+    let [budget, roof] = [("30", "10"), ("15", "25")].map(|(yes, no)| form.replace("{yes}", yes).replace("{no}", no));
+    format!(
+        "Members present,42\n\nMotion 1: Budget,\n{budget}\nCarried,\n\nMotion 2: Roof,\n{roof}\nLost,\n\nChair,Ann Ash\n"
+    )
+}
+
+#[test]
+fn each_row_under_a_header_of_motions_has_a_result() {
+    for table in [
+        TABLE,
+        "No.,Resolution,Name,For,Against,Abstentions,Total,Result\n1,Budget,Ann Ash,30,10,2,42,Carried\n2,Roof,Bo Elm,15,25,2,42,Lost\n",
+        "Item,Description,For,Against,Abstentions,Spoilt\n1,Budget,30,10,1,1\n2,Roof,15,25,-,2\n",
+        "Motion,Branch,For,Against,Abstain\nBudget,North,21,4,2\n,South,9,6,—\nRoof,North,7,19,1\n,South,8,6,1\n",
+    ] {
+        Election::of(&QUESTION, table).ends_in(&ALL, ROOF_IS_LOST, VOTES);
+    }
+}
+
+#[test]
+fn rows_that_may_be_places_or_parts_are_asked_about() {
+    for table in [
+        TABLE.replace("Motion", "Branch"),
+        TABLE.replace("Motion", "Motion 1"),
+        TABLE.replace("Roof", "Budget - postal"),
+        TABLE.replace("Roof", "By proxy"),
+    ] {
+        Election::of(&QUESTION, &table).asks(&[], "--reading");
+    }
+}
+
+#[test]
+fn a_false_total_stops_the_motions() {
+    let table = "Motion,For,Against,Total\nBudget,30,10,40\nRoof,45,25,40\nFees,21,19,40\n";
+    Election::of(&QUESTION, table).stops(&[], "a.csv:3");
+}
+
+#[test]
+fn minutes_are_read_however_they_write_the_votes() {
+    for form in [
+        IN_A_TEXT,
+        "For,{yes}\nAgainst,{no}\nAbstained,2",
+        "For,{yes},Against,{no},Abstained,2",
+        "For,Against,Abstained\n{yes},{no},2",
+        "Voted:,For,Against,Abstained\nVotes,{yes},{no},2\n% of those voting,47.6,47.6,4.8",
+        "{yes} votes For and {no} Against and 2 abstained,",
+    ] {
+        Election::of(&QUESTION, &minutes(form)).ends_in(&[ALL[0], "--voters=50"], ROOF_IS_LOST, VOTES);
+    }
+    let text = "1. Смета\nГолосовали: «за» – 40 (единогласно)\nПринято\n\n2. Кровля\n«за» – 15, «против» – 25, «воздержались» – нет\nНе принято\n";
+    Election::of(&QUESTION, text).ends_in(&[], "“2. Кровля” is not adopted", "за 55, против 25");
+}
+
+#[test]
+fn minutes_with_unexplained_votes_are_not_certified() {
+    for (usual, odd) in [
+        ("Lost", "Plus 16 in favour by email,\nLost"),
+        ("Chair,Ann Ash", "Ann Ash,25\nBo Elm,17"),
+        ("Motion 2: Roof", "Recount"),
+        ("For: 15", "For: ___"),
+        ("For: 15", "For: 115"),
+    ] {
+        Election::of(&QUESTION, &minutes(IN_A_TEXT).replace(usual, odd)).stops(&[], "a.csv");
+    }
+}
+
+#[test]
+fn what_the_count_does_not_bear_out_has_a_warning() {
+    for (usual, odd, warning) in [
+        ("Carried", "Lost", "says “Lost” of “Motion 1: Budget”"),
+        ("Budget", "Budget (needs two thirds)", "has no effect on the count"),
+        ("Chair,Ann Ash", "Motion 3: Fees,\nCarried unanimously,", "a.csv:12 may speak of a further vote"),
+    ] {
+        Election::of(&QUESTION, &minutes(IN_A_TEXT).replace(usual, odd)).finds(&[], warning);
+    }
+}
+
+#[test]
+fn the_motions_of_several_places_are_added_up_each_by_itself() {
+    let (outcome, votes) = ("“Roof” is adopted", "Against 68, For 62");
+    let sheets = |[one, other]: [&str; 2], table| Election::of_sheets(&QUESTION, &[(one, TABLE), (other, table)]);
+    let [in_other_words, misspelt] =
+        [("For,Against", "Yes,No"), ("Roof", "Repairs")].map(|(own, other)| POSTAL.replace(own, other));
+    sheets(["Station 1", "Station 2"], &in_other_words).ends_in(&[], outcome, votes);
+    sheets(["Station 1", "Station 2"], &misspelt).finds(&[], "Some places have no votes on");
+    sheets(["North", "South"], POSTAL).finds(&[], "--column station=file");
+    sheets(["North", "South"], POSTAL).ends_in(&ADDED, outcome, votes);
+    Election::of(&QUESTION, TABLE).and("b.csv", POSTAL).ends_in(&[], outcome, votes);
+}
+
+#[test]
+fn minutes_of_two_meetings_are_not_added_up_unasked() {
+    let election = Election::of(&QUESTION, &minutes(IN_A_TEXT))
+        .and("b.csv", &minutes(IN_A_TEXT).replace("30", "29").replace("25", "24"));
+    assert_eq!(election.answered("parts of one vote", &ADDED), "Against 69, For 89");
+}
