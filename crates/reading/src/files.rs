@@ -37,7 +37,7 @@ impl Table {
     /// refer to them. Each table has yet to be [`finished`](Self::finished).
     #[doc(hidden)]
     pub fn joined(files: Vec<(Grid, String)>) -> Vec<Self> {
-        Self::joined_with(files, |_| true, |_, _| None)
+        Self::joined_with(files, |_| true, |_| None)
     }
 
     /// The same, where the caller may refuse a turned table, and makes its `own` table of some files.
@@ -45,13 +45,13 @@ impl Table {
     pub fn joined_with(
         files: Vec<(Grid, String)>,
         may_turn: impl Fn(&Self) -> bool,
-        mut own: impl FnMut(&Grid, &str) -> Option<Self>,
+        mut own: impl FnMut(&str) -> Option<Self>,
     ) -> Vec<Self> {
         // Each group of tables, with the number of lines in its files.
         let mut groups: Vec<(Vec<Self>, u64)> = Vec::new();
         for (grid, name) in files {
             let lines = grid.last_line();
-            let mut table = match own(&grid, &name) {
+            let mut table = match own(&name) {
                 Some(table) => Self { files: vec![File { name, before: 0 }], blank: grid.blank(), ..table },
                 None => Self::unfinished(grid, &name, &may_turn),
             };

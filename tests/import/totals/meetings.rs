@@ -79,7 +79,7 @@ fn a_code_of_letters_alone_is_a_blank_ballot_and_a_sentence_is_not() {
         ballots.collect::<Vec<_>>().concat()
     };
     let sheet =
-        format!("Slip,Vote\nZZA,\n{}ZZB,\nThe second teller took over the typing here,\n{}", rows('K'), rows('X'));
+        format!("Slip,Vote\n{}ZZA,\nZZB,\nThe second teller took over the typing here,\n{}", rows('K'), rows('X'));
     assert_eq!(Election::of(&CLUB, &sheet).votes(&["--expect=ballots=26"]), ADDED);
 }
 

@@ -108,3 +108,38 @@ fn minutes_of_two_meetings_are_not_added_up_unasked() {
         .and("b.csv", &minutes(IN_A_TEXT).replace("30", "29").replace("25", "24"));
     assert_eq!(election.answered("parts of one vote", &ADDED), "Against 69, For 89");
 }
+
+#[test]
+fn a_stated_outcome_is_compared_under_the_rule_that_is_given() {
+    let election =
+        Election::of(&QUESTION, "Motion,For,Against,Abstain,Result\nBudget,20,10,12,Carried\nRoof,15,25,2,Lost\n");
+    assert_eq!(election.votes(&[]), "Against 35, For 35");
+    for rule in ["--base=ballots", "--threshold=75"] {
+        election.finds(&[rule], "says “Carried” of “Budget”");
+    }
+}
+
+#[test]
+fn a_motion_may_sound_like_an_answer() {
+    let table =
+        "Motion,Answer,Votes\nApprove the budget,For,30\nApprove the budget,Against,10\nRoof,For,15\nRoof,Against,25\n";
+    Election::of(&QUESTION, table).ends_in(&[], ROOF_IS_LOST, VOTES);
+}
+
+#[test]
+fn the_rows_of_a_motion_may_differ_in_case_or_begin_with_their_sum() {
+    let table = "Motion,Precinct,Yes,No\nBudget,North,210,40\nBudget,South,60,35\nBudget,West,30,25\nRoof,North,70,190\nRoof,South,55,41\nRoof,West,25,19\n";
+    let with_sums = table.replace("Budget,N", "Budget,,300,100\nBudget,N").replace("Roof,N", "Roof,,150,250\nRoof,N");
+    for table in [table.replace("Budget,S", "budget,S"), with_sums] {
+        Election::of(&QUESTION, &table).ends_in(&[], ROOF_IS_LOST, "No 350, Yes 450");
+    }
+}
+
+#[test]
+fn a_way_of_voting_or_a_region_decides_no_motion_by_itself() {
+    let referendum = ["--kind=referendum", "--date=1999-06-06", "--voters=100"];
+    for (kind, [one, other]) in [(&QUESTION[..], ["Hall", "Postal"]), (&referendum, ["Akmola", "Almaty"])] {
+        let election = Election::of_sheets(kind, &[(one, TABLE), (other, POSTAL)]);
+        assert_eq!(election.answered("one vote?", &ADDED), "Against 68, For 62");
+    }
+}

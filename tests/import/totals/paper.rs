@@ -1,6 +1,6 @@
 //! The ballot paper, given or as found, and what a result says of it.
 
-use super::{Election, LISTS, PRESIDENT, SHARES};
+use super::{CLUB, Election, LISTS, PRESIDENT, SHARES};
 
 /// Numbered ballots, so many of each choice.
 pub(super) fn ballots(votes: &[(&str, usize)]) -> String {
@@ -97,4 +97,30 @@ fn surnames_with_initials_are_offered_their_full_names() {
     Election::of(&PRESIDENT, "station,Бекенов Е.И.,Досанов Р.С.\n1,310,235\n2,301,227\n")
         .and("--candidates=list.csv", "name\nБекенов Ерлан Иванович\nДосанов Руслан Серикович\n")
         .asks(&[], "Бекенов Е.И.=Бекенов Ерлан Иванович");
+}
+
+#[test]
+fn one_answer_gives_all_short_names_their_full_form() {
+    let election =
+        |paper| Election::of(&CLUB, "candidate,votes\nAsh A.,30\nLi V.,20\n").and("--candidates=paper.csv", paper);
+    let both = ["--same", "Ash A.=Ash Ann", "--same", "Li V.=Li Vera"];
+    assert_eq!(election("name\nAsh Ann\nLi Vera\n").answered("all of these", &both), "Ash Ann 30, Li Vera 20");
+    let asked = election("name\nAsh Ann\nAsh Adam\nLi Vera\n").asks(&[], "=Ash Adam");
+    assert!(asked.contains("=Ash Ann") && !asked.contains("all of these"), "{asked}");
+}
+
+#[test]
+fn lists_go_by_the_names_on_the_paper_and_not_by_their_numbers() {
+    let table = "station,list_no,party_name,votes\n7,1,Accord,64\n7,2,New Road,23\n8,1,Accord,48\n8,2,New Road,22\n";
+    assert_eq!(Election::of(&LISTS, table).votes(&["--candidates=Accord,New Road"]), "Accord 112, New Road 45");
+}
+
+#[test]
+fn each_office_has_the_expected_ballots() {
+    let chair = "Ballot,Vote\n1,Ann Ash\n2,Bo Elm\n3,Ann Ash\n4,Bo Elm\n5,Ann Ash\n";
+    let treasurer = chair.replace("Ann Ash", "Cy Oak").replace("Bo Elm", "Di Fir");
+    let election = Election::of_sheets(&CLUB, &[("Chair", chair), ("Treasurer", &treasurer)])
+        .and("--candidates=paper.csv", "name\nAnn Ash\nBo Elm\nCy Oak\nDi Fir\n");
+    election.ends_in(&["--expect=ballots=5"], "ballots reconciled", "Ann Ash 3, Bo Elm 2, Cy Oak 3, Di Fir 2");
+    election.stops(&["--expect=ballots=6"], "control-figure-differs");
 }

@@ -2,12 +2,12 @@
 
 mod table;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ingest::Loaded;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
-use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
@@ -20,7 +20,9 @@ use crate::open::lists::List;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::words::match_key;
+use crate::words::votes::office;
 use crate::words::wording::quoted_names;
+
 const PLACES: [&str; 3] = ["region", "constituency", "station"];
 
 /// The control figures of one place, or of all.
@@ -59,7 +61,12 @@ impl Election<'_> {
                     entry["ballots"] = number(expected - skipped);
                     notes.push(say!("“{title}” is left empty on {skipped} of the expected ballots ({expected})"));
                 }
-                entries.push(entry);
+                let offices = offices(&contests).filter(|_| !entry.contains_key("constituency"));
+                for office in offices.into_iter().flatten() {
+                    entry["constituency"] = value(office.id.as_str());
+                    entries.push(entry.clone());
+                }
+                entries.extend(offices.is_none().then_some(entry));
             }
         }
         let stored = tables(self.text_mut()?.root(), "expect");
@@ -148,6 +155,13 @@ impl Election<'_> {
         };
         row.places.iter().filter(|(key, _)| is_used(key)).map(spelt).collect()
     }
+}
+
+/// The constituencies of a society's contest, if they are offices. Each voter then has a ballot in all of them.
+fn offices<'c>(contests: &[&'c Contest]) -> Option<&'c [Constituency]> {
+    let [Contest { kind: ContestKind::Custom(_), constituencies, .. }] = contests else { return None };
+    let named: BTreeSet<String> = constituencies.iter().filter_map(|one| office(one.id.as_str())).collect();
+    (constituencies.len() > 1 && 2 * named.len() >= constituencies.len()).then_some(constituencies)
 }
 
 /// For each kind of place, the names that the count has, by the key under which spellings agree.

@@ -1,5 +1,6 @@
 //! The questions and answers that files of several shapes raise.
 
+use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::{Answer, Argument, Remark};
@@ -115,5 +116,13 @@ pub(crate) fn is_on_the_paper() -> Answer {
     Answer::new(
         [Argument::new("candidates", "FILE").with_placeholder()],
         say!("it is a candidate or a list; give the ballot paper"),
+    )
+}
+
+/// The warning that some rows name no contest, although others do.
+pub(crate) fn lack_contest(header: &str) -> Message {
+    say!(
+        "some rows have nothing under “{}”, and count towards none of the votes named there; if they belong to one, name it in each",
+        visible(header)
     )
 }

@@ -4,7 +4,7 @@
 //! *warning* is shown with the outcome, which depends on it. Anything else is a *note*, a line in the description of
 //! the reading. Under `--strict` all three stop the command, and so does a role that was only guessed.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_statement::compile::{Caveats, visible};
 use saylau_statement::documented;
@@ -24,6 +24,8 @@ pub(crate) struct Ledger {
     questions: Vec<Question>,
     /// The questions about names that are not on the ballot paper, by name. All are asked at once.
     unlisted: Vec<(String, Question)>,
+    /// For each of these names, the only one on the ballot paper that it is short for.
+    full_names: BTreeMap<String, Option<String>>,
     /// The columns that got one role by a guess, with the header of the first.
     guessed_roles: Vec<(Vec<usize>, String)>,
     warnings: Vec<Remark>,
@@ -55,13 +57,29 @@ impl Ledger {
         }
     }
 
+    /// Records the `full` name that one is short for. It has to be the same in every constituency.
+    pub(crate) fn propose_full_name(&mut self, name: &str, full: Option<&str>) {
+        let known = self.full_names.entry(name.to_owned()).or_insert_with(|| full.map(str::to_owned));
+        known.take_if(|known| Some(known.as_str()) != full);
+    }
+
+    /// The questions about unknown names. The first about a short one also has an answer for all of those.
+    fn about_names(&self) -> impl Iterator<Item = Question> {
+        let same = |name: &String| Some(Argument::same(name, self.full_names.get(name)?.as_ref()?));
+        let all: Vec<Argument> = self.unlisted.iter().filter_map(|(name, _)| same(name)).collect();
+        let mut whole = (all.len() > 1).then(|| Answer::new(all, say!("all of these are names on the ballot paper")));
+        self.unlisted
+            .iter()
+            .map(move |(name, question)| question.clone().led_by(whole.take_if(|_| same(name).is_some())))
+    }
+
     pub(crate) fn has_unknown_names(&self) -> bool {
         !self.unlisted.is_empty()
     }
 
     /// Fails if a name is not on the ballot paper.
     pub(crate) fn ensure_all_listed(&self) -> Result<(), DraftError> {
-        all_at_once(self.unlisted.iter().map(|(_, question)| question))
+        all_at_once(self.about_names())
     }
 
     /// Records a warning. It appears in the result, so it must not name a voter or a local folder.
@@ -129,7 +147,7 @@ impl Ledger {
 
     /// Fails with the first few questions, if any.
     pub(crate) fn ensure_settled(&self) -> Result<(), DraftError> {
-        all_at_once(self.unlisted.iter().map(|(_, question)| question).chain(self.questions.iter().take(MAX_QUESTIONS)))
+        all_at_once(self.about_names().chain(self.questions.iter().take(MAX_QUESTIONS).cloned()))
     }
 
     /// All that `--strict` does not allow, each with the options that state it, if there are any.
@@ -170,7 +188,7 @@ impl Ledger {
 }
 
 /// Fails with these questions, one below the other, if there are any.
-fn all_at_once<'q>(questions: impl Iterator<Item = &'q Question>) -> Result<(), DraftError> {
-    let questions: Vec<Question> = questions.cloned().collect();
+fn all_at_once(questions: impl Iterator<Item = Question>) -> Result<(), DraftError> {
+    let questions: Vec<Question> = questions.collect();
     if questions.is_empty() { Ok(()) } else { Err(DraftError::Asked(questions)) }
 }

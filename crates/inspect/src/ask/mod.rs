@@ -140,6 +140,10 @@ impl Question {
         Self { details, ..self }
     }
 
+    fn led_by(self, first: Option<Answer>) -> Self {
+        Self { answers: first.into_iter().chain(self.answers).collect(), ..self }
+    }
+
     pub(crate) fn settled_by(self, whole: Option<Answer>) -> Self {
         Self { whole, ..self }
     }

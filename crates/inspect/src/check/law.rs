@@ -59,6 +59,15 @@ impl<'l> Law<'l> {
         one != other
     }
 
+    /// Whether the votes adopt a motion, given a quorum. `None` if they do not show it.
+    pub(crate) fn adopts(&self, names: &[&str], count: (&[u64], u64)) -> Option<bool> {
+        match self.outcome(self.own.get_or_init(|| self.own_kind()).as_ref()?, names, count)? {
+            Outcome::Adopted => Some(true),
+            Outcome::NotAdopted => Some(false),
+            _ => None,
+        }
+    }
+
     fn own_kind(&self) -> Option<ContestKind> {
         let choices = &self.request.choices;
         Some(match choices.kind {

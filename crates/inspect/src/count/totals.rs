@@ -20,7 +20,7 @@ use crate::compile::totals::contests::from_sources;
 use crate::count::Attempt;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
-use crate::propose::totals::sheets::{are_places, are_stations, constituencies, have_several_motions};
+use crate::propose::totals::sheets::{are_places, are_stations, constituencies, have_several_motions, name_contests};
 use crate::request::Request;
 
 /// Drafts and counts an election that reads the tables in place; `None` if `election.toml` cannot describe them.
@@ -131,10 +131,11 @@ pub(crate) fn count_copy(
     let mut figures = Figures::from_tables(results, &request.choices);
     if are_places(results, &request.choices) {
         let parts = results.iter().flat_map(|taken| taken.contests().map(|own| (label(taken), own.title.clone())));
-        let (labels, motions): (Vec<_>, Vec<_>) = parts.unzip();
+        let (labels, titles): (Vec<_>, Vec<_>) = parts.unzip();
+        let are_titled = have_several_motions(results) || name_contests(results, &request.choices);
         figures.merge_sheets(
             &labels,
-            constituencies(results, &request.choices).or(have_several_motions(results).then_some(motions)).as_deref(),
+            constituencies(results, &request.choices).or(are_titled.then_some(titles)).as_deref(),
             request.choices.answers() && !are_stations(results, &request.choices),
         );
     }

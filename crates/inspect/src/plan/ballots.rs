@@ -15,7 +15,7 @@ use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::names::ContestBallots;
-use crate::check::ballots::{self, LooseEnds, apart, constituencies, counted, roll, votes};
+use crate::check::ballots::{self, LooseEnds, apart, constituencies, counted, dittos, roll, votes};
 use crate::check::totals::refuse_unusable;
 use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
 use crate::compile::ballots::{Ballots, from_ballots};
@@ -177,7 +177,7 @@ fn plan_grouped(
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
     let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
     let mut election = checked_contests(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking, request)?;
-    apart::check_unread(&election, &unread, &mut ledger)?;
+    apart::check_unread(&election, &all, &unread, &mut ledger)?;
     if let Some(list) = &voters {
         roll::check_voters(list, &all, look, &mut ledger)?;
     }
@@ -267,6 +267,7 @@ fn checked_contests(
     request: &Request,
 ) -> Result<contests::Election, Stop> {
     let election = contests::find(all, candidates, ledger, asking)?;
+    dittos::check(&election, all, asking, ledger)?;
     apart::check_contests(&election, all, asking, ledger);
     votes::check(&election, all, asking, ledger);
     for contest in &election.contests {

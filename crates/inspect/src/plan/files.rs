@@ -26,6 +26,8 @@ use crate::propose::sample::{ColumnMatches, FileSet};
 use crate::propose::{BallotContext, Stop};
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
+use crate::words::choices::names_station;
+use crate::words::header_role;
 use crate::words::rounds::{self, round_named};
 
 /// The input files, sorted into ballots and other sources.
@@ -112,6 +114,13 @@ fn describe(
     asking: &BallotContext,
     met: &mut ColumnMatches,
 ) -> Result<Option<FileSet>, Stop> {
+    // A row for each choice and a column for each station hold totals, whatever their cells look like.
+    if let [first, places @ ..] = &heads[0].headers[..]
+        && header_role(first) == Some(Role::Choice)
+        && places.iter().filter(|header| names_station(header)).count() > 1
+    {
+        return Ok(None);
+    }
     FileSet::describe(heads, asking, met).map_err(|stop| match (stop, heads) {
         (Stop::Error(error), [only]) if has_others => Stop::Error(error.offering(&[members::skip(only)])),
         (stop, _) => stop,

@@ -154,7 +154,7 @@ fn by_list(
                 None if role(name) == Some("against-all") || paper.votes[at] == 0 => {}
                 None => {
                     let allowed: Vec<&str> = own.iter().map(|one| one.name.as_str()).collect();
-                    checks.ask_about_unlisted(name, say!("it is not in the list of candidates"), &allowed, ledger);
+                    checks.ask_about_unlisted(name, &say!("it is not in the list of candidates"), &allowed, ledger);
                 }
             }
         }

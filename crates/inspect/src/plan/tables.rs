@@ -1,6 +1,8 @@
 //! Plans files other than plain ballots. Each table gets a reading, which becomes a description in `election.toml` or,
 //! failing that, a copy of the figures.
 
+use std::collections::BTreeSet;
+
 use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_reading::Verdict;
@@ -24,11 +26,11 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check;
 use crate::check::law::Law;
-use crate::check::totals::long;
 use crate::check::totals::places::without_vote;
 use crate::check::totals::refuse_unusable;
 use crate::check::totals::rows::{formulas_question, lost_cells, weights_question};
 use crate::check::totals::sheets::are_explained;
+use crate::check::totals::{gaps, long};
 use crate::compile::figures::has_abstentions;
 use crate::compile::source::Source;
 use crate::compile::totals::contests::from_blank_form;
@@ -47,7 +49,7 @@ use crate::propose::totals::sheets::{may_be_parts, papers};
 use crate::propose::totals::stations::tell_stations_apart;
 use crate::propose::totals::{self, sheets};
 use crate::propose::typed_lists;
-use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
@@ -189,12 +191,25 @@ fn plan_opened(mut opened: OpenFiles, request: &Request) -> Result<Plan, TallyEr
             _ => opened.tables.clear(),
         }
     }
-    let is_export = |table: &OpenTable| exports.iter().flat_map(Export::paths).any(|path| path == table.files[0].path);
-    opened.tables.retain(|table| !is_export(table));
+    remove_exports(&mut opened.tables, &exports)?;
     if let Some(reading) = choices.reading.filter(|_| opened.tables.is_empty()) {
         return Err(DraftError::NoReading(reading).into());
     }
     plan_classified(classify(&opened, choices, !exports.is_empty())?, &exports, request)
+}
+
+/// Removes the tables that are counted as `exports`. Fails if that would lose one of their files.
+fn remove_exports(tables: &mut Vec<OpenTable>, exports: &[Export]) -> Result<(), DraftError> {
+    let paths: BTreeSet<_> = exports.iter().flat_map(Export::paths).collect();
+    let removed = tables.extract_if(.., |table| table.files.iter().any(|file| paths.contains(&file.path)));
+    let Some(lost) = removed.flat_map(|table| table.files).find(|file| !paths.contains(&file.path)) else {
+        return Ok(());
+    };
+    Err(DraftError::ask(
+        lost.path.display().to_string(),
+        say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
+        [Answer::advice(say!("If it has ballots, copy them below the others. If not, count without it."))],
+    ))
 }
 
 /// Plans a single table, which may also be a hand-typed list of ballots. `lists` holds the same files parsed as such.
@@ -486,8 +501,10 @@ fn count_classified(
     let (mut attempt, is_apart) = attempted(caveats)?;
     // The header may mean something else, or the votes of a candidate may be missing from every row.
     let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
+    let copied = results.iter().filter(|_| attempt.originals.is_some() && is_one_contest(choices));
+    let empty = copied.filter_map(gaps::lost_in_copy).filter(|warning| !caveats.warnings.contains(warning));
     let warnings: Vec<Message> =
-        unchecked.chain((is_apart && !are_sheets && may_be_parts(&results)).then(counted_apart)).collect();
+        unchecked.chain(empty).chain((is_apart && !are_sheets && may_be_parts(&results)).then(counted_apart)).collect();
     let mut reading = Shown::default();
     if !warnings.is_empty() && choices.decides() {
         reading.unsettled.extend(warnings.iter().cloned().map(Answer::advice));

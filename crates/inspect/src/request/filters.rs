@@ -24,7 +24,7 @@ pub(crate) fn filter_option(headers: &[String], at: usize, value: &str, make: fn
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowFilter {
     column: String,
-    value: String,
+    pub(crate) value: String,
     is_only: bool,
     /// Whether the user gave the filter, and is therefore told which rows it left out.
     is_said: bool,

@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
+use saylau_reading::words::Header;
 
 use crate::words::figures::{is_nil, without_words};
-use crate::words::whole_number;
+use crate::words::{is_all, whole_number};
 
 /// Empties the columns from `first` on. A row that has nothing else becomes a note.
 pub(super) fn without_columns_from(first: usize, mut table: Table) -> Table {
@@ -22,18 +23,41 @@ pub(super) fn without_columns_from(first: usize, mut table: Table) -> Table {
     table.of_rows(&kept)
 }
 
-/// Leaves the votes alone in columns that have their share in brackets after each. Returns whether there were any.
-pub(super) fn without_shares(table: &mut Table) -> bool {
-    let has_share = |text: &str| text.ends_with("%)") && whole_number(without_words(text)).is_some();
-    let has_shares =
-        |column: &&mut Column| column.kind != Kind::Empty && column.texts[1..].iter().all(|text| has_share(text));
+/// Leaves the bare votes in columns that have a share in brackets, a unit or the decimals of a number format after each.
+/// Returns whether there were any.
+pub(super) fn without_suffixes(table: &mut Table) -> bool {
+    let all = |column: &Column, fits: fn(&str) -> bool| column.texts[1..].iter().all(|text| fits(text));
+    let has_decimals = |column: &Column| all(column, |text| without_decimals(text).is_some());
+    let may_be_votes =
+        |column: &&Column| column.kind == Kind::Figure && matches!(column.header, None | Some(Header::Votes));
+    // Beside plain counts, `1,300.00` is money.
+    let is_format = table.columns.iter().filter(may_be_votes).all(has_decimals)
+        && table.columns.iter().filter(|column| column.filled > 0 && has_decimals(column)).count() > 1;
+    let has_suffixes = |column: &&mut Column| {
+        let is_text = column.kind == Kind::Text;
+        column.kind != Kind::Empty
+            && (all(column, |text| text.ends_with("%)"))
+                || (is_text
+                    && (column.header == Some(Header::Votes)
+                        || is_all(&column.name, "sizes")
+                        || (is_format && has_decimals(column)))))
+            && all(column, |text| whole_number(bare(text)).is_some())
+    };
     let mut has_any = false;
-    for column in table.columns.iter_mut().filter(has_shares) {
-        let texts = column.texts.iter().map(|text| without_words(text).into()).collect();
+    for column in table.columns.iter_mut().filter(has_suffixes) {
+        let texts = column.texts.iter().map(|text| bare(text).into()).collect();
         *column = Column::new(column.at, column.name.clone(), column.above.clone(), column.cells.clone(), texts);
         has_any = true;
     }
     has_any
+}
+
+fn without_decimals(figure: &str) -> Option<&str> {
+    figure.strip_suffix("00")?.strip_suffix(['.', ','])
+}
+
+fn bare(figure: &str) -> &str {
+    without_decimals(figure).unwrap_or_else(|| without_words(figure))
 }
 
 /// Writes 0 for each dash or word that means it, in the `rows` that are true. Returns whether there was one.

@@ -1,12 +1,12 @@
-//! Finds the lines that are worked out from the votes: turnout, the winner's lead, the majority needed and the outcome.
-//! With a label and a figure, each looks like one more candidate.
+//! Finds the lines that say again what other figures say: turnout, the winner's lead, the majority needed, the outcome,
+//! and the grounds of invalid ballots. With a label and a figure, each looks like one more candidate.
 
 use saylau_reading::grid::Class;
 use saylau_reading::{Grid, words};
 
 use super::MAX_TYPED_ROWS;
 use super::rows::RowOptions;
-use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
+use crate::words::choices::{counts_invalid, has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::figures::is_share;
 use crate::words::tallies::outcome;
 use crate::words::{consists_of, has, has_digit, is_all, whole_number};
@@ -33,11 +33,25 @@ pub(super) fn lines(grid: &Grid, said: RowOptions) -> Vec<Line> {
     let rows = (grid.lines().len() <= MAX_TYPED_ROWS).then(|| grid.lines()).into_iter().flatten();
     for row in rows.filter_map(Row::new) {
         match row.class(&above[above.len().saturating_sub(MAX_RIVALS)..]).filter(|_| !said.states(row.label)) {
-            Some(class) => found.push(Line { number: row.line, label: row.label.to_owned(), class }),
+            Some(class) => found.push(row.as_line(class)),
             None => above.push(row),
         }
     }
-    found
+    let grounds = (0..above.len()).filter_map(|at| grounds(&above[at..]));
+    let grounds = grounds.filter(|rows| !rows.iter().any(|row| said.mentions(row.label))).flatten();
+    found.into_iter().chain(grounds.map(|row| row.as_line(Class::Note))).collect()
+}
+
+/// A heading such as `Rejected as follows:` with the grounds below it, if they add up to the invalid ballots that follow.
+fn grounds<'r, 'g>(rows: &'r [Row<'g>]) -> Option<&'r [Row<'g>]> {
+    let [heading, first, ..] = rows else { return None };
+    let (column, _) = *first.cells.first().filter(|_| heading.cells.is_empty() && has(heading.label, "spoilt"))?;
+    let end = 1 + rows[1..].iter().position(|row| words::begins_total(row.label) || row.cells.len() != 1)?;
+    let sum: u128 = rows[1..end].iter().map(|row| row.figure(column).map(u128::from)).sum::<Option<_>>()?;
+    let labels = || rows[1..end].iter().map(|row| row.label);
+    let are_grounds =
+        !labels().all(is_protocol_line) && labels().all(|label| is_protocol_line(label) || !has_capitals(label));
+    (are_grounds && counts_invalid(rows[end].label) && sum == rows[end].figure(column)?.into()).then(|| &rows[..end])
 }
 
 impl<'g> Row<'g> {
@@ -45,6 +59,10 @@ impl<'g> Row<'g> {
         let mut cells = cells.into_iter().enumerate().filter(|(_, cell)| !cell.is_empty());
         let (_, label) = cells.find(|(_, cell)| cell.contains(char::is_alphabetic))?;
         Some(Self { line, label, cells: cells.collect() })
+    }
+
+    fn as_line(&self, class: Class) -> Line {
+        Line { number: self.line, label: self.label.to_owned(), class }
     }
 
     fn figure(&self, column: usize) -> Option<u64> {

@@ -21,7 +21,8 @@ use crate::words::choices::{
 };
 use crate::words::header_role;
 use crate::words::place_key;
-use crate::words::{has, has_digit, is_all};
+use crate::words::votes::heads_motions;
+use crate::words::{consists_of, has, has_digit, is_all};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
 const VOTES_PER_BLANK: u128 = 8;
@@ -151,9 +152,9 @@ fn names_motions(table: &Table, column: &Column) -> bool {
     column.header.is_none()
         && column.kind == Kind::Text
         && column.distinct > 1
-        && is_all(&column.name, "question")
-        && !has_answers(column)
-        && table.columns.iter().any(has_answers)
+        && heads_motions(&column.name)
+        // `Approve the budget` sounds like an answer too, but comes before the real ones.
+        && table.columns.iter().any(|other| has_answers(other) && (other.at > column.at || !has_answers(column)))
 }
 
 /// Whether a column has remarks, which must not distinguish two rows of one station. One such as `cancelled` or `total` is
@@ -275,15 +276,21 @@ pub(crate) fn join_contests(table: &mut Table) {
         values.sort_by_key(|(_, rows)| std::cmp::Reverse(*rows));
         let mut usual: BTreeMap<String, String> = BTreeMap::new();
         let mut others = Vec::new();
-        for (text, _) in values.into_iter().filter(|(text, _)| !place_key(text).is_empty()) {
-            let name = usual.entry(place_key(text)).or_insert_with(|| text.to_owned());
+        for (text, _) in values.into_iter().filter(|(text, _)| !contest_key(text).is_empty()) {
+            let name = usual.entry(contest_key(text)).or_insert_with(|| text.to_owned());
             others.extend((words::key(name) != words::key(text)).then(|| (text.to_owned(), name.clone())));
         }
         if !others.is_empty() {
-            column.rename(|text| usual.get(&place_key(text)).cloned());
+            column.rename(|text| usual.get(&contest_key(text)).cloned());
             table.notes.extend(others.iter().map(|(written, name)| say!("“{written}” is counted as “{name}”.")));
         }
     }
+}
+
+/// `Constituency 1` is the `1` of another file.
+fn contest_key(name: &str) -> String {
+    let (before, number) = name.split_at(name.find(char::is_numeric).unwrap_or(0));
+    place_key(if consists_of(before, "constituency", &["serial"]) { number } else { name })
 }
 
 /// The index of the only constituency column, if it spells some constituency in two ways. A count by raw cell values

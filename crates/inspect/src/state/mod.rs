@@ -4,6 +4,7 @@ mod cells;
 pub(crate) mod columns;
 mod derived;
 pub(crate) mod headers;
+mod labels;
 mod motions;
 pub(crate) mod protocol;
 pub(crate) mod rows;
@@ -21,7 +22,7 @@ use saylau_reading::{Grid, Table};
 use saylau_sheets::input::InputPath;
 use saylau_statement::{Paper, Statement};
 
-use self::cells::{without_columns_from, without_shares};
+use self::cells::{without_columns_from, without_suffixes};
 use self::columns::{AssignedRole, apply_roles, role_of, with_roles};
 use self::headers::{blank_ballots, join_contests, spelt_twice};
 use self::motions::Motions;
@@ -38,7 +39,7 @@ use crate::request::choices::DraftChoices;
 use crate::request::opening::{BYTES, InspectOptions};
 
 /// A sheet with more rows was written by a program, and is a table.
-const MAX_ROWS: usize = 20_000;
+pub(crate) const MAX_ROWS: usize = 20_000;
 
 /// The most rows of a declaration or of minutes.
 const MAX_TYPED_ROWS: usize = 500;
@@ -169,11 +170,12 @@ fn build_tables(
         files.insert(file.name.clone(), file);
     }
     let may_turn = |table: &Table| columns::may_turn(table, choices);
-    let joined = Table::joined_with(cells, may_turn, |_, name| sheets.get_mut(name)?.table.take());
+    let joined = Table::joined_with(cells, may_turn, |name| sheets.get_mut(name)?.table.take());
     let first = joined.iter().position(|table| Register::detect(table).is_none()).unwrap_or(0);
-    let finished = |(at, table): (usize, Table)| {
+    let finished = |(at, mut table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let mut applied = RowOptionEffects::default();
+        let has_short_labels = choices.decides() && labels::write_out(&mut table, &files, said);
         let mut table = said.filtered(table, &mut applied);
         for row in files.iter().flat_map(|file| &sheets[&file.name].skipped) {
             applied.skip_idle_row(row, &table);
@@ -191,7 +193,7 @@ fn build_tables(
         if let Some(at) = lines_beside {
             table = without_columns_from(at, table);
         }
-        let has_shares = choices.decides() && without_shares(&mut table);
+        let has_suffixes = choices.decides() && without_suffixes(&mut table);
         let (statement, motions) = state(&mut table, &given, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));
@@ -199,6 +201,7 @@ fn build_tables(
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
         let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
             .into_iter()
+            .chain(statement::names_hint(&table, said.paper, choices))
             .chain(motions.iter().flat_map(Motions::hints))
             .filter(|(at, _)| role_of(&given, *at).is_none())
             .collect();
@@ -212,7 +215,8 @@ fn build_tables(
         let has_moved_lines = statement.as_ref().is_some_and(|statement| name_lines(statement, &mut table, choices));
         let is_rearranged = is_rearranged
             || gathered.is_some()
-            || has_shares
+            || has_suffixes
+            || has_short_labels
             || has_gaps
             || motions.as_ref().is_some_and(|motions| motions.has_nils)
             || has_moved_lines;

@@ -211,6 +211,12 @@ impl<'s> RowOptions<'s> {
             || self.same.iter().any(|(written, _)| key(written) == key(name))
     }
 
+    /// Whether any of them speaks of this cell.
+    pub(super) fn mentions(self, cell: &str) -> bool {
+        self.states(cell)
+            || self.invalid.iter().chain(self.filters.iter().map(|filter| &filter.value)).any(|own| own == cell)
+    }
+
     /// Those of `names` that stand for ballots without a vote, as they do on ballots. Beside a yes they are an answer.
     pub(crate) fn no_votes<'n>(
         self,

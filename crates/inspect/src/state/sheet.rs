@@ -72,7 +72,7 @@ pub(super) fn note_derived(sheets: &BTreeMap<String, Sheet>, table: &mut Table) 
     if !labels.is_empty() {
         table
             .notes
-            .push(say!("these lines are worked out from the votes, and are not counted: {}", quoted_names(labels)));
+            .push(say!("these lines add nothing to the other figures, and are not counted: {}", quoted_names(labels)));
     }
     if !table.turned {
         table.others.extend(own.iter().map(|(number, line)| (*number, line.class)));

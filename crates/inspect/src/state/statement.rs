@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use saylau_reading::Table;
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
-use saylau_statement::{Basis, Role, Shape, Statement, Vote, says_total};
+use saylau_statement::{Basis, DraftRule, Paper, Role, Shape, Statement, Vote, says_total};
 
 use super::MAX_TYPED_ROWS;
 use super::columns::hint;
 use crate::request::choices::DraftChoices;
-use crate::words::choices;
+use crate::words::{choices, is_all};
 
 /// Tells the guesser the documented headers that its own vocabulary takes for something else, and the open columns
 /// of ballots with `no_votes`.
@@ -42,6 +42,31 @@ pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<St
         is_misread.then(|| (column.at, hint(role)))
     };
     table.columns.iter().filter_map(of).collect()
+}
+
+/// Says which column names the choices, where the guesser would take the number of a list although the ballot paper has
+/// its name, or a party although a person is elected.
+pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftChoices) -> Option<(usize, Is)> {
+    let headed = |header| table.columns.iter().find(|column| column.header == Some(header));
+    let is_listed = |column: &Column| paper.is_some_and(|paper| column.texts[1..].iter().any(|text| paper.has(text)));
+    let party = headed(Header::Party)
+        .filter(|_| choices.decides() && !choices.describe_votes() && choices.reading.is_none())?;
+    if let Some(lists) = headed(Header::List) {
+        return (lists.kind == Kind::Figure && !is_listed(lists) && is_listed(party))
+            .then_some((lists.at, Is::Nothing));
+    }
+    let elects_people = choices.vote() != Vote::Lists && choices.rule != Some(DraftRule::PartyList);
+    let is_open = elects_people && headed(Header::Choice).is_none();
+    let has_people = |column: &&Column| {
+        let people = column.texts.iter().filter(|text| choices::is_personal_name(text));
+        column.header.is_none()
+            && Word::Called.is(&column.name)
+            && if paper.is_some() { is_listed(column) } else { 2 * people.count() > column.distinct }
+            && (0..table.rows()).all(|row| column.name_code(row) > 0 || party.name_code(row) == 0)
+            // A place may be written like a person, but has a row for every party.
+            && 2 * Groups::by(&[column, party], table.rows()).count() <= 3 * column.distinct
+    };
+    table.columns.iter().filter(|_| is_open).find(has_people).map(|names| (names.at, Is::Header(Header::Choice)))
 }
 
 /// Gives a row without a choice the line that it has in the other column of names: "against all" in place of a list's
@@ -82,7 +107,9 @@ pub(crate) fn may_split_figures(statement: &Statement, column: &Column) -> bool 
     match statement.role(column.at) {
         Some(role) => matches!(role, Role::Party | Role::Status | Role::Beside),
         None => {
-            (column.kind == Kind::Text || (column.kind == Kind::Figure && (column.coded() || column.header.is_some())))
+            (column.kind == Kind::Text
+                || (column.kind == Kind::Figure
+                    && (column.coded() || column.header.is_some() || is_all(&column.name, "batch"))))
                 && !column.time
                 && !Word::Notes.heads(&column.name)
                 && !numbers_rows()

@@ -112,6 +112,11 @@ pub(crate) fn abbreviates(text: &str, meaning: &str) -> bool {
     short.is_some_and(|short| lines_of(meaning).flat_map(|line| &line.phrases).any(|phrase| phrase.starts_with(&short)))
 }
 
+/// Whether a cell says "the same as above".
+pub(crate) fn is_ditto(cell: &str) -> bool {
+    is(cell.trim_matches(['-', '–', '—', ' ']), "ditto")
+}
+
 /// The texts that come more than once.
 pub(crate) fn repeated<'t>(texts: impl Iterator<Item = &'t str>) -> BTreeSet<&'t str> {
     let mut seen = BTreeSet::new();

@@ -51,9 +51,20 @@ pub(crate) fn differ_on_purpose(one: &str, other: &str) -> bool {
     one.0 == other.0 && one.1 != other.1
 }
 
-/// The one of `names` that a `written` name most likely stands for.
-pub(crate) fn meant_by<'n>(written: &str, names: impl Iterator<Item = &'n str> + Clone) -> Option<&'n str> {
-    names.clone().find(|name| may_be_same_name(written, name)).or_else(|| nearest(written, names))
+/// Those of `names` that a `written` name most likely stands for. Namesakes are equally likely.
+pub(crate) fn meant_by<'n>(written: &str, names: &[&'n str]) -> Vec<&'n str> {
+    let all =
+        |fits: fn(&str, &str) -> bool| names.iter().copied().filter(|name| fits(written, name)).collect::<Vec<_>>();
+    let found = [is_short_for, may_be_same_name].into_iter().map(all).find(|found| !found.is_empty());
+    found.unwrap_or_else(|| Vec::from_iter(nearest(written, names.iter().copied())))
+}
+
+/// Whether a name has nothing but words and initials of a `full` one, in any order.
+pub(crate) fn is_short_for(name: &str, full: &str) -> bool {
+    let (own, all) = (folded_words(name), folded_words(full));
+    let is_letter = |word: &String| word.chars().count() == 1;
+    let is_initial = |word: &String| is_letter(word) && all.difference(&own).any(|whole| whole.starts_with(word));
+    !has_digit(name) && !own.iter().all(is_letter) && own.difference(&all).all(is_initial)
 }
 
 /// One typo is tolerated per this many letters of a name, up to two typos.

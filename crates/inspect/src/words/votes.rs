@@ -64,6 +64,11 @@ pub(crate) fn is_way_of_voting(name: &str) -> bool {
     (names_place(name) || has(name, "proxy")) && !may_name_vote(name)
 }
 
+/// Whether a name says only that votes came from outside the room: `Postal`, `Votes by proxy`.
+pub(crate) fn is_remote_voting(name: &str) -> bool {
+    ["way", "proxy"].iter().any(|way| consists_of(name, way, &["of-lines"]))
+}
+
 /// Whether a heading names a place, or some of its ballots: `Bundle 2`, `Papers 21-40`.
 pub(crate) fn names_part(heading: &str) -> bool {
     let is_range = |word: &str| {

@@ -7,7 +7,9 @@ use saylau_sheets::error::Error;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use crate::ask::common::{add_up, are_parts, each_sheet_alone};
+use crate::Role;
+use crate::ask::Answer;
+use crate::ask::common::{add_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::check::totals::sheets::kept_apart;
 use crate::open::heads::Head;
@@ -17,7 +19,7 @@ use crate::propose::ballots::contests::{Contest, Election};
 use crate::propose::sample::questions::UNTITLED;
 use crate::words::votes::is_way_of_voting;
 use crate::words::wording::quoted_names;
-use crate::words::{answer, choice_key, has, has_digit, repeated};
+use crate::words::{answer, choice_key, has, has_digit, header_role, is_marked, repeated, whole_number};
 
 fn choices(contest: &Contest) -> BTreeSet<String> {
     contest.papers.iter().flat_map(|paper| &paper.options).map(|option| choice_key(&option.name)).collect()
@@ -57,12 +59,32 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
     }
 }
 
-/// Warns of the `unread` files and sheets that have the choices of a contest in a column. A list of the candidates has
-/// each once, in its first column or under a header that says so.
-pub(crate) fn check_unread(election: &Election, unread: &[Head], ledger: &mut Ledger) -> Result<(), Error> {
+/// Warns of the `unread` files and sheets that have the choices of a contest, and asks if they are of further stations.
+/// A list of the candidates has each once, and either says what it is or has them all in its first column.
+pub(crate) fn check_unread(
+    election: &Election,
+    all: &[BallotSet],
+    unread: &[Head],
+    ledger: &mut Ledger,
+) -> Result<(), Error> {
     let counted: BTreeSet<String> = election.contests.iter().flat_map(choices).collect();
     for head in unread {
         let (rows, _) = head.sample()?;
+        let is_choice = |cell: &&String| cell.contains(char::is_alphabetic) && counted.contains(&choice_key(cell));
+        let named: BTreeSet<&String> = head.headers.iter().chain(rows.iter().flatten()).filter(is_choice).collect();
+        let is_sheet = head.dialect.sheet.is_some() && all.iter().any(|read| read.files.paths.contains(&head.path));
+        if let Some(station) =
+            (is_sheet && named.len() > 1).then(|| further_station(head, &rows, &named, all)).flatten()
+        {
+            let question = say!(
+                "The sheet “{}” has votes of station {station}, and cannot be added to the ballots. Does it count?",
+                visible(&head.name())
+            );
+            let ways =
+                [Answer::advice(say!("If so, give all sheets the same columns.")), leave_out("sheet", &head.name())];
+            ledger.ask(&head.path.display().to_string(), question, ways);
+            continue;
+        }
         let mut first = head.headers.iter().zip(rows.iter().take(1).flatten());
         if first.any(|(header, cell)| has_digit(cell) && counts_votes(header)) {
             continue;
@@ -70,15 +92,38 @@ pub(crate) fn check_unread(election: &Election, unread: &[Head], ledger: &mut Le
         let has_choices = |at: &usize| {
             let cells = || rows.iter().map(|row| row[*at].as_str()).filter(|cell| counted.contains(&choice_key(cell)));
             let may_list = || {
-                ((*at == 0 && !is_way_of_voting(&head.name())) || has(&head.headers[*at], "candidates"))
+                let is_whole = counted.len() <= cells().count() || has(&head.name(), "candidates");
+                ((*at == 0 && is_whole && !is_way_of_voting(&head.name())) || has(&head.headers[*at], "candidates"))
                     && repeated(cells()).is_empty()
             };
             2 * cells().filter(|cell| cell.contains(char::is_alphabetic)).count() > rows.len() && !may_list()
         };
-        if let Some(at) = (0..head.headers.len()).find(has_choices) {
+        let has_marks = |at: &usize| {
+            let marks: BTreeSet<_> = rows.iter().map(|row| is_marked(&row[*at])).collect();
+            named.len() > 1 && is_choice(&&head.headers[*at]) && marks.contains(&Some(true)) && !marks.contains(&None)
+        };
+        if let Some(at) = (0..head.headers.len()).find(|at| has_choices(at) || has_marks(at)) {
             let (name, header) = (visible(&head.name()), visible(&head.headers[at]));
             ledger.remark(say!("“{name}” is not counted, though it has choices under “{header}”; if these are votes, copy them below the other ballots"));
         }
     }
     Ok(())
+}
+
+/// The number of a station that has votes for these `names`, and no ballots. A summary of the ballots has none.
+fn further_station(head: &Head, rows: &[Vec<String>], names: &BTreeSet<&String>, all: &[BallotSet]) -> Option<u64> {
+    let at = head.headers.iter().position(|header| header_role(header) == Some(Role::Station))?;
+    let columns = all.iter().flat_map(|read| read.roles.station.iter().map(|at| &read.table.columns[*at]));
+    let known: BTreeSet<u64> = columns
+        .flat_map(|column| &column.values)
+        .flat_map(|name| name.split(|sign: char| !sign.is_ascii_digit()))
+        .flat_map(str::parse)
+        .collect();
+    let has_votes = |row: &&Vec<String>| {
+        let mut votes =
+            head.headers.iter().zip(*row).filter(|(header, _)| names.contains(header) || counts_votes(header));
+        votes.any(|(_, cell)| !["", "0"].contains(&cell.as_str()))
+    };
+    let mut numbers = rows.iter().filter(has_votes).filter_map(|row| whole_number(&row[at]));
+    numbers.find(|number| !known.is_empty() && !known.contains(number))
 }

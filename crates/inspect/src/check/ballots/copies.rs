@@ -82,6 +82,20 @@ impl BallotSet {
     }
 }
 
+impl FileSet {
+    /// The answer that leaves out the file or sheet with this index, if its name tells it from the others.
+    pub(super) fn without(&self, at: usize) -> Option<Answer> {
+        let (file, sheet) = (self.paths[at].file_name()?, &self.dialects[at].sheet);
+        // The workbook of a single sheet may have further sets.
+        let is_one_sheet = self.paths.len() == 1 && sheet.is_some();
+        if !is_one_sheet && self.paths.iter().filter(|other| other.file_name() == Some(file)).count() == 1 {
+            return Some(leave_out("file", &file.to_string_lossy()));
+        }
+        let is_only = self.dialects.iter().filter(|other| other.sheet == *sheet).count() == 1;
+        sheet.as_ref().filter(|_| is_only).map(|sheet| leave_out("sheet", sheet))
+    }
+}
+
 /// One file or sheet of a set.
 struct BallotFile<'f> {
     files: &'f FileSet,
@@ -95,13 +109,7 @@ impl Report for BallotFile<'_> {
     }
 
     fn without_file(&self) -> Option<Answer> {
-        let FileSet { paths, dialects, .. } = self.files;
-        let (path, sheet) = (&paths[self.at], &dialects[self.at].sheet);
-        if paths.iter().filter(|other| other.file_name() == path.file_name()).count() == 1 {
-            return Some(leave_out("file", &path.file_name()?.to_string_lossy()));
-        }
-        let is_only = dialects.iter().filter(|other| other.sheet == *sheet).count() == 1;
-        sheet.as_ref().filter(|_| is_only).map(|sheet| leave_out("sheet", sheet))
+        self.files.without(self.at)
     }
 
     fn without_rows(&self) -> Option<Argument> {

@@ -5,6 +5,7 @@ mod columns;
 pub(crate) mod constituencies;
 mod copies;
 pub(crate) mod counted;
+pub(crate) mod dittos;
 pub(crate) mod names;
 mod namesakes;
 pub(crate) mod roll;

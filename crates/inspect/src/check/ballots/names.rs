@@ -73,12 +73,12 @@ impl ContestBallots<'_> {
                 && contest.follows.is_none()
                 && !ballots.is_empty()
                 && ballots.keys().all(|name| !known.contains(&name.as_str()))
-                && ballots.keys().all(|name| meant_by(name, allowed.iter().copied()).is_none())
+                && ballots.keys().all(|name| meant_by(name, &allowed).is_empty())
         };
-        if let Some((header, columns)) = self.one_of_several_votes().filter(|_| is_off_the_paper()) {
+        if let Some((header, option)) = self.one_of_several_votes().filter(|_| is_off_the_paper()) {
             let question = say!("Nobody under “{header}” is in the list of candidates. Is it a vote of this election?");
             let ways = [
-                Answer::new([Argument::column("none", columns)], say!("no, leave it out")),
+                Answer::new([option], say!("no, leave it out")),
                 Answer::advice(say!("If so, add its candidates to the list.")),
             ];
             ledger.ask_about_name(header, asking.file.clone(), sanitized(&question), ways);
@@ -98,7 +98,7 @@ impl ContestBallots<'_> {
                 () if contest.follows.is_some() => say!("it did not stand in the first round"),
                 () => say!("it is not in the list of candidates"),
             };
-            names.ask_about_unlisted(name, why, &allowed, ledger);
+            names.ask_about_unlisted(name, &why, &allowed, ledger);
         }
         if !contest.is_closed {
             names.firsts =
@@ -129,12 +129,18 @@ impl ContestBallots<'_> {
         }
     }
 
-    /// The title and the columns of this contest, if it is one of several questions of a form.
-    fn one_of_several_votes(&self) -> Option<(&str, String)> {
-        let questions = &self.all[self.contest.parts.first()?.table].files.form.as_ref()?.form.questions;
-        let name = &self.contest.in_file.as_ref()?.name;
-        let own = questions.iter().find(|question| questions.len() > 1 && folded(&question.title) == *name)?;
-        Some((&own.title, range(&own.positions().collect::<Vec<_>>())))
+    /// The title of this contest and the option that leaves it out, if other questions or tables have further ones.
+    fn one_of_several_votes(&self) -> Option<(&str, Argument)> {
+        let files = &self.all[self.contest.parts.first()?.table].files;
+        let (questions, name) = (&files.form.as_ref()?.form.questions, &self.contest.in_file.as_ref()?.name);
+        let own = questions.iter().find(|question| folded(&question.title) == *name)?;
+        let option = if questions.len() > 1 {
+            Argument::column("none", range(&own.positions().collect::<Vec<_>>()))
+        } else {
+            let is_one_of_several = self.all.len() > 1 && files.paths.len() == 1;
+            is_one_of_several.then(|| files.without(0))??.arguments.pop()?
+        };
+        Some((&own.title, option))
     }
 
     /// Fails on an unknown name that spans several rows. No option may turn them into a name or a spoilt ballot.

@@ -14,7 +14,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{AGAINST_ALL, is_account_name, role};
-use crate::words::near::meant_by;
+use crate::words::near::{is_short_for, meant_by};
 use crate::words::neighbours::near_names;
 use crate::words::wording::{joined, sanitized};
 use crate::words::{abbreviates, answer};
@@ -127,7 +127,10 @@ impl<'n> Names<'n> {
         let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| doubt.is_slight);
         slight.sort_by_key(|doubt| doubt.meant.is_none());
         slight.iter().take(MAX_REPORTED).for_each(|doubt| ledger.warn(counted_apart(doubt.name, &doubt.why)));
-        grave.iter().take(MAX_REPORTED).for_each(|doubt| self.ask(doubt, true, ledger));
+        grave
+            .iter()
+            .take(MAX_REPORTED)
+            .for_each(|doubt| self.ask(doubt.name, &doubt.why, doubt.meant.as_slice(), true, ledger));
         if grave.is_empty() {
             self.check_spellings_of_places(&near, ledger);
             self.check_slips(&near, ledger);
@@ -135,11 +138,14 @@ impl<'n> Names<'n> {
     }
 
     /// Asks about a name that is none of those `allowed`.
-    pub(crate) fn ask_about_unlisted(&self, name: &str, why: Message, allowed: &[&str], ledger: &mut Ledger) {
-        self.ask(&Doubt { name, why, meant: meant_by(name, allowed.iter().copied()), is_slight: false }, false, ledger);
+    pub(crate) fn ask_about_unlisted(&self, name: &str, why: &Message, allowed: &[&str], ledger: &mut Ledger) {
+        let meant = meant_by(name, allowed);
+        let is_short = matches!(meant[..], [full] if is_short_for(name, full)) && !self.choices().answers();
+        ledger.propose_full_name(name, is_short.then(|| meant[0]));
+        self.ask(name, why, &meant, false, ledger);
     }
 
-    fn ask(&self, &Doubt { name, ref why, meant, .. }: &Doubt, may_stand: bool, ledger: &mut Ledger) {
+    fn ask(&self, name: &str, why: &Message, meant: &[&str], may_stand: bool, ledger: &mut Ledger) {
         let same = |meant: &str, meaning| Answer::new([Argument::same(name, meant)], meaning);
         let unnamed = |meaning| Answer::new([Argument::same(name, "NAME").with_placeholder()], meaning);
         let opposite =
@@ -161,10 +167,12 @@ impl<'n> Names<'n> {
                 None if is_yes => vec![unnamed(say!("votes for NAME, who stands alone"))],
                 None => vec![same(AGAINST_ALL, say!("votes against all candidates"))],
             },
-            (None, Some(meant)) => vec![same(meant, say!("another spelling of this name"))],
-            (None, None) => vec![unnamed(say!("another spelling of NAME"))],
+            (None, []) => vec![unnamed(say!("another spelling of NAME"))],
+            (None, _) => {
+                meant.iter().take(MAX_REPORTED).map(|one| same(one, say!("another spelling of this name"))).collect()
+            }
         };
-        let is_spelling = meant.is_some() || answer(name).is_some();
+        let is_spelling = !meant.is_empty() || answer(name).is_some();
         ways.insert(
             if is_spelling { ways.len() } else { 0 },
             Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),

@@ -10,7 +10,7 @@ use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign, names_vote};
 use crate::propose::totals::reading::TableReading;
-use crate::propose::totals::sheets::constituencies;
+use crate::propose::totals::sheets::are_places;
 use crate::propose::totals::stations::{titles_above, titles_of_file};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
@@ -23,7 +23,7 @@ use crate::words::header_role;
 /// Returns whether there is a question.
 pub(super) fn check(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) -> bool {
     let paper = if let [only] = papers { Some(only) } else { None };
-    let are_added = paper.is_some() || constituencies(results, &request.choices).is_some();
+    let are_added = paper.is_some() || are_places(results, &request.choices);
     if are_added && papers.iter().any(|paper| check_files(results, paper, request, ledger)) {
         return true;
     }

@@ -72,6 +72,11 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
                 check_votes(taken, column, ledger);
             }
         }
+        if request.choices.decides() && role == Role::Contest && stated == Some(Role::Station) {
+            let option = Argument::column("station", column_word(open, column.at));
+            let text = say!("each station has a result of its own; if they vote together, add {option}");
+            ledger.remark(Remark::new(&text, [option]));
+        }
         if request.choices.decides() && role == Role::Contest && stated.is_none() {
             check_occupations(taken, column, request, ledger);
         }

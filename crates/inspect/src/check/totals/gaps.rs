@@ -1,12 +1,14 @@
-//! Warns of names without a figure in a table with a row for each choice: votes may be missing, or another vote may begin.
+//! Warns of the missing figures and contests that the engine cannot see.
 
 use std::collections::BTreeSet;
 
+use saylau_reading::Contest;
 use saylau_reading::column::Figure;
 use saylau_reading::grid::Class;
 use saylau_reading::words;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
+use crate::ask::common::lack_contest;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Argument, Remark};
 use crate::propose::totals::reading::TableReading;
@@ -78,9 +80,41 @@ pub(super) fn check_empty(taken: &TableReading, ledger: &mut Ledger) {
         })
     };
     if let Some((line, name)) = empty.next().or_else(among_notes) {
-        let place = taken.open.line_called(line);
-        ledger.remark(sanitized(&say!(
-            "“{name}” has no figure in {place}, which counts as no votes; if that is right, write 0"
-        )));
+        ledger.remark(no_figure(&name, &taken.open.line_called(line)));
+    }
+}
+
+fn no_figure(name: &str, place: &str) -> Message {
+    sanitized(&say!("“{name}” has no figure in {place}, which counts as no votes; if that is right, write 0"))
+}
+
+/// The warning of the first empty cell of votes. A copy of the figures has 0 for it, so the engine cannot object.
+pub(crate) fn lost_in_copy(taken @ TableReading { open, table, reading, .. }: &TableReading) -> Option<Message> {
+    let (line, at) = reading.missing.1?;
+    let (row, votes) = (table.lines.binary_search(&line).ok()?, &table.columns[at]);
+    let name = if taken.is_wide() { &votes.name } else { table.columns[*reading.roles.choices.first()?].name_of(row) };
+    let stands = taken.contests().flat_map(|contest| &contest.options).any(|(_, own, _)| own == name);
+    (stands && votes.text(row).is_empty()).then(|| no_figure(name, &open.line_called(line)))
+}
+
+/// Warns of votes and invalid ballots in rows that name no contest, where other rows or headings do.
+pub(super) fn check_contests(TableReading { table, reading, .. }: &TableReading, ledger: &mut Ledger) {
+    let has_ballots = |contest: &Contest| {
+        contest.options.iter().any(|(.., votes)| *votes > 0)
+            || contest.accounts.iter().any(|(line, ballots)| *line == words::Account::Invalid && *ballots > 0)
+    };
+    if let ([at, ..], [_, _, ..]) = (&reading.roles.contests[..], &reading.contests[..])
+        && table.title_column().is_none_or(|titles| titles.at != *at)
+        && reading.contests.iter().any(|contest| contest.title.is_empty() && has_ballots(contest))
+    {
+        ledger.remark(lack_contest(&table.columns[*at].name));
+    }
+    let is_between = |line: &u64| table.lines.first() < Some(line) && Some(line) < table.lines.last();
+    let has_headings =
+        || table.files.len() == 1 && table.others.iter().any(|(line, class)| *class == Class::Note && is_between(line));
+    let unused =
+        table.columns.iter().find(|column| column.filled == 0 && column.header == Some(words::Header::Contest));
+    if let Some(column) = unused.filter(|_| reading.contests.len() == 1 && has_headings()) {
+        ledger.remark(lack_contest(&column.name));
     }
 }

@@ -1,6 +1,6 @@
 //! Compares the votes on motions with what else their file says: who came, what was carried, and where.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::tolerance::Tolerance;
@@ -24,7 +24,7 @@ use crate::words::votes::{heads_motions, is_way_of_voting};
 use crate::words::wording::quoted_names;
 use crate::words::{answer, has};
 
-pub(super) fn check(taken: &TableReading, request: &Request, ledger: &mut Ledger) {
+pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     if !request.choices.answers() {
         return;
     }
@@ -32,12 +32,16 @@ pub(super) fn check(taken: &TableReading, request: &Request, ledger: &mut Ledger
         check_unread(taken, ledger);
     }
     check_added_up(taken, ledger);
+    if taken.is_wide() && !taken.reading.roles.contests.is_empty() {
+        Paper::of_table(papers, taken).for_each(|paper| check_outcome(paper, ledger));
+    }
     if taken.lists_motions() {
         check_attendance(taken, request, ledger);
-        check_outcomes(taken, request, ledger);
-        check_rule(taken, request, ledger);
     } else {
         check_files(taken, request, ledger);
+    }
+    if taken.lists_motions() || taken.open.has_motions {
+        check_rule(taken, request, ledger);
     }
 }
 
@@ -75,21 +79,23 @@ fn check_attendance(taken: &TableReading, request: &Request, ledger: &mut Ledger
     }
 }
 
-/// Warns of each motion whose stated outcome is not that of a simple majority, unless the user has set another rule.
-fn check_outcomes(TableReading { table, reading, .. }: &TableReading, request: &Request, ledger: &mut Ledger) {
-    if request.choices.bar.is_some() || request.choices.base.is_some() || request.quorum.is_some() {
-        return;
-    }
-    let votes = |side| table.at(&reading.roles.choices).into_iter().find(|column| answer(&column.name) == Some(side));
-    let Some((yes, no)) = votes(true).zip(votes(false)) else { return };
-    for row in (0..table.rows()).filter(|row| !table.is_blank(&reading.roles.choices, *row)) {
-        let mut cells = table.columns[no.at..].iter().map(|column| column.text(row));
-        if let Some(said) = cells
-            .find(|cell| cell.split([',', '(']).next().and_then(outcome) == Some(yes.number(row) <= no.number(row)))
-        {
-            let (title, said) = (visible(table.columns[reading.roles.contests[0]].text(row)), visible(said));
-            ledger.remark(say!("the file says “{said}” of “{title}”, and a simple majority says otherwise; check its figures and the majority that it needs"));
-        }
+/// Warns if the rows of a motion state one outcome, and its votes give the other.
+fn check_outcome(paper: &Paper, ledger: &mut Ledger) {
+    let cells = paper.places.iter().flat_map(|place| {
+        let votes = place.taken.reading.roles.choices.first().copied().unwrap_or(0);
+        let remarks = place.taken.table.columns[votes..].iter().filter(|column| column.kind == Kind::Text);
+        remarks.map(|column| column.text(place.row))
+    });
+    let stated: BTreeMap<bool, &str> =
+        cells.filter_map(|cell| Some((outcome(cell.split([',', '(']).next()?)?, cell))).collect();
+    let [(is_carried, said)] = Vec::from_iter(stated)[..] else { return };
+    let (answers, others): (Vec<_>, Vec<_>) =
+        paper.names.iter().copied().zip(paper.votes.iter().copied()).partition(|(name, _)| answer(name).is_some());
+    let (names, votes): (Vec<_>, Vec<_>) = answers.into_iter().unzip();
+    let no_votes = sum(others.iter().map(|(_, votes)| *votes).chain([paper.invalid()]));
+    if paper.law.adopts(&names, (&votes, no_votes)) == Some(!is_carried) {
+        let (title, said) = (visible(&paper.title), visible(said));
+        ledger.remark(say!("the file says “{said}” of “{title}”, and its votes say otherwise; check its figures and the majority that it needs"));
     }
 }
 

@@ -91,7 +91,7 @@ fn check_answers(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let is_unknown = |name: &str| answer(name).is_none() && !request.hints.explains(name);
     let [one, other] = paper.names[..] else {
         for name in paper.names.iter().filter(|name| is_unknown(name) && !abstains(name)) {
-            paper.to_names().ask_about_unlisted(name, say!("it is neither yes nor no"), &[], ledger);
+            paper.to_names().ask_about_unlisted(name, &say!("it is neither yes nor no"), &[], ledger);
         }
         return;
     };

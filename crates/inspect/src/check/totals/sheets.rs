@@ -1,6 +1,6 @@
 //! Checks that sheets are rightly added up, or rightly kept apart.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::slice::from_ref;
 
 use saylau_reading::words::Word;
@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::files::MAX_OFFERED;
-use crate::ask::common::{add_up, count_only, each_sheet_alone, leave_out};
+use crate::ask::common::{add_up, are_parts, count_only, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
@@ -23,9 +23,9 @@ use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::choices::{is_personal_name, role};
 use crate::words::rounds::round_named;
-use crate::words::votes::{may_name_vote, names_place};
+use crate::words::votes::{is_remote_voting, may_name_vote, names_place};
 use crate::words::wording::quoted_names;
-use crate::words::{has, has_digit, header_role, is_named, repeated};
+use crate::words::{choice_key, has, has_digit, header_role, is_named, repeated};
 
 /// A summary has half of the votes in all tables, and with a slip still more than this.
 const SUMMARY_PERCENT: u128 = 45;
@@ -37,9 +37,39 @@ pub(crate) fn check(results: &[TableReading], Request { choices, .. }: &Request,
     }
     if choices.kind.in_constituencies() {
         check_constituencies(results, choices, ledger);
+    } else if let Some(pair) = continued(results, choices) {
+        let mut ways = ways_to_count(results, choices);
+        // That option adds up all sheets, and would join different votes.
+        if !sheets::name_contests(results, choices) && !are_all_one(results, choices) {
+            ways.retain(|way| *way != add_up());
+            ways.insert(0, Answer::advice(say!("If so, put their rows on one sheet.")));
+        }
+        ledger.ask(&results[0].open.called(), are_parts(&quoted_names(pair.iter().map(String::as_str))), ways);
     } else {
         check_society(results, choices, ledger);
     }
+}
+
+/// The title and the choices of a sheet's first contest; `None` if its name may say what else it is about.
+fn subject(taken: &TableReading, choices: &DraftChoices) -> Option<(String, BTreeSet<String>)> {
+    let (contest, sheet) = (taken.contests().next()?, label(taken));
+    let is_page = choices.answers() && has_digit(&sheet) && !may_name_vote(&sheet);
+    let names = contest.options.iter().map(|(_, name, _)| choice_key(name));
+    (is_page || !contest.title.is_empty()).then(|| (choice_key(&contest.title), names.collect()))
+}
+
+/// Two sheets that have other stations of the same vote.
+fn continued(results: &[TableReading], choices: &DraftChoices) -> Option<[String; 2]> {
+    let mut firsts = BTreeMap::new();
+    results.iter().filter(|_| choices.decides() && !is_one_contest(choices)).find_map(|taken| {
+        let first = *firsts.entry(subject(taken, choices)?).or_insert(taken);
+        taken.is_apart_from(first).then(|| [first, taken].map(label))
+    })
+}
+
+fn are_all_one(results: &[TableReading], choices: &DraftChoices) -> bool {
+    let first = subject(&results[0], choices);
+    results.iter().all(|taken| taken.contests().count() == 1 && subject(taken, choices) == first)
 }
 
 /// The answers to whether sheets are parts of one vote.
@@ -147,7 +177,8 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
 }
 
 /// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
-/// all of them have the same title too, or if the same people stand before different voters.
+/// all of them have the same title too, if they are ways of voting or regions, or if the same people stand before different
+/// voters.
 fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
     let sheets: Vec<String> = results.iter().map(label).collect();
     let contests = sheets.iter().filter(|sheet| may_name_vote(sheet)).count();
@@ -163,7 +194,17 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
     let may_be_apart = choices.answers() || 2 * contests >= sheets.len();
     let have_one_title =
         titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
-    if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
+    // A motion may be called `Proxies`, but then no other sheet has it too, or is called `In person`.
+    let others: Vec<&String> = sheets.iter().filter(|sheet| !is_remote_voting(sheet)).collect();
+    let are_ways = others.len() < sheets.len()
+        && (sheets::have_several_motions(results) || matches!(others[..], [only] if has(only, "in-person")));
+    // The question of a referendum has one result, wherever it is put.
+    let are_regions =
+        choices.kind == DraftKind::Referendum && !sheets.iter().any(|sheet| sheets::may_be_occasion(sheet));
+    if are_ways || are_regions {
+        let question = are_parts(&quoted_names(sheets.iter().map(String::as_str)));
+        ledger.ask(&results[0].open.called(), question, ways_to_count(results, choices));
+    } else if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
         ledger.ask(
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),

@@ -21,6 +21,7 @@ pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: 
     let elect = matches!(role, Role::Contest | Role::Constituency);
     if matches!(role, Role::Station | Role::Region | Role::Place)
         && !titles.texts.iter().any(|title| names_place(title))
+        && !titles.texts[2..].iter().all(|title| is_named(title, "continued"))
     {
         let option = Argument::new("only", format_args!("{called}={last}"));
         let text = say!("the tables are added up as places; if they are repeated votes, {option} counts the last");

@@ -75,7 +75,9 @@ impl TotalsLayout {
         // `election.toml` has spellings for names only, not for constituencies.
         let is_split = table.columns.iter().any(|column| {
             let is_added_up = roles.places.contains(&column.at) && !choices.kind.in_constituencies();
-            column.header == Some(Header::Contest) && !is_added_up && is_spelt_twice(column)
+            let divides =
+                roles.contests.contains(&column.at) || (column.header == Some(Header::Contest) && !is_added_up);
+            divides && is_spelt_twice(column)
         });
         // Stacked tables are found by their header.
         let lacks_header = table.head.is_empty() && table.title_column().is_some();

@@ -2,15 +2,19 @@
 //! known before the engine counts, so that a copy of the figures is never a way around its objection.
 
 use std::cell::LazyCell;
+use std::collections::BTreeMap;
 
 use saylau_reading::column::{Column, Figure, Groups};
+use saylau_reading::facts::Fact;
 use saylau_reading::grid::Class;
 use saylau_reading::tolerance::Tolerance;
+use saylau_reading::words::Account;
 use saylau_sheets::row_rules::Numbers;
 use saylau_tally::text::is_control;
 
 use super::TotalsLayout;
 use crate::propose::totals::reading::TableReading;
+use crate::state::MAX_ROWS;
 use crate::state::headers::is_spelt_twice;
 
 impl TotalsLayout {
@@ -52,6 +56,7 @@ impl TotalsLayout {
         !taken.open.is_unwrapped
             && !is_garbled
             && has_plain_stations(taken)
+            && !has_uneven_labels(taken)
             && !has_unheaded_cells(taken)
             && !names.any(is_untidy)
             && self.covers_numbers(taken)
@@ -130,7 +135,14 @@ fn has_plain_stations(taken @ TableReading { table, reading, station, .. }: &Tab
         let has_own = |at: &usize| places.determines(&table.columns[*at], Tolerance::Exactly);
         let has_namesakes =
             !table.has_stations() && taken.open.statement.is_none() && !taken.accounts.values().flatten().all(has_own);
-        return !has_namesakes && !table.at(station).into_iter().any(is_spelt_twice);
+        let is_of_all = |fact: &Fact| {
+            reading.facts.choices[fact.choice as usize].account == Some(Account::Invalid)
+                && table.is_blank(station, fact.row as usize)
+        };
+        // Invalid ballots may be given once for all stations.
+        let has_common_line = !station.is_empty() && reading.facts.list.last().is_some_and(is_of_all);
+        let mut labels = station.iter().copied().chain(taken.region());
+        return !has_namesakes && !has_common_line && !labels.any(|at| is_spelt_twice(&table.columns[at]));
     }
     let mut rows = vec![None; places.count()];
     reading
@@ -138,6 +150,22 @@ fn has_plain_stations(taken @ TableReading { table, reading, station, .. }: &Tab
         .list
         .iter()
         .all(|fact| *rows[places.of[fact.row as usize] as usize].get_or_insert(fact.row) == fact.row)
+}
+
+/// Whether rows of one place or contest write it differently: with an odd space, in quotes, or as a ditto mark.
+fn has_uneven_labels(TableReading { open, table, reading, .. }: &TableReading) -> bool {
+    let is_uneven = |column: &Column| {
+        let may_be_ditto = column.is_filled_down() && open.untidy.contains_key("");
+        let rows = (0..table.rows()).filter(|row| may_be_ditto || open.untidy.contains_key(column.text(*row)));
+        let rows: Vec<usize> = rows.take(MAX_ROWS).collect();
+        let (written, mut known) = (open.rows(rows.iter().map(|row| table.lines[*row])), BTreeMap::new());
+        rows.into_iter().any(|row| {
+            let cell = written.get(&table.lines[row]).and_then(|row| row.cells.get(column.at));
+            cell.is_some_and(|cell| !cell.is_empty() && *known.entry(column.cells[row]).or_insert(cell) != cell)
+        })
+    };
+    let mut labels = reading.roles.places.iter().chain(&reading.roles.contests);
+    !open.untidy.is_empty() && open.is_whole() && labels.any(|at| is_uneven(&table.columns[*at]))
 }
 
 /// Whether the last column has cells but no header, and either the header ends before it or it is taken for a place.

@@ -4,7 +4,7 @@ use saylau_columns::cell::says_when;
 use saylau_columns::words::{Word, is_signature};
 
 use crate::words::choices::is_sentence;
-use crate::words::figures::labelled_figure;
+use crate::words::figures::{first_number, labelled_figure};
 use crate::words::{Spoilt, has, has_digit, is_address, is_all};
 
 pub(super) fn filled(row: &[String]) -> impl Iterator<Item = (usize, &String)> {
@@ -69,6 +69,19 @@ pub(super) fn is_formal(row: &[String]) -> bool {
         [(_, text)] => is_sentence(text) || labelled_figure(text).is_some() || (is_key(text) && is_dated()),
         _ => is_dated(),
     }
+}
+
+/// Whether a row is what a program prints below the rows `above`: `Page 1 of 2`, or their number, `(12 rows)`.
+pub(super) fn is_footer(row: &[String], above: &[Vec<String>]) -> bool {
+    let says_so = |(_, cell): (usize, &String)| {
+        let rows = || above.iter().filter(|row| !is_empty(row)).count() as u64;
+        is_worded(cell, "footer") || (is_worded(cell, "row-count") && first_number(cell) == Some(rows()))
+    };
+    is_alone(row) && filled(row).all(says_so)
+}
+
+pub(super) fn is_worded(cell: &str, meaning: &str) -> bool {
+    is_all(&cell.replace(char::is_numeric, ""), meaning)
 }
 
 /// Whether a row is a line that is drawn with dashes.

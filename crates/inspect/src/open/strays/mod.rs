@@ -14,8 +14,8 @@ use saylau_sheets::alike::fold;
 use saylau_statement::says_total;
 
 use self::looks::{
-    filled, is_alone, is_empty, is_field, is_formal, is_key, is_phrase, is_rule, is_spoilt, names_winner, punctuation,
-    signs,
+    filled, is_alone, is_empty, is_field, is_footer, is_formal, is_key, is_phrase, is_rule, is_spoilt, is_worded,
+    names_winner, punctuation, signs,
 };
 use self::pattern::Pattern;
 use crate::request::hints::Hints;
@@ -199,6 +199,13 @@ impl<'s> Sheet<'s> {
         sheet
     }
 
+    /// Whether a row is the header in another case, or the dashes that a program draws under it.
+    fn is_like_header(&self, row: &Row) -> bool {
+        let is_same = |(cell, header): (&String, &String)| cell.to_lowercase() == header.to_lowercase();
+        (row.len() > 1 && row.len() == self.headers.len())
+            && (row.iter().zip(self.headers).all(is_same) || row.iter().all(|cell| cell.starts_with("---")))
+    }
+
     /// Whether a row has nothing but a day, in a column where ballots have none.
     fn is_day(&self, row: &Row) -> bool {
         // Among addresses, `12 March Road` is one more.
@@ -258,12 +265,19 @@ impl<'s> Sheet<'s> {
     /// What the row at this index is; `None` for a ballot.
     fn kind(&self, at: usize) -> Option<Kind> {
         let row = &self.rows[at];
-        if (at == 0 && self.numbers_columns()) || (at >= self.end && self.is_total(row)) {
+        if (at == 0 && self.numbers_columns())
+            || (at >= self.end && self.is_total(row))
+            || (!self.pattern.has_vote(row) && is_footer(row, &self.rows[..at]))
+        {
             Some(Kind::Remark)
-        } else if at < self.end && self.is_day(row) {
+        } else if (at < self.end && self.is_day(row)) || self.is_like_header(row) {
             Some(Kind::Unlikely)
         } else if self.absentees.contains(&at) {
             Some(Kind::Signature)
+        } else if self.may_head_codes(row)
+            || (at >= self.end && filled(row).all(|(_, cell)| is_worded(cell, "row-count")))
+        {
+            Some(Kind::Doubtful)
         } else if self.pattern.has_key(row) && ((at < self.end && !is_alone(row)) || !self.is_numbered_remark(at)) {
             None
         } else if self.is_sum(at) {
@@ -416,6 +430,12 @@ impl<'s> Sheet<'s> {
             }
             () => Some(self.remark(row)),
         }
+    }
+
+    /// Whether a row has only a word that is written like the codes of ballots, in a list that begins with such a row.
+    fn may_head_codes(&self, row: &Row) -> bool {
+        let is_word = |(_, cell): (usize, &String)| cell.chars().count() > 2 && !has_digit(cell);
+        [&self.rows[0], row].iter().all(|row| is_alone(row) && filled(row).all(is_word) && self.pattern.has_key(row))
     }
 
     /// Whether a row stands above the first ballot, in a sheet whose ballots have further headings.

@@ -70,6 +70,7 @@ impl BallotSet {
         let columns = &self.table.columns;
         let (cell, is_name) =
             (|at: usize, group| &columns[at].values[columns[at].code(group)], columns[choice].names());
+        let alone: BTreeSet<&str> = columns[choice].values.iter().map(String::as_str).collect();
         let mut votes: BTreeMap<&str, (BTreeSet<usize>, u128)> = BTreeMap::new();
         for group in self.table.groups() {
             let names: Vec<&str> = match &columns[choice].at {
@@ -78,7 +79,11 @@ impl BallotSet {
                     marked.map(|at| columns[*at].header.as_str()).collect()
                 }
                 _ if is_name[columns[choice].code(group)] => {
-                    cell(choice, group).split(SEPARATORS).map(str::trim).collect()
+                    let split = |signs: &[char]| cell(choice, group).split(signs).map(str::trim).collect::<Vec<_>>();
+                    // A comma may also stand within one name.
+                    let parts = Some(split(&[',']))
+                        .filter(|parts| parts.len() > 1 && parts.iter().any(|part| alone.contains(part)));
+                    parts.unwrap_or_else(|| split(&SEPARATORS))
                 }
                 _ => continue,
             };

@@ -18,7 +18,7 @@ use crate::open::lists::facts::Facts;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::choices::{AGAINST_ALL, can_be_id, counts_invalid, role};
-use crate::words::near::{in_brackets, is_sure_spelling, mixes_scripts};
+use crate::words::near::{in_brackets, is_short_for, is_sure_spelling, mixes_scripts};
 use crate::words::{self, Spoilt, match_key};
 
 /// The separators between names in one cell that the counting engine supports.
@@ -259,6 +259,10 @@ fn allowed_candidates(
         _ => is_found(one),
     };
     let mut own: Vec<Candidate> = listed.iter().filter(is_own).cloned().collect();
+    // If all names of an office are shortened, the questions about them need the full ones.
+    if own.is_empty() && contest.vote == Vote::Only {
+        own.extend(listed.iter().filter(|one| values.keys().any(|(value, _)| is_short_for(value, &one.name))).cloned());
+    }
     // With one name on the ballot paper, people vote for or against it.
     let answer =
         |wanted: bool| values.keys().map(|(value, _)| *value).find(|value| words::answer(value) == Some(wanted));
@@ -430,7 +434,9 @@ impl NameResolver<'_> {
             .values()
             .filter_map(|meaning| if let Meaning::Several(sign) = meaning { Some(*sign) } else { None })
             .collect();
-        if signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !self.asking.insists) {
+        // The reader of typed lists would find a separator in each file by itself, or none.
+        let stays = self.asking.insists || self.all.iter().any(|read| read.files.paths.len() > 1);
+        if signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !stays) {
             return Err(Stop::NoBallots);
         }
         if several > all / OVERVOTED_ONE_IN && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {

@@ -92,13 +92,16 @@ impl BallotSet {
     /// The option that lets the numbers begin anew in a column that is no place, such as a scanner's batch. It is only
     /// offered, since ballots that were scanned twice look the same.
     pub(crate) fn restart_option(&self) -> Option<Answer> {
-        let number = self.files.serial.scanned().filter(|_| self.survey.is_none())? + 1;
+        let by_file = |option| Answer::new([option], say!("if each file or sheet numbers its own ballots"));
+        if self.survey.is_some() {
+            let is_open = self.files.paths.len() > 1 && self.files.told[self.table.file()].is_none();
+            return is_open.then(|| by_file(Argument::column("station", "file")));
+        }
+        let number = self.files.serial.scanned()? + 1;
         let is_unused =
             |at: &usize| self.table.columns[*at].hint == Some(Role::Beside) && self.table.columns[*at].varies();
         let Some(at) = (0..self.table.file()).filter(is_unused).find(|at| self.restarts_in(None, *at)) else {
-            return self.restarts_in(None, self.table.file()).then(|| {
-                Answer::new([Argument::column("none", number)], say!("if each file or sheet numbers its own ballots"))
-            });
+            return self.restarts_in(None, self.table.file()).then(|| by_file(Argument::column("none", number)));
         };
         Some(Answer::new(
             [Argument::column("ballot", format!("{},{number}", at + 1))],

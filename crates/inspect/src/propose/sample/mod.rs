@@ -161,7 +161,9 @@ impl FileSet {
             is_narrow && !sample.rows.is_empty() && (insists || header.is_survey || !is_exported(&records, sample))
         };
         let mut glance = Sample::new(&header, &rows, &told);
-        if is_narrow && needs_large_sample(may_be_form(&glance), &mut glance, &asked) {
+        // In the first file, nobody may have used a second vote.
+        let may_differ = heads.len() > 1 && choices.votes_each > Some(1);
+        if is_narrow && (may_differ || needs_large_sample(may_be_form(&glance), &mut glance, &asked)) {
             rows = large_sample(heads, &header)?;
         }
         // Finding a form's questions changes the columns' kinds, and grouping needs them untouched, so sample twice.
@@ -449,13 +451,15 @@ impl PlainBallots<'_> {
             are_ballots,
         };
         let lacks_votes = !asking.insists && list_ballots_alone(headers.iter().map(String::as_str));
+        // The reader of typed lists judges each file by itself.
+        let reads_all = || self.heads[1..].iter().all(|head| !matches!(head.as_records(), Ok(None)));
         let is_export = self.records.is_some_and(|records| {
             first.is_export(
                 &records,
                 asking.insists
                     || are_ballots
                     || (asked.has_strays && records.contests.iter().all(|contest| contest.votes_each == 1)),
-            )
+            ) && (records.system != System::List || reads_all())
         });
         if rows.is_empty() || lacks_votes || is_export {
             return Ok(None);

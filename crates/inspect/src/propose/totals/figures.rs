@@ -154,6 +154,11 @@ impl<'t> Stated<'t> {
             (0..table.rows()).for_each(|row| sums[reports.of[row] as usize] += u128::from(votes.sum_in(row)));
             sums
         });
+        let sums = std::cell::LazyCell::new(|| {
+            let stations = self.statement.columns(Role::Station);
+            let may_be_station = |row| !table.is_blank(&stations, row);
+            nameless_sums(&votes, &reports, |row| &choices[keys.names.of[row] as usize], may_be_station)
+        });
         let is_nameless = |row: usize| {
             let own = u128::from(votes.sum_in(row));
             choices[keys.names.of[row] as usize].text.is_empty()
@@ -164,6 +169,7 @@ impl<'t> Stated<'t> {
         let damage = |row: usize| match votes.iter().find(|column| is_damaged(column, row)) {
             _ if self.is_heading(&choices[keys.names.of[row] as usize]) => None,
             Some(column) => Some(Aside::NoNumber(column.at)),
+            None if !is_wide && choices[keys.names.of[row] as usize].text.is_empty() && sums.contains(&row) => None,
             None if !is_wide && is_nameless(row) => Some(Aside::Number(roles.choices[0])),
             None if !rows.repeated.contains(&row) => None,
             // Several rows may share a label that is nobody's name.
@@ -206,6 +212,34 @@ impl<'t> Stated<'t> {
             .then(|| say!("{} {0|sum|sums} of other places {0|is|are} not added ({names})", places.len()));
         self.table.notes.iter().cloned().chain(note).collect()
     }
+}
+
+/// The rows that are the sum of whole `reports` right above or below them, with or without the invalid ballots. They
+/// belong to no report with a `name`, so no candidate's is lost there. One that `may_be_station` has to sum them all.
+fn nameless_sums<'n>(
+    votes: &[&Column],
+    reports: &Groups,
+    name: impl Fn(usize) -> &'n Name,
+    may_be_station: impl Fn(usize) -> bool,
+) -> BTreeSet<usize> {
+    let rows = || 0..reports.of.len();
+    let named: BTreeSet<u32> = rows().filter(|row| !name(*row).text.is_empty()).map(|row| reports.of[row]).collect();
+    let mut found = BTreeSet::new();
+    for also in [None, Some(Account::Invalid)] {
+        let mut above = vec![0_u128];
+        for row in rows() {
+            let counts = !name(row).text.is_empty() && [None, also].contains(&name(row).account);
+            above.push(above[row] + if counts { votes.sum_in(row).into() } else { 0 });
+        }
+        let ends = rows().filter(|row| reports.of.get(row + 1) != Some(&reports.of[*row]));
+        let edges: BTreeSet<u128> = ends.map(|row| above[row + 1]).chain([0]).collect();
+        found.extend(rows().filter(|row| !named.contains(&reports.of[*row])).filter(|row| {
+            let (here, own) = (above[*row], u128::from(votes.sum_in(*row)));
+            here.checked_sub(own).into_iter().chain([here + own]).any(|edge| edges.contains(&edge))
+                && (!may_be_station(*row) || (named.len() > 1 && above.last() == Some(&own)))
+        }));
+    }
+    found
 }
 
 fn votes(contests: &[Contest]) -> impl Iterator<Item = u64> {

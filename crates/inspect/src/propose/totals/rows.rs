@@ -16,6 +16,7 @@ use saylau_statement::{Meaning, Role, Vote, says_total};
 
 use super::{Stated, reading};
 use crate::state::statement::may_split_figures;
+use crate::words::figures::station_number;
 
 /// The rows that hold no votes to add up.
 #[derive(Default, PartialEq)]
@@ -231,11 +232,15 @@ impl Stated<'_> {
     }
 
     /// Whether the name of a file tells its places from those of others. It never does so for a station with a number
-    /// or for the sitting that elects a senator: their second report is no second place.
+    /// or for the sitting that elects a senator, unless each file is named as another station: a second report is no
+    /// second place.
     pub(super) fn are_files_places(&self) -> bool {
         let (table, rows) = (self.table, self.table.rows());
         let Some(numbered) = self.numbered() else {
-            return self.statement.vote() != Vote::Regions || self.statement.constituency().is_empty();
+            let numbers: BTreeSet<u64> = table.files.iter().filter_map(|file| station_number(&file.name)).collect();
+            return self.statement.vote() != Vote::Regions
+                || self.statement.constituency().is_empty()
+                || numbers.len() == table.files.len();
         };
         let is_label = |column: &&Column| matches!(column.header, Some(words::Header::Place | words::Header::Contest));
         let places = Groups::by(&table.columns.iter().filter(is_label).collect::<Vec<_>>(), rows);

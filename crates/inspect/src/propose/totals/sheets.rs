@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::words::{Account, Word, begins_total, ends_in_total, key, norm};
+use saylau_columns::words::{self, Account, Word, begins_total, ends_in_total, key, norm};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::disjoint::DisjointSets;
 use saylau_statement::Vote;
@@ -237,6 +237,9 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     if constituencies(results, choices).is_some() {
         return true;
     }
+    if choices.has_sheet_for_each_station() && name_contests(results, choices) {
+        return true;
+    }
     if have_several_motions(results) {
         return are_stations(results, choices) && (may_be_parts(results) || choices.has_sheet_for_each_station());
     }
@@ -278,6 +281,16 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
             && results.iter().all(is_place)
             && (papers.iter().all(is_alike) || have_one_paper())
     }
+}
+
+/// Whether a column of each sheet says which of several offices or questions its votes are for.
+pub(crate) fn name_contests(results: &[TableReading], choices: &DraftChoices) -> bool {
+    let titles: BTreeSet<_> = results.iter().flat_map(TableReading::contests).map(|contest| &contest.title).collect();
+    let is_headed = |taken: &TableReading| matches!(taken.table.at(&taken.reading.roles.contests)[..], [only] if !words::is_constituency(&only.name));
+    matches!(choices.kind, DraftKind::Custom | DraftKind::Referendum)
+        && titles.len() > 1
+        && (choices.answers() || papers(results).len() >= titles.len())
+        && results.iter().all(is_headed)
 }
 
 /// Whether the sheets each list motions.

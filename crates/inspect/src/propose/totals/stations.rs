@@ -28,7 +28,7 @@ pub(crate) struct Copied {
 /// The name of each station of a table, with its cell in the column `at`.
 pub(crate) fn areas(taken: &TableReading, at: usize) -> BTreeMap<String, String> {
     let (names, rows) = (place_names(taken), &taken.reading.facts.places.rows);
-    let area = |(name, row): (String, &u32)| Some((name, identifier(taken.table.columns[at].text(*row as usize))?));
+    let area = |(name, row): (String, &u32)| Some((name, identifier(taken.table.columns[at].name_of(*row as usize))?));
     names.into_iter().zip(rows).filter_map(area).collect()
 }
 

@@ -3,6 +3,8 @@
 
 pub(super) mod minutes;
 
+use std::collections::BTreeSet;
+
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Columns, Groups, Kind};
 use saylau_reading::hints::Is;
@@ -16,8 +18,8 @@ use super::columns::hint;
 use crate::words::choices::{abstains, is_mostly_known, role};
 use crate::words::figures::{is_figure, is_nil};
 use crate::words::tallies::is_spoken_of;
-use crate::words::votes::heads_motions;
-use crate::words::{answer, consists_of, has, has_digit, header_role, is_all, repeated, whole_number};
+use crate::words::votes::{heads_motions, is_remote_voting};
+use crate::words::{answer, has, has_digit, header_role, is_all, repeated, whole_number};
 
 /// The role of each column of such a table.
 pub(super) struct Motions {
@@ -119,15 +121,15 @@ fn motions<'t>(columns: &'t [Column], stated: &Statement) -> Option<&'t Column> 
 
 /// Whether a title may be that of a total, of some of the votes on another motion, or of their recount.
 fn may_have_parts(motions: &Column) -> bool {
-    let titles = || motions.texts[1..].iter().map(|title| &**title);
+    let all: BTreeSet<&str> = (0..motions.cells.len()).map(|row| motions.name_of(row)).collect();
+    let titles = || all.iter().copied();
     let is_total = |title: &str| {
         (says_total(title) || is_all(title, "summary")) && (!title.contains(' ') || is_mostly_known(title))
     };
-    let is_way = |title: &str| ["way", "proxy"].iter().any(|way| consists_of(title, way, &["of-lines"]));
     let goes_on =
         |title: &str| title.starts_with(char::is_lowercase) && !motions.text(0).starts_with(char::is_lowercase);
     let subjects = titles().filter_map(|title| title.split(" - ").next()?.split(['(', ':', '–', '—']).next());
-    titles().any(|title| is_total(title) || is_way(title) || goes_on(title))
+    titles().any(|title| is_total(title) || is_remote_voting(title) || goes_on(title))
         || repeated(subjects.map(str::trim)).iter().any(|subject| has_digit(subject) || !has(subject, "agenda"))
 }
 
@@ -146,7 +148,9 @@ fn places(table: &Table, motions: &Column, first: usize) -> Option<Vec<usize>> {
     };
     let mut places: Vec<&Column> = table.columns[..first].iter().filter(is_place).collect();
     // Under a header that the guesser knows, it also finds the places that are sums of others.
-    if motions.header == Some(Header::Contest) && (!places.is_empty() || table.has_stations()) {
+    let is_known = motions.header == Some(Header::Contest) && (!places.is_empty() || table.has_stations());
+    // Each motion may have such a sum in a row without a place.
+    if is_known || places.iter().any(|place| place.filled + motions.distinct <= rows) {
         return None;
     }
     places.extend(table.file_column().filter(|_| places.is_empty() && motions.distinct < rows));

@@ -1,0 +1,102 @@
+//! Writes out the labels that a typist gives once for several rows. Without its label, a row would be a vote or a place
+//! of its own.
+
+use std::collections::BTreeSet;
+
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::grid::Class;
+use saylau_reading::words::Header;
+use saylau_statement::says_total;
+use saylau_tally::message::say;
+
+use super::MAX_ROWS;
+use super::cells::column;
+use super::rows::RowOptions;
+use crate::open::File;
+use crate::words::votes::{heads_motions, may_name_vote};
+use crate::words::wording::sanitized;
+use crate::words::{has, is_ditto};
+
+/// Returns whether a cell has changed. A mark stays if the user has `said` what it is.
+pub(super) fn write_out(table: &mut Table, files: &[File], said: RowOptions) -> bool {
+    if table.turned || !(1..=MAX_ROWS).contains(&table.rows()) {
+        return false;
+    }
+    let mut has_changed = false;
+    for at in 0..table.columns.len() {
+        let own = &table.columns[at];
+        let whole = without_dittos(table, own, said)
+            .or_else(|| from_headings(table, own, files))
+            .or_else(|| without_gaps(table, own));
+        if let Some(whole) = whole {
+            table
+                .notes
+                .push(sanitized(&say!("under “{}”, a row without a label of its own has the one above", whole.name)));
+            (table.columns[at], has_changed) = (whole, true);
+        }
+    }
+    has_changed
+}
+
+fn names_contests(column: &Column) -> bool {
+    column.header == Some(Header::Contest) || heads_motions(&column.name)
+}
+
+fn names_places(column: &Column) -> bool {
+    column.header == Some(Header::Place)
+}
+
+/// The column with the label from above in each row that `lacks` one. `None` if a file begins with such a row.
+fn filled(table: &Table, own: &Column, lacks: impl Fn(usize) -> bool) -> Option<Column> {
+    let file = |row: usize| table.place(table.lines[row]).0;
+    let mut cells = Vec::new();
+    for row in 0..table.rows() {
+        cells.push(if lacks(row) { *cells.last().filter(|_| file(row - 1) == file(row))? } else { own.text(row) });
+    }
+    Some(column(own.at, &own.name, cells.into_iter()))
+}
+
+fn without_dittos(table: &Table, own: &Column, said: RowOptions) -> Option<Column> {
+    let is_label = names_contests(own) || matches!(own.header, Some(Header::Place | Header::Choice | Header::Party));
+    let repeats: Vec<bool> =
+        is_label.then(|| own.texts.iter().map(|text| is_ditto(text) && !said.mentions(text)).collect())?;
+    repeats.contains(&true).then(|| filled(table, own, |row| repeats[own.cells[row] as usize]))?
+}
+
+/// The contests of a table in which each is named in a row of its own, above its candidates. Any other heading may be
+/// that of a part.
+fn from_headings(table: &Table, own: &Column, files: &[File]) -> Option<Column> {
+    let ([file], Kind::Empty, None) = (files, own.kind, table.title_column()) else { return None };
+    let head = table.head_line.filter(|_| names_contests(own))?;
+    let notes = table.others.iter().filter(|(line, class)| *class == Class::Note && *line > head);
+    let rows = file.rows(&notes.map(|(line, _)| *line).collect());
+    let heading = |line: &u64| Some(rows.range(..line).next_back()?.1.cells.get(own.at)?.as_str());
+    let cells: Vec<&str> = table.lines.iter().map(heading).collect::<Option<_>>()?;
+    let whole = column(own.at, &own.name, cells.into_iter());
+    let names_vote = |text: &str| may_name_vote(text) && !has(text, "continued") && !has(text, "way");
+    (whole.distinct > 1 && whole.texts[1..].iter().all(|text| names_vote(text))).then_some(whole)
+}
+
+/// The labels that stand only beside the first of their candidates.
+fn without_gaps(table: &Table, own: &Column) -> Option<Column> {
+    if own.filled == table.rows() || !(names_contests(own) || (names_places(own) && own.distinct > 1)) {
+        return None;
+    }
+    let names = [Header::Choice, Header::Party].into_iter().find_map(|header| {
+        table.columns.iter().find(|column| column.header == Some(header) && column.kind == Kind::Text)
+    })?;
+    let is_named = |row: usize| names.name_code(row) > 0 && !says_total(names.text(row));
+    let rows: Vec<usize> = (0..table.rows()).filter(|row| is_named(*row)).collect();
+    let is_list = |run: &[usize]| {
+        let is_once = || run.iter().map(|row| names.name_code(*row)).collect::<BTreeSet<_>>().len() == run.len();
+        // A note between the candidates may head another contest.
+        let is_within =
+            |(line, _): &(u64, Class)| (table.lines[run[0]]..table.lines[run[run.len() - 1]]).contains(line);
+        run.len() > 1
+            && (names_places(own) || !table.others.iter().any(is_within))
+            && ((own.filled == 1 && table.columns.iter().any(names_places)) || is_once())
+    };
+    let are_lists = !rows.is_empty() && rows.chunk_by(|_, next| own.cells[*next] == 0).all(is_list);
+    are_lists.then(|| filled(table, own, |row| own.cells[row] == 0 && is_named(row)))?
+}
