@@ -4,6 +4,7 @@ mod answers;
 mod apart;
 mod blocks;
 mod boxes;
+mod coincidences;
 mod continued;
 mod controls;
 mod cut;
@@ -30,6 +31,7 @@ mod stated;
 mod strict;
 mod surroundings;
 mod tellers;
+mod twins;
 mod workbooks;
 
 use std::collections::BTreeMap;

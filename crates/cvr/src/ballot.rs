@@ -189,6 +189,12 @@ pub trait Take {
         3
     }
 
+    /// Whether every ballot of a form or a typed list has all contests, so that one without a mark is blank.
+    #[doc(hidden)]
+    fn has_all_contests(&self) -> bool {
+        false
+    }
+
     /// Receives a warning about the file that the user should see before an election is drafted from it.
     #[doc(hidden)]
     fn doubt(&mut self, _: Message) {}

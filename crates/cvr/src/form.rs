@@ -32,7 +32,7 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
     let (first, rest) = Rows::open(&file.name, text, form.delimiter, read_as.clone())?;
     if form.keep == Some(Keep::Together) {
         let whole = rest.read_all(&first, wanted)?;
-        let (mut sheet, mut reader) = FormReader::open(&whole, form)?;
+        let (mut sheet, mut reader) = FormReader::open(&whole, form, take.has_all_contests())?;
         let mut ballots = reader.merge_by_voter(sheet.clone())?;
         take.begin(&sheet, &[])?;
         while let Some(row) = sheet.next_row()? {
@@ -41,7 +41,7 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
         }
         take.end(&sheet, &reader.registry.contests)?;
     } else {
-        let (mut sheet, mut reader) = FormReader::open(&first, form)?;
+        let (mut sheet, mut reader) = FormReader::open(&first, form, take.has_all_contests())?;
         let mut cache = AnswerCache::new(form.questions.iter().flat_map(Question::positions));
         take.begin(&sheet, &[])?;
         let own = OwnCells::of(form, &reader.header);
@@ -88,7 +88,7 @@ pub fn read_groups(
         return Ok(None);
     }
     let (groups, rows) = all.of(input);
-    let (header, mut reader) = FormReader::open(head, form)?;
+    let (header, mut reader) = FormReader::open(head, form, take.has_all_contests())?;
     let mut sheet = header.with_rows(&rows);
     let mut cache = AnswerCache::new(form.questions.iter().flat_map(Question::positions));
     take.begin(&sheet, &[])?;
@@ -157,6 +157,7 @@ struct FormReader<'f> {
     /// The header rows, kept to recognise their repetition in concatenated files.
     header: Vec<Vec<String>>,
     registry: ContestRegistry,
+    has_all_contests: bool,
 }
 
 /// The contests and choices discovered so far, indexed by normalised name.
@@ -174,7 +175,7 @@ fn lookup_key(cell: &str) -> String {
 
 impl<'f> FormReader<'f> {
     /// Opens the table and prepares a reader for it. Fails if the form refers to a column that the file lacks.
-    fn open<'b>(bytes: &'b Bytes, form: &'f Form) -> Result<(Sheet<'b>, Self), Error> {
+    fn open<'b>(bytes: &'b Bytes, form: &'f Form, has_all_contests: bool) -> Result<(Sheet<'b>, Self), Error> {
         let above = form.skip_rows.saturating_add(form.header_rows);
         let rows = table::parse_rows(&bytes.content, form.delimiter, above.saturating_add(2));
         let (header, below) =
@@ -204,10 +205,8 @@ impl<'f> FormReader<'f> {
         for question in form.questions.iter().filter(|question| question.contest.is_none()) {
             registry.contest_index(question, &question.title);
         }
-        Ok((
-            sheet,
-            Self { form, meanings: form.questions.iter().map(meanings).collect(), header: header.to_vec(), registry },
-        ))
+        let meanings = form.questions.iter().map(meanings).collect();
+        Ok((sheet, Self { form, meanings, header: header.to_vec(), registry, has_all_contests }))
     }
 
     /// Whether `row` is a ballot, rather than a repeated header, a preview response or a hand-made total.
@@ -229,13 +228,19 @@ impl<'f> FormReader<'f> {
     }
 
     /// Appends the answers in `row`. An empty question is skipped, as it may not have been put to the voter, unless all
-    /// questions are empty, which makes a blank ballot.
+    /// are empty, or all are put to every voter who is present.
     fn answers(&mut self, row: &Row, answers: &mut Vec<Answer>) {
         let is_empty = |question: &Question| {
             let mut columns = question.columns.iter().chain(question.written_in.iter().map(|other| &other.column));
             columns.all(|column| row.cell(column.0).is_empty())
         };
-        let is_blank = self.form.questions.iter().all(is_empty);
+        let is_absent = || {
+            self.form.questions.iter().zip(&self.meanings).any(|(question, meanings)| {
+                let mut cells = question.positions().map(|at| meanings.get(&lookup_key(text(row.cell(at)))));
+                cells.any(|meaning| matches!(meaning, Some(CellMeaning::Absent)))
+            })
+        };
+        let is_blank = self.form.questions.iter().all(is_empty) || (self.has_all_contests && !is_absent());
         for (question, meanings) in self.form.questions.iter().zip(&self.meanings) {
             if row.malformed.is_some() || (is_empty(question) && !is_blank) {
                 continue;

@@ -435,7 +435,7 @@ pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dy
     let (named, mut cells): (Vec<Contest>, Vec<NameColumns>) = answers.into_iter().unzip();
     contests.extend(named);
     // A list's only contest is on every ballot, so an empty cell is a blank vote.
-    let only = contests.len() == 1;
+    let (only, has_all_contests) = (contests.len() == 1, take.has_all_contests());
     take.begin(&sheet, &members)?;
     let mut most = vec![0; marks.len()];
     let of_marks = marks.iter().flatten().map(|mark| mark.column);
@@ -457,8 +457,13 @@ pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dy
                     *most = marks.votes.len().max(*most);
                 }
             }
-            if only && all.is_empty() {
-                all.push(Answer { contest: 0, marks: Ok(Marks::default()) });
+            // Among several contests, a row without any mark may be a remark or an unused number.
+            if only || (has_all_contests && !all.is_empty()) {
+                for contest in 0..contests.len() {
+                    if all.get(contest).is_none_or(|answer| answer.contest != contest) {
+                        all.insert(contest, Answer { contest, marks: Ok(Marks::default()) });
+                    }
+                }
             }
         });
         take.ballot(&contests, &Ballot { file: 0, row, column: None, times: 1, answers: Ok(answers) })?;

@@ -137,3 +137,65 @@ fn a_copy_of_the_figures_hides_no_empty_cell() {
     let table = STATIONS.replacen("Town Hall", "Town  Hall", 1).replace("Bob,17", "Bob,");
     Election::of(&PRESIDENT, &table).finds(&[], "“Bob” has no figure in a.csv:5");
 }
+
+#[test]
+fn an_office_may_have_a_row_of_its_own_although_others_have_none() {
+    let rows = "Chair,Ann,30\n,Bob,41\nTreasurer,,\n,Cara,25\n,Dan,44\n";
+    Election::of(&CLUB, &format!("Office,Candidate,Votes\n{rows}")).ends_in(&[], ELECTED, OFFICES);
+    let three = Election::of(&CLUB, &format!("Office,Candidate,Votes\nSecretary,Eve,9\n,Fay,7\n{rows}"));
+    three.ends_in(&[], ELECTED, &format!("{OFFICES}, Eve 9, Fay 7"));
+}
+
+#[test]
+fn a_ditto_mark_holds_in_a_long_table() {
+    let rows: Vec<String> =
+        (1..=10_001).map(|station| format!("Chair,{station},Ann,3\n-//-,{station},Bob,4\n")).collect();
+    let election = Election::of(&CLUB, &format!("Office,Station,Candidate,Votes\n{}", rows.concat()));
+    assert_eq!(election.certify(&["--expect=ballots=70007"]).votes, "Ann 30003, Bob 40004");
+}
+
+#[test]
+fn invalid_ballots_count_in_any_order_of_rows_and_columns() {
+    let sorted = "station,candidate,votes\n2,Ann,52\n1,Bob,41\n1,Ann,30\n,Spoilt,19\n2,Bob,17\n";
+    Election::of(&CLUB, sorted).ends_in(&["--expect=invalid=19"], "Ann is elected", VOTES);
+    let swapped = Election::of(&QUESTION, "Count,Answer\n50,Yes\n45,No\n9,Invalid ballots:\n");
+    assert_eq!(swapped.votes(&["--expect=invalid=9"]), "No 45, Yes 50");
+}
+
+#[test]
+fn a_footer_is_no_ballot_whichever_column_has_the_numbers() {
+    let votes = ["Chair,#,Ann", "Chair,#,Bob", "Chair,#,Bob", "Treasurer,#,Cara", "Treasurer,#,Dan", "Treasurer,#,Dan"];
+    let rows: Vec<String> =
+        (1..=24).zip(votes.iter().cycle()).map(|(at, row)| row.replace('#', &at.to_string())).collect();
+    for footer in ["Date,10.01.1999,", "Total ballots,24,"] {
+        let election = Election::of(&CLUB, &format!("Office,Ballot No,Vote\n{}\n{footer}\n", rows.join("\n")));
+        election.ends_in(&["--expect=ballots=12"], ELECTED, "Ann 4, Bob 8, Cara 4, Dan 8");
+    }
+}
+
+#[test]
+fn the_end_of_a_file_is_no_ballot_and_a_line_of_dashes_may_be_none() {
+    let votes = "Ann\nBob\nAnn\n".repeat(3);
+    assert_eq!(Election::of(&CLUB, &format!("Vote\n{votes}\u{1a}\n")).votes(&["--expect=ballots=9"]), "Ann 6, Bob 3");
+    Election::of(&CLUB, &format!("Vote\n{votes}-----\n{votes}")).finds(&[], "counted as ballots");
+}
+
+#[test]
+fn a_tick_spoils_a_ballot_under_any_word_for_that() {
+    for (header, [bad, good]) in [
+        ("Rejected", ["x", ""]),
+        ("Not valid", ["yes", "no"]),
+        ("Not valid (spoilt)", ["yes", "no"]),
+        ("Not spoilt", ["no", "yes"]),
+    ] {
+        let rows = format!("1,Ann,{bad}\n2,Bob,{good}\n3,Ann,{bad}\n4,Bob,{good}\n5,Ann,{good}\n");
+        let election = Election::of(&CLUB, &format!("Ballot,Choice,{header}\n{rows}"));
+        assert_eq!(election.votes(&["--expect=invalid=2"]), "Ann 1, Bob 2", "{header}");
+    }
+}
+
+#[test]
+fn tellers_may_give_the_majority_before_the_candidates() {
+    let report = "Ballots cast,97\nNecessary for election,49\nAnn Ash,51\nBo Elm,44\nRejected ballots,2\n";
+    assert_eq!(Election::of(&MAJORITY, report).votes(&[]), "Ann Ash 51, Bo Elm 44");
+}

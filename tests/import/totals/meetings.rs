@@ -94,8 +94,10 @@ fn an_answer_counts_every_office_of_a_ballot() {
 fn a_control_figure_includes_the_voters_who_skipped_a_question() {
     let form = roll_call("Voter,Chair,Treasurer", "Hill", ["Ann Ash,Cy Oak", "Bo Elm,Cy Oak", "Ann Ash,"]);
     let election = Election::of(&CLUB, &form);
-    election.finds(&TWELVE, "“Treasurer” is left empty on 4 of the expected ballots (12)");
-    election.stops(&["--expect=ballots=13"], "13 expected and 8 counted");
+    election.finds(&TWELVE, "left empty is counted as a blank ballot");
+    assert_eq!(election.votes(&["--contest=Treasurer", "--expect=ballots=12,invalid=4"]), "Cy Oak 8");
+    assert_eq!(election.votes(&["--contest=Treasurer", "--expect=ballots=8,invalid=0"]), "Cy Oak 8");
+    election.stops(&["--expect=ballots=13"], "13 expected and 12 counted");
     election.stops(&[TWELVE[0], "--quorum=50", "--voters=20"], "left a question empty");
 }
 

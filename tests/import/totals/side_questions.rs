@@ -66,5 +66,7 @@ fn a_skipped_question_has_a_warning_where_blank_ballots_count() {
     let form = "Email,Budget?,Roof?\na@x.kz,Yes,Yes\nb@x.kz,Yes,Yes\nc@x.kz,No,No\nd@x.kz,Yes,\n";
     let rule = ["--rule=question", "--base=ballots", "--date=2026-05-14"];
     Election::of(&rule, form).finds(&[], "left a question empty");
-    Election::of(&rule, &form.replace(",\n", ",blank\n")).ends_in(&[], "Adopted: 1 of 2", "No 2, Yes 5");
+    Election::of(&rule, form).ends_in(&["--invalid="], "Adopted: 1 of 2", "No 2, Yes 5");
+    let with_absentee = Election::of(&rule, &format!("{form}e@x.kz,absent,\n"));
+    assert_eq!(with_absentee.votes(&["--invalid=", "--expect=ballots=4"]), "No 2, Yes 5");
 }

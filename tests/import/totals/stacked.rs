@@ -89,7 +89,10 @@ fn a_list_that_goes_on_under_another_title_is_one_vote() {
     }
     let wide = "Constituency 5,,\nCandidate,Party,Votes\nAnn Ash,Red,70\nBo Elm,Blue,30\n,,\n\
         Constituency 5 (continued),,\nCandidate,Party,Votes\nCy Oak,Green,20\nDi Yew,Grey,60\n";
-    Election::of(&DEPUTIES, wide).finds(&[], "if all candidates stand in one vote");
+    let (election, same) = (Election::of(&DEPUTIES, wide), "Constituency 5 (continued)=Constituency 5");
+    election.asks(&[], same);
+    let said = election.certify(&["--same", same]).run.stdout;
+    assert!(said.contains("Ann Ash and Di Yew go to a runoff"), "{said}");
 }
 
 #[test]

@@ -71,10 +71,12 @@ pub fn key(text: &str) -> String {
         text.nfkc().flat_map(char::to_lowercase).nfc().collect()
     };
     let mut words = String::with_capacity(folded.len());
-    for letter in folded.chars() {
-        if letter.is_alphanumeric() || is_combining_mark(letter) {
+    for (at, letter) in folded.char_indices() {
+        // Item 1.1 is not item 11, and +5% is not -5%.
+        let precedes_digit = || folded.as_bytes().get(at + 1).is_some_and(u8::is_ascii_digit);
+        if letter.is_alphanumeric() || is_combining_mark(letter) || (letter == '+' && precedes_digit()) {
             words.push(letter);
-        } else if !matches!(letter, '\'' | '’' | '.') {
+        } else if !matches!(letter, '\'' | '’' | '.') || (precedes_digit() && words.ends_with(char::is_numeric)) {
             space(&mut words);
         }
     }

@@ -11,6 +11,7 @@ use toml::Spanned;
 
 use super::ballots::{NoVote, contests_in_file, has_plain_cells};
 use super::{Spellings, Within};
+use crate::format::WithoutContest;
 use crate::sources::{BallotRules, ContestOf, Layout, SourceSettings};
 use crate::values::{OneOrMany, many};
 
@@ -25,6 +26,7 @@ layout! {
         voter: Vec<Position>,
         keep: Option<Spanned<Keep>>,
         weight: Option<Weight>,
+        without_contest: Option<WithoutContest>,
         #[serde(default)]
         not_ballots: Vec<Marker>,
         question: Vec<Spanned<Question>>,
@@ -50,7 +52,7 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
             ballot: format.columns.get_mut().ballot.take(),
             contests: contests_in_file(reading, format.contest.as_ref(), format.contests.iter())?,
             choices: reading.choices(&format.choices, contest, false)?,
-            without_contest: None,
+            without_contest: format.without_contest,
         })
     })?;
     if !has_plain_cells(&source) {

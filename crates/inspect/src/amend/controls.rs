@@ -5,8 +5,6 @@ mod table;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ingest::Loaded;
-use saylau_statement::compile::visible;
-use saylau_tally::count::Account;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language};
@@ -17,8 +15,6 @@ use super::{Election, is_second};
 use crate::Role;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::open::lists::List;
-use crate::request::Request;
-use crate::request::choices::DraftKind;
 use crate::words::match_key;
 use crate::words::votes::office;
 use crate::words::wording::quoted_names;
@@ -47,7 +43,7 @@ impl Election<'_> {
         }
         let spellings = spellings(self.loaded()?);
         let unit = 10_u64.pow(self.plan.weight_decimals.unwrap_or(0).into());
-        let (mut entries, mut notes) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
         for mut row in rows.into_iter().filter(|row| !row.figures.is_empty()) {
             for contests in self.contests_of(&mut row)? {
                 let ids: Array = contests.iter().map(|contest| contest.id.as_str()).collect();
@@ -56,11 +52,6 @@ impl Election<'_> {
                 let scaled =
                     |key: &str, figure: u64| if key == "stations" { figure } else { figure.saturating_mul(unit) };
                 entry.extend(row.figures.iter().map(|(key, figure)| (*key, number(scaled(key, *figure)))));
-                if let Some((expected, skipped)) = self.skipped_among(&row, &contests) {
-                    let title = visible(contests[0].id.as_str());
-                    entry["ballots"] = number(expected - skipped);
-                    notes.push(say!("“{title}” is left empty on {skipped} of the expected ballots ({expected})"));
-                }
                 let offices = offices(&contests).filter(|_| !entry.contains_key("constituency"));
                 for office in offices.into_iter().flatten() {
                     entry["constituency"] = value(office.id.as_str());
@@ -77,23 +68,7 @@ impl Election<'_> {
                 None => stored.push(entry),
             }
         }
-        notes.into_iter().try_for_each(|note| Ok(self.assume(note)?))
-    }
-
-    /// The expected ballots, and those of them that skip a contest, if these are just what its count lacks. Where blank
-    /// ballots count towards a majority or a quorum, the difference has to stop the certification.
-    fn skipped_among(&self, row: &Row, contests: &[&Contest]) -> Option<(u64, u64)> {
-        let Request { choices, quorum, .. } = self.request;
-        let ([contest], DraftKind::Custom, None, None | Some("valid")) =
-            (contests, choices.kind, quorum, choices.base.as_deref())
-        else {
-            return None;
-        };
-        let (expected, skipped) = (*row.figures.get("ballots")?, *self.plan.skipped.get(contest.id.as_str())?);
-        let at = self.loaded.election.contests.iter().position(|other| other.id == contest.id)?;
-        let sums = self.loaded.counts[at].sums().ok()?.constituencies;
-        let counted: u64 = sums.values().filter_map(|count| count.account(Account::InBoxes)).sum();
-        (row.places.is_empty() && skipped > 0 && counted + skipped == expected).then_some((expected, skipped))
+        Ok(())
     }
 
     /// The groups of contests that must each have the figures of a row. Unless it names a round, it is of the first one

@@ -51,8 +51,6 @@ pub struct Plan {
     pub(crate) listed: Option<Vec<Candidate>>,
     pub(crate) tables: Vec<TableRoles>,
     pub(crate) forms: Vec<Export>,
-    /// For each contest of a form, how many voters left it empty and answered another.
-    pub(crate) skipped: BTreeMap<String, u64>,
     /// What was read from the original files, if a copy of their figures is counted.
     pub(crate) originals: Option<Originals>,
     /// The names and contents of the copied tables that belong to other parts of the election.
@@ -80,7 +78,6 @@ impl Plan {
             are_tables: false,
             tables: Vec::new(),
             forms: Vec::new(),
-            skipped: BTreeMap::new(),
             originals: None,
             piped: None,
             copies: Vec::new(),

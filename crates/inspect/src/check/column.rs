@@ -264,7 +264,7 @@ impl<'c> LooseColumn<'c> {
 }
 
 /// Whether a cell is a date too far from polling day of either round for anybody to have voted on it.
-fn is_other_day(cell: &str, request: &Request) -> bool {
+pub(super) fn is_other_day(cell: &str, request: &Request) -> bool {
     let is_near = |day: Date| {
         let mut rounds = request.day.into_iter().chain(request.hints.second_date);
         rounds.any(|date| (-MAX_DAYS_EARLY..=MAX_DAYS_LATE).contains(&(day - date).get_days()))

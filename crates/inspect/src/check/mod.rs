@@ -9,3 +9,4 @@ pub(crate) mod names;
 mod rivals;
 pub(crate) mod strays;
 pub(crate) mod totals;
+mod twins;

@@ -28,7 +28,7 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::ColumnOption;
-use crate::words::choices::names_the_choice;
+use crate::words::choices::{heads_status, names_the_choice};
 use crate::words::header_role;
 use crate::words::{is_all, is_flag};
 
@@ -276,7 +276,10 @@ fn grouping_columns(headers: &[String], members: &[usize]) -> Vec<(usize, bool)>
     let is_list =
         headers.len() <= MAX_LIST_COLUMNS && headers.iter().filter(|header| names_the_choice(header)).count() == 1;
     let is_beside = |(at, header): &(usize, &String)| {
-        members.contains(at) || is_status_header(header) || (is_list && !names_the_choice(header))
+        members.contains(at)
+            || is_status_header(header)
+            || (headers.len() <= MAX_LIST_COLUMNS && heads_status(header))
+            || (is_list && !names_the_choice(header))
     };
     headers.iter().enumerate().filter(is_beside).map(|(at, header)| (at, is_place(header))).collect()
 }

@@ -14,7 +14,7 @@ use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 use crate::state::columns::column_word;
 use crate::state::rows::values;
-use crate::words::choices::{has_capitals, is_personal_name, names_station, role};
+use crate::words::choices::{has_capitals, is_personal_name, is_protocol_line, names_station, role};
 use crate::words::votes::office;
 use crate::words::wording::range;
 use crate::words::{has, suggested_role, whole_number};
@@ -32,6 +32,7 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     }
     let mut answers = candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered));
     answers.extend(without_odd_choice(open, &offered, choices));
+    answers.extend(lines_in_rows(open).filter(|_| offered.is_empty()));
     answers.extend(with_named_place(open, &offered));
     match marks_in_columns(open) {
         Some(marks) => answers.push(marks),
@@ -107,6 +108,15 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
         votes_in(open, people.at, votes, &those(open, describes))
     };
     Some(all.iter().rev().map(answer).collect())
+}
+
+/// Where the lines of a protocol recur in a column, the answer that the figures beside them are theirs and the votes.
+fn lines_in_rows(open: &OpenTable) -> Option<Answer> {
+    let has_lines = |labels: &Column| {
+        labels.distinct < labels.filled && labels.texts.iter().filter(|label| is_protocol_line(label)).nth(1).is_some()
+    };
+    let pair = open.table.columns.windows(2).find(|pair| pair[1].kind == Kind::Figure && has_lines(&pair[0]))?;
+    Some(votes_in(open, pair[0].at, &[pair[1].at], &[]))
 }
 
 /// The answers that leave out one of the columns that every `offered` reading takes for a choice, if it is no name among

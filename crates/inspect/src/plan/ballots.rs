@@ -32,6 +32,7 @@ use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
+use crate::words::choices::heads_status;
 
 /// All ballots after grouping, with the other files that were given alongside them.
 struct GroupedBallots {
@@ -124,8 +125,13 @@ fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) 
         {
             return Err(Stop::NoBallots);
         }
-        let insists =
-            asking.insists || is_filtered || !files.voters.columns.is_empty() || files.voters.weight.is_some();
+        let is_told = |(header, told): (&String, &Option<Role>)| told.is_some() && heads_status(header);
+        let has_told_status = files.serial.number.is_some() && files.headers.iter().zip(&files.told).any(is_told);
+        let insists = asking.insists
+            || is_filtered
+            || has_told_status
+            || !files.voters.columns.is_empty()
+            || files.voters.weight.is_some();
         let roles = if ballots == 0 {
             Roles::default()
         } else {
@@ -185,8 +191,8 @@ fn plan_grouped(
     let within = numbering::restart_columns(&all, &election, grouped.as_ref());
     LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
     ledger.ensure_settled()?;
-    assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
-    assumed.extend(all.iter().filter_map(|read| read.files.remarks_note()).map(Assumed::from));
+    let has_all_contests = election.counts_skipped_questions(&all, request);
+    assumed.extend(assumed_of_rows(&all, has_all_contests));
     assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
     let mut files: Vec<_> = grouped
         .iter()
@@ -201,7 +207,7 @@ fn plan_grouped(
     let caveats =
         Caveats { assumed, ..ledger.caveats(is_closed.then_some(hints.candidates.is_some() || choices.answers())) };
     let run = |scans_voters: bool| {
-        let shared = SourceSettings { within: &within, places: &places, scans_voters };
+        let shared = SourceSettings { within: &within, places: &places, scans_voters, has_all_contests };
         let found = Ballots {
             contests: &election.contests,
             sources: grouped
@@ -244,7 +250,6 @@ fn plan_grouped(
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),
         names_voters,
-        skipped: election.skipped(&all, request),
         listed: election.listed,
         groups: grouped,
         form_groups: all[0].survey.as_mut().and_then(|survey| survey.grouped.take()),
@@ -255,6 +260,14 @@ fn plan_grouped(
             .collect(),
         ..Plan::new(draft, count)
     })
+}
+
+fn assumed_of_rows(all: &[BallotSet], has_all_contests: bool) -> impl Iterator<Item = Assumed> {
+    let voters = all.iter().flat_map(|read| read.files.voters.assumed.clone());
+    let remarks = all.iter().filter_map(|read| read.files.remarks_note());
+    let skipped = (has_all_contests && all.iter().any(BallotSet::has_skipped_questions))
+        .then(|| say!("A question that a voter left empty is counted as a blank ballot."));
+    voters.chain(remarks).chain(skipped).map(Assumed::from)
 }
 
 /// Finds the contests, and checks their names, constituencies and rows.

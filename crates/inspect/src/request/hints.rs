@@ -60,6 +60,12 @@ impl Hints {
         self.same.iter().any(|(written, _)| key(written) == key(name))
     }
 
+    /// What `--same` makes of a title. A number is left alone: it may be the code of a candidate too.
+    pub(crate) fn meant<'h>(&'h self, title: &'h str) -> &'h str {
+        let said = self.same.iter().find(|(written, _)| key(written) == key(title) && title.parse::<u64>().is_err());
+        said.map_or(title, |(_, meant)| meant)
+    }
+
     /// The paths of the table of candidates and the table of voters, where given.
     pub fn tables(&self) -> impl Iterator<Item = InputPath> {
         self.candidates.iter().chain(self.table_of_voters()).cloned()

@@ -100,6 +100,13 @@ impl<'a> Request<'a> {
         self.hints.tables().chain(self.controls.tables.iter().cloned()).chain(self.levels.lists.clone())
     }
 
+    /// Whether blank ballots may count towards a majority or a quorum.
+    pub(crate) fn counts_blank_ballots(&self) -> bool {
+        self.choices.kind != DraftKind::Custom
+            || self.quorum.is_some()
+            || self.choices.base.as_deref().is_some_and(|base| base != "valid")
+    }
+
     /// Whether an outcome is wanted, and no control figure would show that ballots are missing or too many.
     pub(crate) fn is_unreconciled(&self) -> bool {
         self.choices.decides() && self.controls.is_empty()

@@ -39,6 +39,11 @@ pub(super) fn lines(grid: &Grid, said: RowOptions) -> Vec<Line> {
     }
     let grounds = (0..above.len()).filter_map(|at| grounds(&above[at..]));
     let grounds = grounds.filter(|rows| !rows.iter().any(|row| said.mentions(row.label))).flatten();
+    found.extend(super::motions::total_line(grid).map(|number| Line {
+        number,
+        label: String::new(),
+        class: Class::Total,
+    }));
     found.into_iter().chain(grounds.map(|row| row.as_line(Class::Note))).collect()
 }
 
@@ -88,15 +93,23 @@ impl<'g> Row<'g> {
             _ if self.cells.iter().all(is_percentage) => {
                 (is_worded("rate") || is_worded("lead")).then_some(Class::Shares)
             }
-            [(at, _), ref rest @ ..] => {
-                (rest.iter().all(is_percentage) && is_worded("lead") && self.follows_from(at, above))
-                    .then_some(Class::Note)
-            }
+            [(at, _), ref rest @ ..] => (rest.iter().all(is_percentage)
+                && is_worded("lead")
+                && (self.follows_from(at, above) || self.is_majority(at, above)))
+            .then_some(Class::Note),
         }
     }
 
     fn is_answer(&self) -> bool {
         role(self.label) == Some("yes") && self.cells.iter().any(|(_, cell)| has_digit(cell))
+    }
+
+    /// Whether it is the majority of the ballots right above it, as tellers report it before the candidates.
+    fn is_majority(&self, column: usize, above: &[Self]) -> bool {
+        let lines =
+            above.iter().rev().take_while(|row| words::account(row.label).is_some() || is_protocol_line(row.label));
+        self.label.contains(' ')
+            && lines.filter_map(|row| row.figure(column)).any(|ballots| Some(ballots / 2 + 1) == self.figure(column))
     }
 
     /// Whether its figure in this `column` is the difference between two names above, or half of a run of figures.

@@ -222,7 +222,13 @@ fn numbers_rows_above_total(column: &Column) -> bool {
 /// Whether a column holds the only numbers of stations. Votes under the surname Booth would not rise from row to row.
 fn numbers_stations(table: &Table, column: &Column) -> bool {
     let is_label = |other: &Column| other.kind != Kind::Figure || other.header.is_some() || other.coded();
+    // Where each candidate has one row, a station has a column of votes.
+    let is_rival = |other: &Column| {
+        (is_choice_column(other) && other.distinct == other.filled)
+            || (other.kind == Kind::Figure && header_role(&other.name) == Some(Role::Station))
+    };
     !table.has_stations()
+        && !table.columns.iter().any(|other| other.at != column.at && is_rival(other))
         && column.distinct > 2
         && table.columns[..column.at].iter().all(is_label)
         && (0..table.rows()).map(|row| column.number(row)).filter(|number| *number > 0).is_sorted()
@@ -291,6 +297,7 @@ pub(crate) fn join_contests(table: &mut Table) {
 fn contest_key(name: &str) -> String {
     let (before, number) = name.split_at(name.find(char::is_numeric).unwrap_or(0));
     place_key(if consists_of(before, "constituency", &["serial"]) { number } else { name })
+        + if before.ends_with('+') { "+" } else { "" }
 }
 
 /// The index of the only constituency column, if it spells some constituency in two ways. A count by raw cell values

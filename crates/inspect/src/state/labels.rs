@@ -6,11 +6,10 @@ use std::collections::BTreeSet;
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::words::Header;
+use saylau_reading::words::{Header, Word};
 use saylau_statement::says_total;
 use saylau_tally::message::say;
 
-use super::MAX_ROWS;
 use super::cells::column;
 use super::rows::RowOptions;
 use crate::open::File;
@@ -20,7 +19,7 @@ use crate::words::{has, is_ditto};
 
 /// Returns whether a cell has changed. A mark stays if the user has `said` what it is.
 pub(super) fn write_out(table: &mut Table, files: &[File], said: RowOptions) -> bool {
-    if table.turned || !(1..=MAX_ROWS).contains(&table.rows()) {
+    if table.turned || table.rows() == 0 || files.iter().any(|file| file.digest.is_none()) {
         return false;
     }
     let mut has_changed = false;
@@ -64,18 +63,35 @@ fn without_dittos(table: &Table, own: &Column, said: RowOptions) -> Option<Colum
     repeats.contains(&true).then(|| filled(table, own, |row| repeats[own.cells[row] as usize]))?
 }
 
-/// The contests of a table in which each is named in a row of its own, above its candidates. Any other heading may be
-/// that of a part.
+/// The contests of a table in which some are named in a row of their own, above their candidates. Any other heading may
+/// be that of a part.
 fn from_headings(table: &Table, own: &Column, files: &[File]) -> Option<Column> {
-    let ([file], Kind::Empty, None) = (files, own.kind, table.title_column()) else { return None };
-    let head = table.head_line.filter(|_| names_contests(own))?;
-    let notes = table.others.iter().filter(|(line, class)| *class == Class::Note && *line > head);
-    let rows = file.rows(&notes.map(|(line, _)| *line).collect());
-    let heading = |line: &u64| Some(rows.range(..line).next_back()?.1.cells.get(own.at)?.as_str());
-    let cells: Vec<&str> = table.lines.iter().map(heading).collect::<Option<_>>()?;
-    let whole = column(own.at, &own.name, cells.into_iter());
-    let names_vote = |text: &str| may_name_vote(text) && !has(text, "continued") && !has(text, "way");
-    (whole.distinct > 1 && whole.texts[1..].iter().all(|text| names_vote(text))).then_some(whole)
+    let ([file], None) = (files, table.title_column()) else { return None };
+    let head =
+        table.head_line.filter(|_| names_contests(own) && (own.filled < table.rows() || own.is_filled_down()))?;
+    let is_within = |line: &u64| head < *line && Some(line) < table.lines.last();
+    let notes = table.others.iter().filter(|(line, class)| *class == Class::Note && is_within(line));
+    let notes = Some(notes.map(|(line, _)| *line).collect::<BTreeSet<_>>()).filter(|notes| !notes.is_empty())?;
+    let notes = file.rows(&notes);
+    // Where other contests stand beside their candidates, a row of its own is more likely a note.
+    let names_vote = |text: &&str| match own.filled {
+        0 => may_name_vote(text) && !has(text, "continued") && !has(text, "way"),
+        _ => Word::Office.is(text),
+    };
+    let (mut cells, mut above, mut has_heading) = (Vec::new(), head, false);
+    for (row, &line) in table.lines.iter().enumerate() {
+        let is_copied = own.is_filled_down() && row > 0 && own.cells[row] == own.cells[row - 1];
+        cells.push(match notes.range(above..line).next_back() {
+            _ if own.cells[row] > 0 && !is_copied => own.text(row),
+            Some((_, heading)) => {
+                has_heading = true;
+                heading.cells.get(own.at).map(String::as_str).filter(names_vote)?
+            }
+            None => *cells.last()?,
+        });
+        above = line;
+    }
+    Some(column(own.at, &own.name, cells.into_iter())).filter(|whole| has_heading && whole.distinct > 1)
 }
 
 /// The labels that stand only beside the first of their candidates.

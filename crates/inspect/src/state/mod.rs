@@ -8,6 +8,7 @@ mod labels;
 mod motions;
 pub(crate) mod protocol;
 pub(crate) mod rows;
+pub(crate) mod series;
 mod sheet;
 pub(crate) mod statement;
 
@@ -194,6 +195,7 @@ fn build_tables(
             table = without_columns_from(at, table);
         }
         let has_suffixes = choices.decides() && without_suffixes(&mut table);
+        series::restore_votes(&mut table);
         let (statement, motions) = state(&mut table, &given, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));

@@ -77,6 +77,16 @@ pub(crate) fn can_be_id(name: &str) -> bool {
         && Account::from_name(name).is_none()
 }
 
+/// Whether a header says that its column rules on the validity of ballots.
+pub(crate) fn heads_status(header: &str) -> bool {
+    super::consists_of(header, "status", &["negation", "of-ballots"]) || heads_invalid(header)
+}
+
+/// Above ticks, `Rejected` is no answer.
+pub(crate) fn heads_invalid(header: &str) -> bool {
+    is_all(header, "spoilt") || counts_invalid(header)
+}
+
 /// Whether a heading means invalid ballots, in any wording. A party name that merely contains such a word does not.
 pub(crate) fn counts_invalid(heading: &str) -> bool {
     headers::read(heading) == Some(Says::Account(Account::Invalid))

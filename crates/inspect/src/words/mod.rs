@@ -8,6 +8,7 @@ pub(crate) mod neighbours;
 pub(crate) mod rounds;
 pub(crate) mod tallies;
 pub(crate) mod times;
+pub(crate) mod titles;
 pub(crate) mod votes;
 pub(crate) mod wording;
 

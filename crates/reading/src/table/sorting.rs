@@ -366,6 +366,7 @@ impl<'g> RowClassifier<'g> {
             // With a second capital, it may name a candidate whose figure is lost.
             let heads = |label: &str| introduces_lines(label) && label.matches(char::is_uppercase).count() < 2;
             self.filled[row] == 2
+                && numeric.last() != Some(&first)
                 && looks_like_number(grid.stores[first].text(row))
                 && grid.stores.get(first + 1).is_some_and(|labels| heads(labels.text(row)))
         };

@@ -48,6 +48,8 @@ pub struct Reader {
     pub contests: Vec<(String, String)>,
     /// Whether some ballots may lack their number.
     pub lacks_numbers: bool,
+    /// Whether a question that a voter left empty is a blank ballot.
+    pub has_all_contests: bool,
 }
 
 /// Where the values of a column come from.
@@ -135,6 +137,9 @@ impl Toml {
             self.line("trim = true");
         } else if source.layout() == "cvr" {
             self.line("revision = 3");
+        }
+        if source.reader.as_ref().is_some_and(|reader| reader.has_all_contests) {
+            self.key("without_contest", &text("blank"));
         }
         if let Some(form) = form {
             self.form(form);

@@ -26,7 +26,7 @@ use saylau_ballots::Scanner;
 use saylau_cvr::ballot::{Answer, Ballot, CachedRow, Choice, Contest, Needs, Take, folded};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::words::is_hidden;
-use saylau_definition::{ContestsInFile, Layout, SourceSettings};
+use saylau_definition::{ContestsInFile, Layout, SourceSettings, WithoutContest};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::form::{Form, Keep};
 use saylau_sheets::nearest::did_you_mean;
@@ -535,6 +535,11 @@ impl Take for CvrCounter<'_> {
         reading.rows += 1;
         reading.counted_apart = reading.counted_apart.map(|counted| counted + 1);
         Ok(true)
+    }
+
+    fn has_all_contests(&self) -> bool {
+        matches!(self.source.layout, Layout::Cvr { without_contest: Some(WithoutContest::Blank), .. })
+            && (self.source.ballots.form.is_some() || self.revision() > 2)
     }
 
     fn revision(&self) -> u64 {

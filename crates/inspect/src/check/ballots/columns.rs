@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
-use saylau_columns::words::Word;
 use saylau_sheets::form::{Holds, Position};
 use saylau_statement::documented;
 use saylau_tally::message::say;
@@ -39,6 +38,9 @@ impl LooseEnds<'_> {
             let values = column.values.iter().map(String::as_str).zip(column.ballots.iter().copied()).collect();
             let (file, headers) = (&files.display_name, &files.headers);
             return ledger.rounds(&LooseColumn { file, headers, at, role: None, values, without_choice: Vec::new() });
+        }
+        if column.is_told && column.hint == Some(Role::Status) {
+            self.check_remarks(table, at, ledger);
         }
         if column.is_told
             || filters.get(&at).is_some_and(|filters| filters.iter().any(|filter| filter.is_only()))
@@ -123,7 +125,7 @@ impl LooseEnds<'_> {
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
         let decides = |value: &str| self.changes_outcome(table, &|group| column.values[column.code(group)] == value);
         if used.is_empty() && column.hint != Some(Role::Choice) {
-            self.check_remarks(table, column, ledger);
+            self.check_remarks(table, at, ledger);
         }
         ledger.column(&loose, &decides, self.request);
         if used.is_empty() && column.hint == Some(Role::Choice) {
@@ -166,55 +168,8 @@ impl LooseEnds<'_> {
         }
     }
 
-    /// Reports ballots that count for somebody although a `column` of remarks calls them invalid.
-    fn check_remarks(&self, table: usize, column: &Column, ledger: &mut Ledger) {
-        let read @ BallotSet { roles, .. } = &self.all[table];
-        let is_remark =
-            column.header.is_empty() || words::has(&column.header, "remarks") || Word::Notes.heads(&column.header);
-        let calls_invalid = |(cell, spoilt): (&String, &Option<Spoilt>)| {
-            spoilt.or_else(|| Spoilt::from_cell(cell).filter(|_| read.survey.is_some())) == Some(Spoilt::Invalid)
-        };
-        let invalid: Vec<bool> =
-            column.values.iter().zip(&column.spoilt).filter(|_| is_remark).map(calls_invalid).collect();
-        if !invalid.contains(&true) {
-            return;
-        }
-        let is_disputed = |group: usize| {
-            let mut choices = roles.choices.iter().map(|at| &read.table.columns[*at]);
-            invalid[column.code(group)]
-                && !read.is_spoilt(group)
-                && choices.all(|choice| choice.spoilt[choice.code(group)].is_none())
-        };
-        let rows: u64 =
-            read.table.groups().filter(|group| is_disputed(*group)).map(|group| read.table.rows[group]).sum();
-        let (header, at) = (column.display_name(), column.option());
-        // `Invalid: not signed` is a ruling, and `replaces a spoilt paper` is none.
-        let is_ruling = |group: usize| {
-            let first = column.values[column.code(group)].split(' ').next();
-            is_disputed(group) && first.is_some_and(|word| words::has(word, "spoilt"))
-        };
-        if self.asking.choices.decides()
-            && (read.table.groups().any(is_ruling) || self.changes_outcome(table, &is_disputed))
-        {
-            let question = say!("“{header}” calls ballots with a choice invalid ({rows}). Are they?");
-            ledger.ask(
-                &read.files.display_name,
-                question,
-                [
-                    Answer::new([Argument::column("status", &at)], say!("yes")),
-                    Answer::new([Argument::column("none", &at)], say!("count all rows")),
-                ],
-            );
-        } else if rows > 0 {
-            let text = say!(
-                "ballots that “{header}” calls invalid ({rows}) are counted as votes; --column status={at} makes them invalid"
-            );
-            ledger.warn(Remark::new(&text, [Argument::column("status", at)]));
-        }
-    }
-
     /// Whether the outcome of any contest would change without the groups that are `left_out`.
-    fn changes_outcome(&self, table: usize, left_out: &dyn Fn(usize) -> bool) -> bool {
+    pub(super) fn changes_outcome(&self, table: usize, left_out: &dyn Fn(usize) -> bool) -> bool {
         self.differs_with(&|own, group| {
             if own == table && left_out(group) { 0 } else { self.all[own].table.votes[group] }
         })

@@ -10,6 +10,7 @@ pub(crate) mod names;
 mod namesakes;
 pub(crate) mod roll;
 mod rows;
+mod rulings;
 mod total_rows;
 pub(crate) mod votes;
 
@@ -22,6 +23,7 @@ use crate::ask::common::heads_several;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign};
+use crate::check::twins::{self, Titled};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
@@ -74,6 +76,7 @@ impl LooseEnds<'_> {
             }
         }
         self.check_named_votes(ledger);
+        self.check_twins(ledger);
         self.check_marks(ledger);
         let is_found = |cell: &str| {
             let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
@@ -85,6 +88,8 @@ impl LooseEnds<'_> {
             let statuses = self.all.iter().filter_map(|read| Some(&read.table.columns[read.roles.status.as_ref()?.0]));
             let cells = cells.chain(statuses.flat_map(|column| &column.values).map(String::as_str));
             cells.map(visible).any(|value| value == cell)
+                || self.is_title(cell)
+                || (cell.is_empty() && self.all.iter().any(BallotSet::has_skipped_questions))
                 || rows.any(|value| value.contains(cell))
                 || self.all.iter().any(|read| read.files.is_confirmed(cell))
         };
@@ -146,19 +151,41 @@ impl LooseEnds<'_> {
         }
     }
 
-    /// Warns of questions that some voters left empty, where blank ballots would count towards a majority, a quorum or
-    /// a control figure.
-    fn check_skipped_questions(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
-        let matters = self.request.quorum.is_some()
-            || !self.request.is_unreconciled()
-            || self.asking.choices.base.as_deref() == Some("ballots");
-        let Some(questions) = files.form.as_ref().map(|guess| &guess.form.questions).filter(|_| matters) else {
+    fn check_twins(&self, ledger: &mut Ledger) {
+        let is_typed = |read: &BallotSet| !read.is_export() || read.is_typed_list();
+        let contests = self.election.contests.iter().filter(|contest| is_typed(&self.all[contest.parts[0].table]));
+        let all = contests.filter(|contest| contest.follows.is_none()).flat_map(|contest| {
+            contest.papers.iter().map(|paper| Titled {
+                title: if contest.papers.len() > 1 { &paper.constituency } else { &contest.name },
+                names: paper.options.iter().map(|option| option.name.as_str()).collect(),
+                places: 1,
+            })
+        });
+        twins::check(&all.collect::<Vec<_>>(), |title| self.is_title(title), &self.asking.file, self.request, ledger);
+    }
+
+    /// Whether plain ballots have this cell for their contest or their constituency.
+    fn is_title(&self, cell: &str) -> bool {
+        self.all.iter().zip(&self.election.areas).filter(|(read, _)| read.survey.is_none()).any(|(read, area)| {
+            let mut values = read.roles.paper.iter().chain(area).flat_map(|at| &read.table.columns[*at].values);
+            values.any(|value| value == cell || value == self.request.hints.meant(cell))
+        })
+    }
+
+    /// Says how a question counts that some voters left empty. It is a warning if an outcome may depend on it.
+    fn check_skipped_questions(&self, read: &BallotSet, ledger: &mut Ledger) {
+        if !self.asking.choices.decides()
+            || !read.has_skipped_questions()
+            || self.election.counts_skipped_questions(self.all, self.request)
+        {
             return;
-        };
-        if questions.iter().any(|question| files.skipping(question) > 0) {
-            ledger.remark(say!(
-                "a voter who left a question empty has no ballot in it; to count a blank one, write “blank” there"
-            ));
+        }
+        let option = Argument::invalid("");
+        let text = say!("A voter who left a question empty has no ballot in it; to count a blank one, add {option}");
+        if self.request.counts_blank_ballots() {
+            ledger.remark(Remark::new(&text, [option]));
+        } else {
+            ledger.tell(Remark::new(&text, [option]));
         }
     }
 

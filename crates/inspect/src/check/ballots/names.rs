@@ -24,7 +24,7 @@ use crate::request::filters::{RowFilter, filter_option};
 use crate::words::choices::{is_personal_name, role};
 use crate::words::near::meant_by;
 use crate::words::wording::{range, sanitized};
-use crate::words::{answer, is_all};
+use crate::words::{answer, has, is_all};
 
 /// What people put between names, and what occurs within a name too.
 const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
@@ -188,13 +188,21 @@ impl ContestBallots<'_> {
         let (firsts, others): (BTreeSet<_>, BTreeSet<_>) = pairs.into_iter().flatten().unzip();
         let are_surnames = asking.choices.votes_each > Some(1) && !firsts.is_disjoint(&others);
         let is_name = |part: &str| stands(part) || (recurs(part) && (are_surnames || is_personal_name(part)));
+        // Commas are known to part names only if those also stand alone.
+        let has_spare_votes = asking.choices.votes_each > Some(1) && contest.in_file.is_none() && allowed.is_empty();
+        let has_people = |name: &str| {
+            has_spare_votes
+                && parts(name).iter().filter(|part| is_personal_name(part) && !has(part, "party")).count() > 1
+        };
         let is_list = |name: &str| {
             !allowed.contains(&name)
                 && !asking.hints.explains(name)
-                && halves(name).any(|parts| parts.into_iter().all(is_name))
+                && (has_people(name) || halves(name).any(|parts| parts.into_iter().all(is_name)))
         };
         let (lists, votes): (Vec<&String>, Vec<u64>) = ballots.iter().filter(|(name, _)| is_list(name)).unzip();
-        if lists.len() > 1 && sum(votes) > sum(ballots.values().copied()) / LISTS_ONE_IN {
+        if (lists.len() > 1 || lists.len() == ballots.len())
+            && sum(votes) > sum(ballots.values().copied()) / LISTS_ONE_IN
+        {
             let ways = [
                 Answer::advice(say!("If so, put | between them in the file.")),
                 Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::tolerance::Tolerance;
+use saylau_tally::count::Account;
 
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
@@ -136,7 +137,15 @@ fn sign_of_places<'p, P: Ord>(
     let voters = parts.pop_first()?.1;
     let taken = paper.places[0].taken;
     let are_protocols = is_question(paper) && taken.table.title_column().is_some() && !taken.is_wide();
-    if voters == 0 || parts.is_empty() || parts.values().any(|other| *other != voters) {
+    // One meeting votes on all its motions, and each may have a column.
+    let mut present = taken.accounts.get(&Account::Present).into_iter().flatten();
+    if taken.table.turned
+        && is_question(paper)
+        && !taken.is_chosen
+        && present.any(|at| taken.table.columns[*at].distinct == 1)
+    {
+        Some(Sign::SameVoters)
+    } else if voters == 0 || parts.is_empty() || parts.values().any(|other| *other != voters) {
         Sign::of_answers(paper.names.iter().copied(), choices)
     } else if choices.kind == DraftKind::Custom || choices.reading.is_some() || (voters % 10 == 0 && !are_protocols) {
         Some(Sign::Faint)

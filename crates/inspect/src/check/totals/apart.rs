@@ -1,21 +1,28 @@
-//! Checks that the places which are added up have one ballot paper.
+//! Checks that the places which are added up have one ballot paper, and that those with a result of their own do not.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::Contest;
+use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::disjoint::DisjointSets;
+use saylau_reading::tolerance::Tolerance;
 use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
 use crate::ask::common::{add_constituencies, count_apart};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
-use crate::check::rivals;
+use crate::ask::{Answer, Argument, Remark};
+use crate::check::column::is_other_day;
+use crate::check::{rivals, twins};
+use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
+use crate::state::MAX_CATEGORIES;
 use crate::state::columns::{column_word, role_of};
 use crate::words::choices::role;
+use crate::words::near::is_short_for;
+use crate::words::times::days_in;
 
 /// With fewer votes, a name may meet no other by chance.
 const MIN_VOTES_ALONE: u64 = 20;
@@ -85,4 +92,56 @@ fn coarsest_column<'p>(places: &[(&PlaceResult<'p>, usize)]) -> Option<(&'p Colu
     };
     let all = taken.table.columns.iter().filter(may_name).filter_map(values);
     all.min_by_key(|(column, values)| (*values, !roles.places.contains(&column.at)))
+}
+
+/// Doubts a column of stations, or of the days of voting, whose values each have a result. It is a question if two
+/// stations only write the same people differently.
+pub(super) fn check_divided(
+    taken: &TableReading,
+    column: &Column,
+    stated: Option<Role>,
+    request: &Request,
+    ledger: &mut Ledger,
+) {
+    let option = |role| Argument::column(role, column_word(taken.open, column.at));
+    let is_voting_day = |cell: &str| days_in(cell).next().is_some() && !is_other_day(cell, request);
+    let divides = || {
+        let mut others = taken.table.at(&taken.reading.roles.contests);
+        others.retain(|other| other.at != column.at);
+        !Groups::by(&others, taken.table.rows()).determines(column, Tolerance::Exactly)
+    };
+    if stated == Some(Role::Station) {
+        let firsts = || taken.contests().take(MAX_CATEGORIES);
+        let pairs = firsts().flat_map(|full| firsts().map(move |short| ([full, short], full_names(short, full))));
+        let (twins, same): (Vec<_>, Vec<_>) = pairs.filter(|(_, same)| same.len() > 1).unzip();
+        if let Some([one, other]) = twins.first().map(|pair| pair.map(|contest| &contest.title)) {
+            let same: BTreeSet<Argument> = same.into_iter().flatten().collect();
+            let all = taken.reading.roles.contests.iter().map(|at| column_word(taken.open, *at));
+            let ways = [
+                Answer::new([option("station")].into_iter().chain(same), say!("yes, add them up")),
+                Answer::new(
+                    [Argument::column("contest", all.collect::<Vec<_>>().join(","))],
+                    say!("no, each stands alone"),
+                ),
+            ];
+            return ledger.ask(&taken.open.called(), twins::question(one, other), ways);
+        }
+        let option = option("station");
+        let text = say!("each station has a result of its own; if they vote together, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
+    } else if column.time && divides() && column.texts[1..].iter().all(|cell| is_voting_day(cell)) {
+        let option = option("place");
+        let text = say!("each day has a result of its own; if one vote took several days, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
+    }
+}
+
+/// The options that give the names of one contest as another writes them in `full`.
+fn full_names(short: &Contest, full: &Contest) -> Vec<Argument> {
+    let same = |(_, name, _): &(_, String, _)| {
+        let mut all = full.options.iter().map(|(_, own, _)| own).filter(|own| is_short_for(name, own));
+        let only = all.next().filter(|own| all.next().is_none() && (own.len(), *own) > (name.len(), name))?;
+        Some(Argument::same(name, only))
+    };
+    short.options.iter().filter_map(same).collect()
 }

@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
-use super::{slips, titles};
+use super::{apart, slips, titles};
 use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -22,8 +22,9 @@ use crate::state::MAX_CATEGORIES;
 use crate::state::columns::{column_word, role_of};
 use crate::state::headers::is_flag;
 use crate::state::rows::values;
+use crate::state::series::Series;
 use crate::words::header_role;
-use crate::words::wording::sanitized;
+use crate::words::wording::{range, sanitized};
 use crate::words::{has, has_digit, is_address, is_all};
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
@@ -66,16 +67,17 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if request.choices.decides() && stated.is_none() && (role.is_place() || role == Role::Beside) {
             slips::check_column(taken, column, ledger);
         }
+        if request.choices.decides() && stated.is_none() && !matches!(role, Role::Votes | Role::Option) {
+            check_series(taken, column, request, ledger);
+        }
         if request.choices.decides() && role == Role::Votes {
             slips::check_header(taken, column, ledger);
             if stated.is_none() && !taken.is_chosen {
                 check_votes(taken, column, ledger);
             }
         }
-        if request.choices.decides() && role == Role::Contest && stated == Some(Role::Station) {
-            let option = Argument::column("station", column_word(open, column.at));
-            let text = say!("each station has a result of its own; if they vote together, add {option}");
-            ledger.remark(Remark::new(&text, [option]));
+        if request.choices.decides() && role == Role::Contest {
+            apart::check_divided(taken, column, stated, request, ledger);
         }
         if request.choices.decides() && role == Role::Contest && stated.is_none() {
             check_occupations(taken, column, request, ledger);
@@ -100,6 +102,22 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
         ledger.remark(sanitized(&say!(
             "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
         )));
+    }
+}
+
+/// Warns of figures that are not counted, although they are headed like the votes beside them.
+fn check_series(taken: &TableReading, column: &Column, request: &Request, ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let (role, counted) = if taken.is_wide() { ("option", &roles.choices) } else { ("votes", &roles.votes) };
+    let is_stated = request.choices.describe_votes() || (taken.is_wide() && request.hints.candidates.is_some());
+    let Some(series) = Series::of(column).filter(|series| *series != Series::Answers) else { return };
+    let is_fellow = |at: &usize| Series::of(&table.columns[*at]).as_ref() == Some(&series);
+    let is_next = counted.iter().any(|at| at.abs_diff(column.at) == 1 && is_fellow(at));
+    if is_next && !is_stated && !taken.is_chosen && column.whole() > 0 {
+        let all: Vec<usize> = (0..table.columns.len()).filter(|at| counted.contains(at) || is_fellow(at)).collect();
+        let (name, option) = (&column.name, Argument::column(role, range(&all)));
+        let text = say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
     }
 }
 

@@ -27,6 +27,7 @@ use self::papers::Paper;
 use crate::ask::error::{DraftError, refused};
 use crate::ask::ledger::Ledger;
 use crate::check::law::Law;
+use crate::check::twins::{self, Titled};
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::are_places;
 use crate::request::Request;
@@ -84,6 +85,7 @@ pub(crate) fn check(
             sums::check_ways(taken, ledger);
         }
     }
+    check_twins(results, papers, request, ledger);
     motions::check_everywhere(results, papers, request, ledger);
     sums::check_voters(papers, request, ledger);
     names::check(papers, request, ledger);
@@ -109,6 +111,20 @@ pub(crate) fn check(
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);
     }
+}
+
+fn check_twins(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let [first, _, ..] = papers else { return };
+    let all = papers.iter().map(|paper| Titled {
+        title: &paper.title,
+        names: paper.names.iter().copied().collect(),
+        places: paper.places.len(),
+    });
+    let is_cell = |title: &str| {
+        let mut columns = results.iter().flat_map(|taken| &taken.table.columns);
+        columns.any(|column| column.texts.iter().any(|text| **text == *title))
+    };
+    twins::check(&all.collect::<Vec<_>>(), is_cell, &first.file(), request, ledger);
 }
 
 /// Whether the slow checks of each place can be skipped: the tables are long, only sums are wanted, and no name is

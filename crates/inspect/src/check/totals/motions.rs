@@ -10,18 +10,21 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::Paper;
+use super::sums::ask_if_total;
 use crate::ask::common::{add_up, are_parts, count_apart};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::copies::both_counted;
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::are_places;
 use crate::request::Request;
+use crate::request::filters::{RowFilter, filter_option};
 use crate::state::columns::{column_word, role_of};
 use crate::state::protocol::lines;
 use crate::words::tallies::outcome;
 use crate::words::votes::{heads_motions, is_way_of_voting};
-use crate::words::wording::quoted_names;
+use crate::words::wording::{quoted_names, range};
 use crate::words::{answer, has};
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
@@ -33,7 +36,12 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     }
     check_added_up(taken, ledger);
     if taken.is_wide() && !taken.reading.roles.contests.is_empty() {
-        Paper::of_table(papers, taken).for_each(|paper| check_outcome(paper, ledger));
+        let papers: Vec<&Paper> = Paper::of_table(papers, taken).collect();
+        for paper in &papers {
+            check_outcome(paper, ledger);
+        }
+        check_repeated(taken, &papers, ledger);
+        check_total(taken, &papers, ledger);
     }
     if taken.lists_motions() {
         check_attendance(taken, request, ledger);
@@ -42,6 +50,53 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     }
     if taken.lists_motions() || taken.open.has_motions {
         check_rule(taken, request, ledger);
+    }
+}
+
+/// Doubts a motion with a second row, where others have one and no column names a place. It may have been put again.
+fn check_repeated(TableReading { open, table, reading, .. }: &TableReading, papers: &[&Paper], ledger: &mut Ledger) {
+    let rows = |paper: &&Paper| {
+        let own = paper.places.iter().filter(|place| std::ptr::eq(place.taken.table, *table));
+        own.flat_map(|place| &place.figures).map(|figure| figure.row).collect::<BTreeSet<_>>()
+    };
+    let all: Vec<Vec<usize>> = papers.iter().map(rows).map(Vec::from_iter).collect();
+    let has_single = all.iter().any(|rows| rows.len() == 1);
+    for (paper, rows) in papers.iter().zip(&all).filter(|_| has_single) {
+        let [first, again, ..] = rows[..] else { continue };
+        let is_alike = |column: &Column| {
+            (column.numbering && column.header.is_none()) || column.cells[first] == column.cells[again]
+        };
+        if !table.at(&reading.roles.places).into_iter().all(is_alike) {
+            continue;
+        }
+        let [one, other] = [first, again].map(|row| visible(&open.line_called(table.lines[row])));
+        let decides = || [first, again].iter().any(|row| paper.depends_on(|_, figure| figure.row == *row));
+        if role_of(&open.given, reading.roles.choices[0]).is_none() && (table.columns.iter().all(is_alike) || decides())
+        {
+            let ways = [
+                Answer::advice(say!("If so, take the row that does not count out of the file.")),
+                Answer::new([Argument::column("option", range(&reading.roles.choices))], say!("no, add them up")),
+            ];
+            ledger.ask(&open.called(), say!("{} may be {} once more. Is it?", other, one), ways);
+        } else {
+            ledger.remark(both_counted(&one, &other));
+        }
+    }
+}
+
+/// Asks about a first or last motion whose votes are those of all others together.
+fn check_total(taken: &TableReading, papers: &[&Paper], ledger: &mut Ledger) {
+    let (&[first, _, .., last], &[at]) = (papers, &taken.reading.roles.contests[..]) else { return };
+    let is_total = |own: &&Paper| {
+        let all = |name: usize| sum(papers.iter().filter_map(|paper| paper.votes.get(name).copied()));
+        own.places.len() == 1
+            && own.votes.iter().filter(|votes| **votes > 0).count() > 1
+            && own.votes.iter().enumerate().all(|(name, votes)| all(name) - votes == *votes)
+            && !taken.open.applied.confirms(&own.title)
+    };
+    if let Some(total) = [last, first].into_iter().find(is_total).filter(|total| !total.title.is_empty()) {
+        let skip = filter_option(&taken.open.headers, at, &total.title, RowFilter::skip);
+        ask_if_total(&total.title, skip, [], total, ledger);
     }
 }
 

@@ -126,22 +126,23 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let Some((first, again)) = pairs.first() else { return };
     let (firsts, seconds): (BTreeSet<_>, BTreeSet<_>) =
         pairs.iter().map(|(first, again)| (std::ptr::from_ref(*first), std::ptr::from_ref(*again))).unzip();
-    // `103` and `0103` in a stated column are one station, whatever depends on it.
+    // `103` and `0103` in a stated column are one station, whatever depends on it. So are two protocols with the same
+    // station and the same voters.
     let number = |place: &PlaceResult| place.station().into_iter().map(place_key).collect::<Vec<_>>();
     let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
-        again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
-            && [first, again].iter().all(|place| place.station().pop().is_some_and(|own| own.parse::<u64>().is_ok()))
-            && first.station() != again.station()
-            && number(first) == number(again)
+        (again.on_list.is_some() && again.on_list == first.on_list && are_titled_alike(first, again))
+            || (again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
+                && [first, again]
+                    .iter()
+                    .all(|place| place.station().pop().is_some_and(|own| own.parse::<u64>().is_ok()))
+                && first.station() != again.station()
+                && number(first) == number(again))
     };
     let decides = [seconds, firsts]
         .iter()
         .any(|dropped| paper.depends_on(|place, _| dropped.contains(&std::ptr::from_ref(place))));
     if !decides && !pairs.iter().any(is_repeated) {
-        if again.station().is_empty()
-            && station_in_title(again.taken, again.row)
-                .is_some_and(|title| station_in_title(first.taken, first.row) == Some(title))
-        {
+        if are_titled_alike(first, again) {
             ledger.remark(copies::both_counted(&first.called(), &again.called()));
         }
         return;
@@ -150,6 +151,12 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         pairs.iter().take(MAX_OFFERED).map(|&(first, again)| [(paper, first), (paper, again)]).collect();
     let why = if decides { Suspicion::Decides } else { Suspicion::SameStation };
     copies::ask(&again.taken.open.called(), &offered, why, ledger);
+}
+
+/// Whether the titles of two protocols name one station.
+fn are_titled_alike(first: &PlaceResult, again: &PlaceResult) -> bool {
+    let title = |place: &PlaceResult| station_in_title(place.taken, place.row);
+    again.station().is_empty() && title(again).is_some() && title(again) == title(first)
 }
 
 impl Report for (&Paper<'_>, &PlaceResult<'_>) {

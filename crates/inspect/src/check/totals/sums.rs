@@ -198,7 +198,7 @@ pub(super) fn check_last_place(paper: &Paper, ledger: &mut Ledger) {
     }
 }
 
-fn ask_if_total(
+pub(super) fn ask_if_total(
     label: &str,
     skip: Argument,
     more: impl IntoIterator<Item = Answer>,

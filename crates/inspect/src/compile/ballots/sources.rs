@@ -24,6 +24,8 @@ pub(crate) struct SourceSettings<'s> {
     pub places: &'s Spellings,
     /// Whether the scanner should check voter codes for duplicates as it does ballot numbers, where possible.
     pub scans_voters: bool,
+    /// Whether a question that a voter left empty is a blank ballot.
+    pub has_all_contests: bool,
 }
 
 /// Builds one source for each form and each export.
@@ -33,6 +35,7 @@ pub(crate) fn from_surveys(election: &Election, all: &[BallotSet], shared: &Sour
         let mut reader = Reader {
             form: read.files.form.as_ref().map(|guess| guess.form.clone()),
             lacks_numbers: read.files.lacks_numbers,
+            has_all_contests: shared.has_all_contests && (!read.is_export() || read.is_typed_list()),
             contests: Vec::new(),
         };
         let mut whole: Option<BallotSource> = None;

@@ -135,12 +135,14 @@ fn has_plain_stations(taken @ TableReading { table, reading, station, .. }: &Tab
         let has_own = |at: &usize| places.determines(&table.columns[*at], Tolerance::Exactly);
         let has_namesakes =
             !table.has_stations() && taken.open.statement.is_none() && !taken.accounts.values().flatten().all(has_own);
-        let is_of_all = |fact: &Fact| {
-            reading.facts.choices[fact.choice as usize].account == Some(Account::Invalid)
-                && table.is_blank(station, fact.row as usize)
-        };
+        let facts = &reading.facts;
+        let is_invalid = |fact: &&Fact| facts.choices[fact.choice as usize].account == Some(Account::Invalid);
+        let is_of_all = |fact: &Fact| table.is_blank(station, fact.row as usize);
+        let invalid = || facts.list.iter().filter(is_invalid);
         // Invalid ballots may be given once for all stations.
-        let has_common_line = !station.is_empty() && reading.facts.list.last().is_some_and(is_of_all);
+        let has_common_line = !station.is_empty()
+            && (facts.list.last().filter(is_invalid).is_some_and(is_of_all)
+                || (invalid().next().is_some() && invalid().all(is_of_all)));
         let mut labels = station.iter().copied().chain(taken.region());
         return !has_namesakes && !has_common_line && !labels.any(|at| is_spelt_twice(&table.columns[at]));
     }

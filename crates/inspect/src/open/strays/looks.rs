@@ -7,6 +7,9 @@ use crate::words::choices::is_sentence;
 use crate::words::figures::{first_number, labelled_figure};
 use crate::words::{Spoilt, has, has_digit, is_address, is_all};
 
+/// The sign with which `copy` on Windows ends the files that it joins.
+const END_OF_FILE: &str = "\u{1a}";
+
 pub(super) fn filled(row: &[String]) -> impl Iterator<Item = (usize, &String)> {
     row.iter().enumerate().filter(|(_, cell)| !cell.is_empty())
 }
@@ -75,7 +78,9 @@ pub(super) fn is_formal(row: &[String]) -> bool {
 pub(super) fn is_footer(row: &[String], above: &[Vec<String>]) -> bool {
     let says_so = |(_, cell): (usize, &String)| {
         let rows = || above.iter().filter(|row| !is_empty(row)).count() as u64;
-        is_worded(cell, "footer") || (is_worded(cell, "row-count") && first_number(cell) == Some(rows()))
+        cell == END_OF_FILE
+            || is_worded(cell, "footer")
+            || (is_worded(cell, "row-count") && first_number(cell) == Some(rows()))
     };
     is_alone(row) && filled(row).all(says_so)
 }

@@ -11,7 +11,7 @@ mod unused;
 use std::collections::BTreeSet;
 
 use saylau_sheets::alike::fold;
-use saylau_statement::says_total;
+use saylau_statement::{Role, says_total};
 
 use self::looks::{
     filled, is_alone, is_empty, is_field, is_footer, is_formal, is_key, is_phrase, is_rule, is_spoilt, is_worded,
@@ -23,7 +23,7 @@ use crate::words::choices::{has_capitals, is_personal_name, is_sentence};
 use crate::words::rounds::round_named;
 use crate::words::times::names_day;
 use crate::words::votes::{may_name_vote, names_place, number_of, office};
-use crate::words::{has, has_digit, heads_voters, is_all, is_named, whole_number};
+use crate::words::{has, has_digit, header_role, heads_voters, is_all, is_named, whole_number};
 
 /// The fewest rows that show what ballots look like.
 pub(super) const MIN_BALLOTS: usize = 8;
@@ -201,7 +201,9 @@ impl<'s> Sheet<'s> {
 
     /// Whether a row is the header in another case, or the dashes that a program draws under it.
     fn is_like_header(&self, row: &Row) -> bool {
-        let is_same = |(cell, header): (&String, &String)| cell.to_lowercase() == header.to_lowercase();
+        let is_same = |(cell, header): (&String, &String)| {
+            cell.len() == header.len() && cell.to_lowercase() == header.to_lowercase()
+        };
         (row.len() > 1 && row.len() == self.headers.len())
             && (row.iter().zip(self.headers).all(is_same) || row.iter().all(|cell| cell.starts_with("---")))
     }
@@ -266,7 +268,7 @@ impl<'s> Sheet<'s> {
     fn kind(&self, at: usize) -> Option<Kind> {
         let row = &self.rows[at];
         if (at == 0 && self.numbers_columns())
-            || (at >= self.end && self.is_total(row))
+            || (at >= self.end && (self.is_total(row) || self.labels_key(row)))
             || (!self.pattern.has_vote(row) && is_footer(row, &self.rows[..at]))
         {
             Some(Kind::Remark)
@@ -275,6 +277,7 @@ impl<'s> Sheet<'s> {
         } else if self.absentees.contains(&at) {
             Some(Kind::Signature)
         } else if self.may_head_codes(row)
+            || (at < self.end && self.headers.len() == 1 && is_rule(row))
             || (at >= self.end && filled(row).all(|(_, cell)| is_worded(cell, "row-count")))
         {
             Some(Kind::Doubtful)
@@ -344,6 +347,14 @@ impl<'s> Sheet<'s> {
     fn is_total(&self, row: &Row) -> bool {
         filled(row).take(1).any(|(at, label)| says_total(label) && !self.pattern.may_have_choices_in(at))
             && !self.pattern.has_name(row)
+    }
+
+    /// Whether a row has only a total or a date where ballots have their key, and the word for it before.
+    fn labels_key(&self, row: &Row) -> bool {
+        let [(_, label), (at, _)] = filled(row).collect::<Vec<_>>()[..] else { return false };
+        self.pattern.key == Some(at)
+            && !self.pattern.has_vote(row)
+            && (says_total(label) || header_role(label) == Some(Role::Time))
     }
 
     /// Whether a row has words where ballots have their key. Among voters, words with a vote beside them are one more.

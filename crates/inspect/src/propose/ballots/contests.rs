@@ -202,7 +202,9 @@ fn slices(all: &[BallotSet], at: usize, area: Option<usize>, asking: &BallotCont
                 && header.contains(char::is_alphabetic)
                 && suggested_role(header).is_none_or(|hint| hint == Role::Contest);
             let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].display_name());
-            let name = paper.map(|paper| table.columns[paper].values[code].clone()).into_iter().chain(column);
+            let title = paper.map(|paper| table.columns[paper].values[code].as_str());
+            let title = title.map(|title| if read.survey.is_none() { asking.hints.meant(title) } else { title });
+            let name = title.map(str::to_owned).into_iter().chain(column);
             let is_one = roles.choices.len() == 1 && paper.is_none_or(|at| !table.columns[at].varies());
             let name = files.vote.iter().cloned().chain(name.filter(|_| files.vote.is_none() || !is_one));
             let name = name.collect::<Vec<_>>().join(" ");

@@ -5,7 +5,9 @@ use saylau_statement::compile::ColumnSource;
 use super::table::{Column, Table};
 use crate::Role;
 use crate::ask::common::how_many_votes;
+use crate::propose::sample::questions::heads_vote;
 use crate::propose::{BallotContext, Stop};
+use crate::words::choices::is_personal_name;
 use crate::words::{self, Spoilt};
 
 /// If more than one in this many ballots has several marks, voters may have several votes.
@@ -96,7 +98,7 @@ pub(super) fn add_choice_columns(
 }
 
 /// The indices of the columns of marks: those the user named, or else those that hold almost only marks, if there are
-/// at least two.
+/// at least two, or one beside the empty columns of its rivals.
 fn mark_columns(table: &Table, asking: &BallotContext) -> Vec<usize> {
     let cells = || table.columns.iter().enumerate().take(table.file());
     let told: Vec<usize> = cells().filter(|(_, column)| column.hint == Some(Role::Option)).map(|(at, _)| at).collect();
@@ -150,11 +152,29 @@ fn mark_columns(table: &Table, asking: &BallotContext) -> Vec<usize> {
     found.sort_unstable();
     let names_choice =
         |(at, column): (usize, &Column)| column.hint == Some(Role::Choice) && !found.contains(&at) && column.varies();
-    if found.len() < 2 || cells().any(names_choice) {
-        return Vec::new();
-    }
     // A candidate without any votes has an empty column.
     let is_empty = |column: &Column| may_be(column) && column.hint.is_none() && column.values == [""];
+    let is_unanimous = |at: usize| {
+        let is_option = |header: &str| words::answer(header).is_some() || is_personal_name(header);
+        let (own, rivals) = (&table.columns[at], || cells().filter(|(_, column)| is_empty(column)));
+        let has_votes = |(other, column): (usize, &Column)| {
+            other != at
+                && column.varies()
+                && (heads_vote(&column.header)
+                    || (column.hint.is_none() && column.mostly(|_, value| is_personal_name(value))))
+        };
+        own.hint.is_none()
+            && !cells().any(has_votes)
+            && own.values.iter().all(|value| value.chars().count() < 2)
+            && rivals().any(|(other, rival)| {
+                other.abs_diff(at) == 1
+                    && ((is_option(&own.header) && is_option(&rival.header))
+                        || (own.is_mostly_filled() && rivals().count() > 1))
+            })
+    };
+    if !(found.len() > 1 || found.iter().copied().any(is_unanimous)) || cells().any(names_choice) {
+        return Vec::new();
+    }
     cells()
         .filter(|(at, column)| found.contains(at) || (is_empty(column) && at + 1 >= found[0]))
         .map(|(at, _)| at)

@@ -13,6 +13,7 @@ pub(crate) mod names;
 pub(crate) mod numbering;
 pub(crate) mod places;
 pub(crate) mod roles;
+mod status;
 pub(crate) mod surveyed;
 pub(crate) mod table;
 mod uses;

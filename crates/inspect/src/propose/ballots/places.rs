@@ -45,7 +45,7 @@ pub(crate) fn unify_spellings(
     let listed = voters.iter().flat_map(|list| {
         list.columns().filter(|at| is_station(list, *at)).flat_map(|at| list.rows.iter().map(move |row| &row[at]))
     });
-    let spellings = spellings(all, &listed.collect::<Vec<_>>(), asking.has_constituencies());
+    let spellings = spellings(all, &listed.collect::<Vec<_>>(), asking);
     for read in all.iter_mut().filter(|read| !spellings.is_empty() && !read.table.ballots.is_empty()) {
         for at in read.place_columns(asking.has_constituencies()) {
             read.table.columns[at].respell(&spellings, &read.table.ballots);
@@ -66,12 +66,13 @@ pub(crate) fn unify_spellings(
 
 /// Finds the places that are spelled in several ways. The usual spelling is the one `listed` in the table of voters, or
 /// else the one on most ballots.
-fn spellings(all: &[BallotSet], listed: &[&String], has_constituencies: bool) -> Spellings {
+fn spellings(all: &[BallotSet], listed: &[&String], asking: &BallotContext) -> Spellings {
     let columns = all
         .iter()
-        .flat_map(|read| read.place_columns(has_constituencies).into_iter().map(|at| &read.table.columns[at]));
+        .flat_map(|read| read.place_columns(asking.has_constituencies()).into_iter().map(|at| &read.table.columns[at]));
     let values = columns.flat_map(|column| column.values.iter().zip(&column.ballots));
-    let mut values: Vec<_> = values.map(|(value, ballots)| (match_key(value), value, *ballots)).collect();
+    let mut values: Vec<_> =
+        values.map(|(value, ballots)| (match_key(asking.hints.meant(value)), value, *ballots)).collect();
     values.retain(|(key, ..)| !key.is_empty());
     values.sort_unstable();
     let listed: BTreeMap<String, &String> = listed.iter().map(|name| (match_key(name), *name)).collect();

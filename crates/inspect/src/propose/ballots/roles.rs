@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
-use saylau_columns::words::norm;
+use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
 use saylau_statement::compile::{ColumnSource, visible};
 use saylau_tally::message::say;
@@ -18,7 +18,10 @@ use crate::Role;
 use crate::ask::{Answer, Argument};
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
-use crate::words::{self, Spoilt, has_digit, suggested_role};
+use crate::words::choices::has_capitals;
+use crate::words::votes::office;
+use crate::words::wording::range;
+use crate::words::{self, has_digit, suggested_role};
 
 /// With this many ballots, a pattern such as everyone in a station choosing alike is not chance.
 const MANY: u64 = 20;
@@ -93,6 +96,7 @@ impl Roles {
         check_choice_headers(table, &free, asking)?;
         roles.find_places(table, &mut free, asking)?;
         roles.find_choices(table, &mut free, asking)?;
+        roles.add_uncontested(table, &mut free, asking);
         roles.find_status(table, &mut free);
         roles.find_round(table, &mut free, asking)?;
         roles.find_paper(table, &free, asking)?;
@@ -165,7 +169,7 @@ impl Roles {
             matches!(
                 table.columns[*at].hint,
                 Some(Role::Choice | Role::Party | Role::Contest | Role::Round | Role::Status)
-            )
+            ) || is_uncontested(&table.columns[*at], asking)
         };
         let is_fixed = |at: &usize| self.stations.is_some_and(|stations| table.determines(stations, *at));
         let is_place = |at: &mut usize| {
@@ -231,7 +235,7 @@ impl Roles {
             !is_headed && (has_gaps || (column.hint.is_none() && (is_rare || is_paper || !column.varies())))
         };
         self.choices.iter().filter(is_open).any(shares_names)
-            || (!asking.insists && self.choices.iter().any(is_doubtful))
+            || (!asking.insists && self.status.is_none() && self.choices.iter().any(is_doubtful))
     }
 
     /// Whether some station has enough ballots for patterns within it to be meaningful.
@@ -257,6 +261,9 @@ impl Roles {
         };
         let mut found: Vec<usize> =
             free.iter().copied().filter(|at| is_possible(at) && !self.choices.contains(at)).collect();
+        if found.is_empty() && !is_settled {
+            found.extend(free.iter().filter(|at| is_uncontested(column(at), asking)));
+        }
         // Of two columns that determine each other, prefer the one headed as the choice, then names over codes.
         let merit = |at: &usize| {
             (column(at).hint == Some(Role::Choice), !column(at).is_coded(), is_likely(at), column(at).values.len())
@@ -281,7 +288,12 @@ impl Roles {
                     && are_answers(column(at))
                     && are_answers(column(one))
                     && column(at).values.iter().any(|value| !value.is_empty() && column(one).values.contains(value));
-                *one != at && !are_questions && (nominates(at, one) || (is_owned && !nominates(one, at)))
+                // So do two offices, although everybody may have voted for a slate.
+                let are_offices = names_office(column(at), asking) && names_office(column(one), asking);
+                *one != at
+                    && !are_questions
+                    && !are_offices
+                    && (nominates(at, one) || (is_owned && !nominates(one, at)))
             };
             // A column headed as the choice is never an attribute of a town, however few ballots the town has.
             self.choices.iter().chain(found.iter().filter(|one| is_likely(one) || !is_likely(at))).find(owns).copied()
@@ -302,14 +314,36 @@ impl Roles {
                     if offered.is_empty() {
                         Stop::NoBallots
                     } else {
+                        let may_be_all = asking.choices.rule.is_some()
+                            && found.len() > 1
+                            && found.iter().all(|at| *at < table.file());
+                        let all = may_be_all.then(|| {
+                            Answer::new(
+                                [Argument::column("choice", range(&found))],
+                                say!("each of these is a vote of its own"),
+                            )
+                        });
                         asking.unclear(
                             say!("Which column holds the votes?"),
-                            column_suggestions(table, "choice", offered),
+                            column_suggestions(table, "choice", offered).into_iter().chain(all),
                         )
                     }
                 })?;
         }
         free.retain(|at| !self.choices.contains(at));
+        self.find_attributes(table, beside, is_settled, free, asking)
+    }
+
+    /// Finds the names and the parties among the columns that stand `beside` a choice, each given with that choice.
+    fn find_attributes(
+        &mut self,
+        table: &Table,
+        beside: Vec<(usize, usize)>,
+        is_settled: bool,
+        free: &mut Vec<usize>,
+        asking: &BallotContext,
+    ) -> Result<(), Stop> {
+        let column = |at: &usize| &table.columns[*at];
         let is_named = |(at, of): &(usize, usize)| {
             self.choices.contains(of)
                 && column(of).is_coded()
@@ -334,26 +368,17 @@ impl Roles {
         }
     }
 
+    /// Beside the votes for offices, an office with one name on all ballots is a further vote.
+    fn add_uncontested(&mut self, table: &Table, free: &mut Vec<usize>, asking: &BallotContext) {
+        if self.choices.iter().map(|at| &table.columns[*at]).all(|own| !own.is_told && names_office(own, asking)) {
+            self.choices.extend(free.extract_if(.., |at| is_uncontested(&table.columns[*at], asking)));
+            self.choices.sort_unstable();
+        }
+    }
+
     /// Finds the status column, which marks ballots as spoilt regardless of their choice.
     fn find_status(&mut self, table: &Table, free: &mut Vec<usize>) {
-        let status = |at: &usize| {
-            let column = &table.columns[*at];
-            let is_headed = column.hint == Some(Role::Status);
-            // Yes under `Spoilt` means the same as no under `Valid`.
-            let yes_is_bad = words::has(&column.header, "spoilt");
-            let is_spoilt = |(value, spoilt): (&String, &Option<words::Spoilt>)| match words::is_marked(value)
-                .filter(|_| is_headed && !value.is_empty())
-            {
-                Some(is_yes) => {
-                    is_yes == yes_is_bad
-                        && !norm(&column.header).contains("status")
-                        && !column.header.to_lowercase().contains("статус")
-                }
-                None => *spoilt == Some(Spoilt::Invalid),
-            };
-            let spoilt: Vec<bool> = column.values.iter().zip(&column.spoilt).map(is_spoilt).collect();
-            (is_headed && spoilt.contains(&true)).then_some((*at, spoilt))
-        };
+        let status = |at: &usize| Some((*at, table.columns[*at].invalid_rulings()?));
         self.status = free.iter().find_map(status);
         free.retain(|at| self.status.as_ref().is_none_or(|(status, _)| status != at));
     }
@@ -520,6 +545,24 @@ fn check_choice_headers(table: &mut Table, free: &[usize], asking: &BallotContex
     Ok(())
 }
 
+/// Whether a column is headed by an office that a society elects.
+fn names_office(column: &Column, asking: &BallotContext) -> bool {
+    let asks_who = || column.header.ends_with('?') && Word::Office.is_in(&column.header) && !are_answers(column);
+    asking.choices.rule.is_some() && (office(&column.header).is_some() || asks_who())
+}
+
+fn is_uncontested(column: &Column, asking: &BallotContext) -> bool {
+    let is_name = |value: &String| {
+        has_capitals(value) && value.starts_with(char::is_uppercase) && value.contains(char::is_lowercase)
+    };
+    !column.is_told
+        && !column.varies()
+        && names_office(column, asking)
+        // An `Election Secretary` runs the vote.
+        && (Word::Office.is(&column.header) || column.header.ends_with('?'))
+        && column.values.iter().all(is_name)
+}
+
 /// Picks the choice columns among those `found`, according to the kind of election; `None` if that is ambiguous.
 fn pick_choices(
     table: &Table,
@@ -548,7 +591,8 @@ fn pick_choices(
     let tried = match asking.choices.kind {
         // Another column of names may be another contest; only a header can rule that out.
         DraftKind::Custom if found.len() > likely.len() && candidates.len() != 1 => {
-            return (found.len() == 1).then(|| found.to_vec());
+            let are_offices = asking.insists && found.iter().all(|at| names_office(&table.columns[*at], asking));
+            return (found.len() == 1 || are_offices).then(|| found.to_vec());
         }
         DraftKind::Custom
             if candidates.len() == 1

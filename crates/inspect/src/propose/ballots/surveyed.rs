@@ -7,12 +7,12 @@ use saylau_cvr::ballot::folded;
 use saylau_cvr::describe::FileContest;
 use saylau_cvr::{System, votes_in};
 use saylau_ingest::grouped::Grouped;
-use saylau_sheets::form::Question;
-use saylau_sheets::form::{Form, Holds, Keep};
+use saylau_sheets::form::{Form, Holds, Keep, Question};
 use saylau_statement::compile::{ColumnSource, CsvDialect, visible};
 use saylau_tally::message::{Message, say};
 
 use super::BallotSet;
+use super::contests::{Contest, Election};
 use super::groups::scan_form;
 use super::roles::Roles;
 use super::table::{Column, Table};
@@ -39,26 +39,22 @@ pub(crate) struct Survey {
     pub grouped: Option<Grouped>,
 }
 
-impl FileSet {
-    /// How many of the sampled voters left this question of a form empty, and answered another.
-    pub(crate) fn skipping(&self, question: &Question) -> u64 {
-        let is_empty = |question: &Question, row: &[String]| question.positions().all(|at| row[at].is_empty());
-        let is_blank =
-            |row: &[String]| self.form.iter().flat_map(|guess| &guess.form.questions).all(|other| is_empty(other, row));
-        self.rows.iter().filter(|row| is_empty(question, row) && !is_blank(row)).count() as u64
-    }
-}
-
-impl super::contests::Election {
-    /// How many voters skipped each contest, if there are control figures for a form in which every row counts once.
-    pub(crate) fn skipped(&self, all: &[BallotSet], request: &Request) -> BTreeMap<String, u64> {
-        let of_contests = self.contests.iter().filter(|_| !request.controls.is_empty()).filter_map(|contest| {
-            let ([BallotSet { files, .. }], [], None) = (all, request.filters, request.hints.keep) else { return None };
-            let (form, name) = (&files.form.as_ref()?.form, &contest.in_file.as_ref()?.name);
-            let own = form.questions.iter().find(|question| folded(&question.title) == *name)?;
-            form.weight.is_none().then(|| (contest.id.clone(), files.skipping(own)))
-        });
-        of_contests.collect()
+impl Election {
+    /// Whether the user says that a question which a voter left empty is a blank ballot. A number of ballots that a
+    /// contest reaches only with those says so too, unless that could change an outcome.
+    pub(crate) fn counts_skipped_questions(&self, all: &[BallotSet], request: &Request) -> bool {
+        let votes = |contest: &Contest| -> u64 {
+            contest.parts.iter().flat_map(|part| part.groups().map(|group| all[part.table].table.ballots[group])).sum()
+        };
+        let includes_them = |expected: &u64| {
+            let fewest = self.contests.iter().map(votes).min().unwrap_or(0);
+            let rows: u64 = all.iter().flat_map(|read| &read.table.rows).sum();
+            // A question that most voters leave empty may be put to one ward only. With several marks on a ballot, the
+            // votes do not show that some are missing.
+            2 * fewest > rows && (fewest < *expected || rows == *expected)
+        };
+        let expected = request.controls.of_election.get("ballots").filter(|_| !request.counts_blank_ballots());
+        request.hints.invalid.iter().any(String::is_empty) || expected.is_some_and(includes_them)
     }
 }
 
@@ -115,6 +111,19 @@ impl BallotSet {
     /// Whether the reader of hand-typed lists made the groups.
     pub(crate) fn is_typed_list(&self) -> bool {
         self.is_export() && self.survey.as_ref().is_some_and(|survey| survey.export.system == System::List)
+    }
+
+    /// Whether some voters of a form or a typed list left a question empty, and answered another.
+    pub(crate) fn has_skipped_questions(&self) -> bool {
+        let Self { files, table, roles, .. } = self;
+        if let Some(questions) = files.form.as_ref().map(|guess| &guess.form.questions) {
+            return files.rows.iter().any(|row| {
+                let is_empty = |question: &Question| question.positions().all(|at| row[at].is_empty());
+                questions.iter().any(is_empty) && !questions.iter().all(is_empty)
+            });
+        }
+        let rows: u64 = table.rows.iter().sum();
+        self.is_typed_list() && roles.paper.is_some_and(|at| table.columns[at].ballots.iter().any(|own| *own < rows))
     }
 
     /// Whether the reader of lists takes column `at` neither for a vote nor for the origin of a ballot.

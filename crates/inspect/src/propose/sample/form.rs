@@ -57,8 +57,11 @@ pub(crate) struct FormGuess {
 impl FormGuess {
     /// Whether it has what only the reader of forms knows: absent voters, or the names of one vote in several columns.
     pub(super) fn needs_reader(&self) -> bool {
-        let has_slots = |question: &Question| question.holds == Holds::Names && question.columns.len() > 1;
-        self.form.questions.iter().any(|question| !question.absent.is_empty() || has_slots(question))
+        self.has_slots() || self.form.questions.iter().any(|question| !question.absent.is_empty())
+    }
+
+    pub(super) fn has_slots(&self) -> bool {
+        self.form.questions.iter().any(|question| question.holds == Holds::Names && question.columns.len() > 1)
     }
 
     /// Whether the scanner could group this form: one header row, and one ballot of names or marks per row.
@@ -225,7 +228,13 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     // A column of members whose names keep repeating may hold candidates.
     let is_long = matches!(&questions[..], [only] if only.contest.is_some() || is_voted_on(sample, only));
     let are_totals = !around.is_form && !sample.has_answers() && sample.has_figures_of_candidates(&figures);
+    // A table of results has each answer once, before its figures.
+    let lists_answers = !around.is_form
+        && sample.columns[0].values.len() == sample.rows.len()
+        && sample.columns[0].mostly(is_answer)
+        && questions.iter().any(|question| question.holds.is_by_candidate());
     if are_totals
+        || lists_answers
         || !around.are_ballots(sample, &questions, figures.len(), asked)
         || (100 * voters < ONE_ROW_EACH_PERCENT * rows && voter < Some(Voter::Headed) && !is_long)
     {

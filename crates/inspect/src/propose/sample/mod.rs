@@ -179,8 +179,7 @@ impl FileSet {
         let are_rows_told = told.iter().flat_map(|told| &told.columns).any(|at| *at < header.headings.len());
         let grouped = match (&guess, records) {
             (Some(guess), _)
-                if !(guess.is_plain()
-                    && needs_groups(&sample, &told, choices.kind, are_stations && guess.needs_reader())) =>
+                if !(guess.is_plain() && needs_groups(&sample, &told, choices.kind, guess, are_stations)) =>
             {
                 None
             }
@@ -300,7 +299,13 @@ impl FileSet {
 }
 
 /// Whether a form has constituencies, rounds or the two votes of a Majilis, which show only in the groups of all rows.
-fn needs_groups(sample: &Sample, told: &[ColumnOption], kind: DraftKind, are_stations: bool) -> bool {
+fn needs_groups(
+    sample: &Sample,
+    told: &[ColumnOption],
+    kind: DraftKind,
+    guess: &FormGuess,
+    are_stations: bool,
+) -> bool {
     let has_role = |role: Role| {
         sample.columns.iter().any(|column| {
             column.kind == Kind::Is(role)
@@ -309,11 +314,12 @@ fn needs_groups(sample: &Sample, told: &[ColumnOption], kind: DraftKind, are_sta
     };
     let names_files = |told: &ColumnOption| {
         told.role != Role::Beside
-            && !(are_stations && told.role == Role::Station)
+            && !(are_stations && guess.needs_reader() && told.role == Role::Station)
             && told.columns.iter().any(|at| *at >= sample.columns.len())
     };
     kind != DraftKind::Custom
-        || [Role::Constituency, Role::Round, Role::Place, Role::Party, Role::Status].into_iter().any(has_role)
+        || [Role::Constituency, Role::Round, Role::Place, Role::Party].into_iter().any(has_role)
+        || (has_role(Role::Status) && !guess.has_slots())
         || told.iter().any(names_files)
 }
 

@@ -245,9 +245,19 @@ impl QuestionFinder<'_, '_> {
             // In a ranked count, `Chair[2]` and `Vote 2` can only be ranks.
             let is_rank = is_rank.filter(|is_rank| !are_votes && (*is_rank || !self.choices.counts_rounds()));
             let is_rank = || is_rank.unwrap_or_else(|| !several && self.are_one_vote(&columns));
+            // No name stands in two of them if all voters begin with the same one.
+            let is_constant = |at: &usize| self.sample.columns[*at].values.len() == 1;
+            let has_one_name = |at: &usize| {
+                self.sample.columns[*at].mostly(|cell| !is_answer(cell) && !cell.contains([',', ';', '|', '\n']))
+            };
             if is_ranking || (counts_up && first.filled > 0 && !first.mostly(is_answer) && is_rank()) {
                 self.add_names(title, &columns, Holds::Preferences);
-            } else if self.are_one_vote(&columns) {
+            } else if self.are_one_vote(&columns)
+                || (are_votes
+                    && counts_up
+                    && (title.is_empty() || columns.iter().any(is_constant))
+                    && columns.iter().all(has_one_name))
+            {
                 self.add_names(title, &columns, Holds::Names);
             }
         }

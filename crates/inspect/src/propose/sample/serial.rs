@@ -256,7 +256,7 @@ impl SampledRows<'_> {
         let is_said = is_told
             || are_marks
             || self.are_ballots
-            || (is_numbered && self.hints.contains(&Some(Role::Choice)))
+            || (is_numbered && self.hints.iter().any(|hint| matches!(hint, Some(Role::Choice | Role::Status))))
             || (codes == 0 && self.headers.iter().any(|header| words::is(header, "chosen")));
         let keeps_words = number
             .map(|at| &cells[at])

@@ -5,11 +5,11 @@ pub(super) mod minutes;
 
 use std::collections::BTreeSet;
 
-use saylau_reading::Table;
 use saylau_reading::column::{Column, Columns, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::Header;
-use saylau_statement::{Role, Statement, says_total};
+use saylau_reading::{Grid, Table};
+use saylau_statement::{Role, Statement, documented, says_total};
 use saylau_tally::count::Account;
 
 use super::MAX_TYPED_ROWS;
@@ -18,7 +18,7 @@ use super::columns::hint;
 use crate::words::choices::{abstains, is_mostly_known, role};
 use crate::words::figures::{is_figure, is_nil};
 use crate::words::tallies::is_spoken_of;
-use crate::words::votes::{heads_motions, is_remote_voting};
+use crate::words::votes::{heads_motions, is_remote_voting, is_way_of_voting};
 use crate::words::{answer, has, has_digit, header_role, is_all, repeated, whole_number};
 
 /// The role of each column of such a table.
@@ -79,6 +79,27 @@ impl Motions {
         let own = self.roles.iter().filter(|(_, role)| matches!(role, Role::Contest | Role::Place | Role::Option));
         own.map(|(at, role)| (*at, hint(*role)))
     }
+}
+
+/// The last line with votes, if it has no title and adds up those of different motions. Such a sum decides nothing, and
+/// would pass for more votes on the last motion.
+pub(super) fn total_line(grid: &Grid) -> Option<u64> {
+    let mut rows = (grid.lines().len() <= MAX_TYPED_ROWS).then(|| grid.lines())?;
+    let (titles, answers) = rows.find_map(|(_, cells)| {
+        let [yes, no] = [true, false].map(|side| cells.iter().rposition(|cell| answer(cell) == Some(side)));
+        let is_headed = |cell: &&str| heads_motions(cell) || documented(cell) == Some(Role::Contest);
+        Some((cells[..yes.min(no)?].iter().rposition(is_headed)?, [yes?, no?]))
+    })?;
+    let figure = |cells: &[&str], at: usize| cells.get(at).and_then(|cell| whole_number(cell)).map_or(0, u128::from);
+    let rows: Vec<_> = rows.filter(|(_, cells)| answers.iter().any(|at| figure(cells, *at) > 0)).collect();
+    let ((line, last), others) = rows.split_last()?;
+    let adds_up = |at| figure(last, at) == others.iter().map(|(_, cells)| figure(cells, at)).sum();
+    let motions: BTreeSet<&str> = others.iter().map(|(_, cells)| cells[titles]).filter(|own| !own.is_empty()).collect();
+    (last[..answers[0].min(answers[1])].iter().all(|cell| cell.is_empty())
+        && answers.into_iter().all(adds_up)
+        && motions.len() > 1
+        && !motions.into_iter().any(is_way_of_voting))
+    .then_some(*line)
 }
 
 fn has_counts(column: &Column) -> bool {

@@ -1,0 +1,62 @@
+//! Finds columns of figures whose headers are of one kind, such as `Box 1` and `Box 2`. They hold the same thing, whatever
+//! pattern the figures of one of them happen to make.
+
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::words::{self, Account, is_way};
+
+use crate::words::choices::{abstains, is_personal_name};
+use crate::words::votes::{is_remote_voting, names_part};
+use crate::words::{answer, has, has_digit, header_role};
+
+#[derive(PartialEq)]
+pub(crate) enum Series {
+    /// Numbered places, with the word for them.
+    Places(String),
+    Ways,
+    Answers,
+    People,
+}
+
+impl Series {
+    pub(crate) fn of(Column { name, kind, at, header, account, .. }: &Column) -> Option<Self> {
+        Some(match () {
+            () if *kind != Kind::Figure || *at == 0 => return None,
+            () if answer(name).is_some() || abstains(name) => Self::Answers,
+            () if is_way(name) || is_remote_voting(name) => Self::Ways,
+            () if header.is_some() || account.is_some() => return None,
+            () if has_digit(name) && (names_part(name) || !name.contains(char::is_alphabetic)) => {
+                Self::Places(name.replace(char::is_numeric, ""))
+            }
+            () if is_personal_name(name)
+                && header_role(name).is_none()
+                && !name.split(' ').any(|word| words::account(word) == Some(Account::Total))
+                && !has(name, "candidates") =>
+            {
+                Self::People
+            }
+            () => return None,
+        })
+    }
+}
+
+/// Takes figures that count up or look like years for votes, if a neighbour in their series has plain ones.
+pub(super) fn restore_votes(table: &mut Table) {
+    for at in (1..table.columns.len()).chain((1..table.columns.len()).rev()) {
+        let own = &table.columns[at];
+        let is_padded = || own.texts.iter().any(|text| text.len() > 1 && text.starts_with('0'));
+        let Some(series) = (own.numbering && !is_padded()).then(|| Series::of(own)).flatten() else { continue };
+        let is_fellow = |at: usize| {
+            table.columns.get(at).is_some_and(|other| !other.numbering && Series::of(other).as_ref() == Some(&series))
+        };
+        // Beside the candidates, a code may be headed like a name. Before the answers, `No.` numbers the motions.
+        let is_inside = match series {
+            Series::People => is_fellow(at - 1) && is_fellow(at + 1),
+            Series::Answers if answer(&own.name) == Some(false) => is_fellow(at - 1),
+            _ => is_fellow(at - 1) || is_fellow(at + 1),
+        };
+        if is_inside {
+            (table.columns[at].numbering, table.columns[at].time) = (false, false);
+        }
+    }
+}
