@@ -199,3 +199,25 @@ fn tellers_may_give_the_majority_before_the_candidates() {
     let report = "Ballots cast,97\nNecessary for election,49\nAnn Ash,51\nBo Elm,44\nRejected ballots,2\n";
     assert_eq!(Election::of(&MAJORITY, report).votes(&[]), "Ann Ash 51, Bo Elm 44");
 }
+
+#[test]
+fn an_export_with_a_row_for_each_line_of_a_protocol_gets_a_true_answer() {
+    let protocol = |(station, [voters, issued, spoilt, ash, elm]): (&str, [u32; 5])| {
+        let lines = [
+            ("Registered voters", voters),
+            ("Ballot papers issued", issued),
+            ("Invalid ballots", spoilt),
+            ("Ann Ash", ash),
+            ("Bo Elm", elm),
+        ];
+        (1..)
+            .zip(lines)
+            .map(|(line, (item, figure))| format!("{station},{line},{item},{figure}\n"))
+            .collect::<Vec<_>>()
+            .concat()
+    };
+    let rows = ["PS-0130", "PS-0131", "PS-0132"].map(|station| protocol((station, [86, 79, 1, 49, 29])));
+    let election = Election::of(&PRESIDENT, &format!("Station,Line,Item,Number\n{}", rows.concat()));
+    let answer = ["--column", "choice=Item", "--column", "votes=Number"];
+    assert_eq!(election.answered("Which column", &answer), "Ann Ash 147, Bo Elm 87, issued 237");
+}

@@ -108,7 +108,8 @@ impl<'g> Row<'g> {
     fn is_majority(&self, column: usize, above: &[Self]) -> bool {
         let lines =
             above.iter().rev().take_while(|row| words::account(row.label).is_some() || is_protocol_line(row.label));
-        self.label.contains(' ')
+        // `Absolute majority` may be a choice in a vote on the rules.
+        self.label.split(' ').count() > 2
             && lines.filter_map(|row| row.figure(column)).any(|ballots| Some(ballots / 2 + 1) == self.figure(column))
     }
 

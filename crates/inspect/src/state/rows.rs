@@ -180,7 +180,9 @@ impl<'s> RowOptions<'s> {
             };
             // A few numbered constituencies may be written `No. 1`.
             let is_respelt = |text: &str| text.parse::<u64>().is_err() && meant(text).is_some();
-            let has_titles = column.header == Some(Header::Contest) && column.texts.iter().any(|text| is_respelt(text));
+            let has_titles = !self.same.is_empty()
+                && column.header == Some(Header::Contest)
+                && column.texts.iter().any(|text| is_respelt(text));
             let has_names = chooses || column.kind == Kind::Text || has_titles;
             if !self.same.is_empty() || !invalid.is_empty() {
                 self.record_matches(column, has_names, applied);

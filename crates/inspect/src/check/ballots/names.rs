@@ -188,7 +188,7 @@ impl ContestBallots<'_> {
         let (firsts, others): (BTreeSet<_>, BTreeSet<_>) = pairs.into_iter().flatten().unzip();
         let are_surnames = asking.choices.votes_each > Some(1) && !firsts.is_disjoint(&others);
         let is_name = |part: &str| stands(part) || (recurs(part) && (are_surnames || is_personal_name(part)));
-        // Commas are known to part names only if those also stand alone.
+        // A cell is split at its commas only if each name also stands alone on some ballot.
         let has_spare_votes = asking.choices.votes_each > Some(1) && contest.in_file.is_none() && allowed.is_empty();
         let has_people = |name: &str| {
             has_spare_votes

@@ -191,7 +191,7 @@ impl<'n> Names<'n> {
         ways.splice(at..at, self.rows.leave_out(name));
         let question = match self.origin {
             Origin::Totals => say!("What is “{name}”? It has {} {0|vote|votes}, and {why}.", self.total(name)),
-            // Ballots with several marks are grouped as one kind.
+            // The figure would leave out the ballots with several marks.
             Origin::Ballots if !self.choices().has_one_vote() => {
                 say!("What is “{name}”? It is among the choices, and {why}.")
             }

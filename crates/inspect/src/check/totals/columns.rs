@@ -46,41 +46,8 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if role != Role::Empty && stated != Some(role) && !is_documented(column, role, request) {
             ledger.role(&[column.at], &open.headers[column.at], role);
         }
-        let is_sum = matches!(role.account(), Some(Account::Valid | Account::InBoxes));
-        if request.choices.decides() && !is_sum && lacks_header(taken, column) {
-            let question = say!("Column {} has figures and no header. Whose are they?", column.at + 1);
-            let unused =
-                Answer::new([Argument::column("none", column_word(open, column.at))], say!("no votes of its own"));
-            let (_, line) = table.place(table.head_line.unwrap_or(1));
-            ledger.ask(
-                &format!("{}:{line}", open.files[0].path.display()),
-                question,
-                [Answer::advice(say!("Correct the file.")), unused],
-            );
-        }
-        if request.choices.decides() && open.statement.is_some() && stated.is_none() {
-            check_proposed(taken, column, role, ledger);
-        }
-        if request.choices.decides() && table.title_column().is_some_and(|titles| titles.at == column.at) {
-            titles::check(taken, column, role, request, ledger);
-        }
-        if request.choices.decides() && stated.is_none() && (role.is_place() || role == Role::Beside) {
-            slips::check_column(taken, column, ledger);
-        }
-        if request.choices.decides() && stated.is_none() && !matches!(role, Role::Votes | Role::Option) {
-            check_series(taken, column, request, ledger);
-        }
-        if request.choices.decides() && role == Role::Votes {
-            slips::check_header(taken, column, ledger);
-            if stated.is_none() && !taken.is_chosen {
-                check_votes(taken, column, ledger);
-            }
-        }
-        if request.choices.decides() && role == Role::Contest {
-            apart::check_divided(taken, column, stated, request, ledger);
-        }
-        if request.choices.decides() && role == Role::Contest && stated.is_none() {
-            check_occupations(taken, column, request, ledger);
+        if request.choices.decides() {
+            check_role(taken, column, role, stated, request, ledger);
         }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
         if !namesakes.is_empty() {
@@ -88,6 +55,52 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         } else if (role.is_place() || matches!(role, Role::Beside | Role::Contest)) && request.choices.decides() {
             check_column(taken, column, role, papers, request, ledger);
         }
+    }
+}
+
+/// Checks the `role` that a column has in an election. Its header may have `stated` one.
+fn check_role(
+    taken @ TableReading { open, table, .. }: &TableReading,
+    column: &Column,
+    role: Role,
+    stated: Option<Role>,
+    request: &Request,
+    ledger: &mut Ledger,
+) {
+    let is_sum = matches!(role.account(), Some(Account::Valid | Account::InBoxes));
+    if !is_sum && lacks_header(taken, column) {
+        let question = say!("Column {} has figures and no header. Whose are they?", column.at + 1);
+        let unused = Answer::new([Argument::column("none", column_word(open, column.at))], say!("no votes of its own"));
+        let (_, line) = table.place(table.head_line.unwrap_or(1));
+        ledger.ask(
+            &format!("{}:{line}", open.files[0].path.display()),
+            question,
+            [Answer::advice(say!("Correct the file.")), unused],
+        );
+    }
+    if open.statement.is_some() && stated.is_none() {
+        check_proposed(taken, column, role, ledger);
+    }
+    if table.title_column().is_some_and(|titles| titles.at == column.at) {
+        titles::check(taken, column, role, request, ledger);
+    }
+    if stated.is_none() && (role.is_place() || role == Role::Beside) {
+        slips::check_column(taken, column, ledger);
+    }
+    if stated.is_none() && !matches!(role, Role::Votes | Role::Option) {
+        check_series(taken, column, request, ledger);
+    }
+    if role == Role::Votes {
+        slips::check_header(taken, column, ledger);
+        if stated.is_none() && !taken.is_chosen {
+            check_votes(taken, column, ledger);
+        }
+    }
+    if role == Role::Contest {
+        apart::check_divided(taken, column, stated, request, ledger);
+    }
+    if role == Role::Contest && stated.is_none() {
+        check_occupations(taken, column, request, ledger);
     }
 }
 

@@ -203,7 +203,7 @@ fn slices(all: &[BallotSet], at: usize, area: Option<usize>, asking: &BallotCont
                 && suggested_role(header).is_none_or(|hint| hint == Role::Contest);
             let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].display_name());
             let title = paper.map(|paper| table.columns[paper].values[code].as_str());
-            let title = title.map(|title| if read.survey.is_none() { asking.hints.meant(title) } else { title });
+            let title = title.map(|title| if read.survey.is_none() { usual_title(title, all, asking) } else { title });
             let name = title.map(str::to_owned).into_iter().chain(column);
             let is_one = roles.choices.len() == 1 && paper.is_none_or(|at| !table.columns[at].varies());
             let name = files.vote.iter().cloned().chain(name.filter(|_| files.vote.is_none() || !is_one));
@@ -212,6 +212,13 @@ fn slices(all: &[BallotSet], at: usize, area: Option<usize>, asking: &BallotCont
         }));
     }
     found
+}
+
+/// The other title that `--same` gives a contest. It may also speak of a candidate's code, such as `A`.
+fn usual_title<'t>(title: &'t str, all: &[BallotSet], asking: &BallotContext<'t>) -> &'t str {
+    let meant = asking.hints.meant(title);
+    let mut titles = all.iter().filter_map(|read| Some(&read.table.columns[read.roles.paper?].values)).flatten();
+    if meant != title && titles.any(|other| other == meant) { meant } else { title }
 }
 
 /// The names of the polling stations in which `part` has ballots.
