@@ -32,7 +32,9 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     }
     let mut answers = candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered));
     answers.extend(without_odd_choice(open, &offered, choices));
-    answers.extend(lines_in_rows(open).filter(|_| offered.is_empty()));
+    if offered.is_empty() {
+        answers.extend(lines_in_rows(open));
+    }
     answers.extend(with_named_place(open, &offered));
     match marks_in_columns(open) {
         Some(marks) => answers.push(marks),

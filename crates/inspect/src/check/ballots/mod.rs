@@ -152,8 +152,8 @@ impl LooseEnds<'_> {
     }
 
     fn check_twins(&self, ledger: &mut Ledger) {
-        let is_typed = |read: &BallotSet| !read.is_export() || read.is_typed_list();
-        let contests = self.election.contests.iter().filter(|contest| is_typed(&self.all[contest.parts[0].table]));
+        let contests =
+            self.election.contests.iter().filter(|contest| !self.all[contest.parts[0].table].is_from_system());
         let all = contests.filter(|contest| contest.follows.is_none()).flat_map(|contest| {
             contest.papers.iter().map(|paper| Titled {
                 title: if contest.papers.len() > 1 { &paper.constituency } else { &contest.name },
@@ -166,9 +166,10 @@ impl LooseEnds<'_> {
 
     /// Whether plain ballots have this cell for their contest or their constituency.
     fn is_title(&self, cell: &str) -> bool {
+        let meant = self.request.hints.meant(cell);
         self.all.iter().zip(&self.election.areas).filter(|(read, _)| read.survey.is_none()).any(|(read, area)| {
             let mut values = read.roles.paper.iter().chain(area).flat_map(|at| &read.table.columns[*at].values);
-            values.any(|value| value == cell || value == self.request.hints.meant(cell))
+            values.any(|value| value == cell || value == meant)
         })
     }
 

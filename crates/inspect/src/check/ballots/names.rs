@@ -172,9 +172,9 @@ impl ContestBallots<'_> {
     /// Asks if many cells are other names with a space between them, which is what a line break in a cell becomes.
     fn ask_about_lists_of_names(&self, ballots: &BTreeMap<&String, u64>, allowed: &[&str], ledger: &mut Ledger) {
         let Self { contest, all, asking, .. } = *self;
-        let is_exported = |read: &BallotSet| read.is_export() && !read.is_typed_list();
         let are_printed = contest.is_closed && allowed.is_empty();
-        if are_printed || asking.choices.answers() || contest.parts.iter().all(|part| is_exported(&all[part.table])) {
+        if are_printed || asking.choices.answers() || contest.parts.iter().all(|part| all[part.table].is_from_system())
+        {
             return;
         }
         let mut ends: BTreeMap<&str, usize> = BTreeMap::new();

@@ -94,43 +94,39 @@ fn coarsest_column<'p>(places: &[(&PlaceResult<'p>, usize)]) -> Option<(&'p Colu
     all.min_by_key(|(column, values)| (*values, !roles.places.contains(&column.at)))
 }
 
-/// Doubts a column of stations, or of the days of voting, whose values each have a result. It is a question if two
-/// stations only write the same people differently.
-pub(super) fn check_divided(
-    taken: &TableReading,
-    column: &Column,
-    stated: Option<Role>,
-    request: &Request,
-    ledger: &mut Ledger,
-) {
+/// Doubts stations that each have a result. It is a question if two only write the same people differently.
+pub(super) fn check_stations(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
     let option = |role| Argument::column(role, column_word(taken.open, column.at));
+    let firsts = || taken.contests().take(MAX_CATEGORIES);
+    let pairs = firsts().flat_map(|full| firsts().map(move |short| ([full, short], full_names(short, full))));
+    let (twins, same): (Vec<_>, Vec<_>) = pairs.filter(|(_, same)| same.len() > 1).unzip();
+    if let Some([one, other]) = twins.first().map(|pair| pair.map(|contest| &contest.title)) {
+        let same: BTreeSet<Argument> = same.into_iter().flatten().collect();
+        let all = taken.reading.roles.contests.iter().map(|at| column_word(taken.open, *at));
+        let ways = [
+            Answer::new([option("station")].into_iter().chain(same), say!("yes, add them up")),
+            Answer::new(
+                [Argument::column("contest", all.collect::<Vec<_>>().join(","))],
+                say!("no, each stands alone"),
+            ),
+        ];
+        return ledger.ask(&taken.open.called(), twins::question(one, other), ways);
+    }
+    let option = option("station");
+    let text = say!("each station has a result of its own; if they vote together, add {option}");
+    ledger.remark(Remark::new(&text, [option]));
+}
+
+/// Warns if the days of one vote each have a result.
+pub(super) fn check_days(taken: &TableReading, column: &Column, request: &Request, ledger: &mut Ledger) {
     let is_voting_day = |cell: &str| days_in(cell).next().is_some() && !is_other_day(cell, request);
     let divides = || {
         let mut others = taken.table.at(&taken.reading.roles.contests);
         others.retain(|other| other.at != column.at);
         !Groups::by(&others, taken.table.rows()).determines(column, Tolerance::Exactly)
     };
-    if stated == Some(Role::Station) {
-        let firsts = || taken.contests().take(MAX_CATEGORIES);
-        let pairs = firsts().flat_map(|full| firsts().map(move |short| ([full, short], full_names(short, full))));
-        let (twins, same): (Vec<_>, Vec<_>) = pairs.filter(|(_, same)| same.len() > 1).unzip();
-        if let Some([one, other]) = twins.first().map(|pair| pair.map(|contest| &contest.title)) {
-            let same: BTreeSet<Argument> = same.into_iter().flatten().collect();
-            let all = taken.reading.roles.contests.iter().map(|at| column_word(taken.open, *at));
-            let ways = [
-                Answer::new([option("station")].into_iter().chain(same), say!("yes, add them up")),
-                Answer::new(
-                    [Argument::column("contest", all.collect::<Vec<_>>().join(","))],
-                    say!("no, each stands alone"),
-                ),
-            ];
-            return ledger.ask(&taken.open.called(), twins::question(one, other), ways);
-        }
-        let option = option("station");
-        let text = say!("each station has a result of its own; if they vote together, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
-    } else if column.time && divides() && column.texts[1..].iter().all(|cell| is_voting_day(cell)) {
-        let option = option("place");
+    if column.time && divides() && column.texts[1..].iter().all(|cell| is_voting_day(cell)) {
+        let option = Argument::column("place", column_word(taken.open, column.at));
         let text = say!("each day has a result of its own; if one vote took several days, add {option}");
         ledger.remark(Remark::new(&text, [option]));
     }

@@ -96,8 +96,10 @@ fn check_role(
             check_votes(taken, column, ledger);
         }
     }
-    if role == Role::Contest {
-        apart::check_divided(taken, column, stated, request, ledger);
+    match (role, stated) {
+        (Role::Contest, Some(Role::Station)) => apart::check_stations(taken, column, ledger),
+        (Role::Contest, _) => apart::check_days(taken, column, request, ledger),
+        _ => {}
     }
     if role == Role::Contest && stated.is_none() {
         check_occupations(taken, column, request, ledger);

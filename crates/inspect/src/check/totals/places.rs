@@ -156,7 +156,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
 /// Whether the titles of two protocols name one station.
 fn are_titled_alike(first: &PlaceResult, again: &PlaceResult) -> bool {
     let title = |place: &PlaceResult| station_in_title(place.taken, place.row);
-    again.station().is_empty() && title(again).is_some() && title(again) == title(first)
+    again.station().is_empty() && title(again).is_some_and(|own| title(first) == Some(own))
 }
 
 impl Report for (&Paper<'_>, &PlaceResult<'_>) {

@@ -35,7 +35,7 @@ pub(crate) fn from_surveys(election: &Election, all: &[BallotSet], shared: &Sour
         let mut reader = Reader {
             form: read.files.form.as_ref().map(|guess| guess.form.clone()),
             lacks_numbers: read.files.lacks_numbers,
-            has_all_contests: shared.has_all_contests && (!read.is_export() || read.is_typed_list()),
+            has_all_contests: shared.has_all_contests && !read.is_from_system(),
             contests: Vec::new(),
         };
         let mut whole: Option<BallotSource> = None;

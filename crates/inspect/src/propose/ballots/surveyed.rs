@@ -113,6 +113,11 @@ impl BallotSet {
         self.is_export() && self.survey.as_ref().is_some_and(|survey| survey.export.system == System::List)
     }
 
+    /// Whether a voting system wrote the files, so that they have no typist's slips.
+    pub(crate) fn is_from_system(&self) -> bool {
+        self.is_export() && !self.is_typed_list()
+    }
+
     /// Whether some voters of a form or a typed list left a question empty, and answered another.
     pub(crate) fn has_skipped_questions(&self) -> bool {
         let Self { files, table, roles, .. } = self;
