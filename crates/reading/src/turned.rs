@@ -11,6 +11,9 @@ use crate::words::{self, Account, Header, Word};
 /// The number of leading columns that may hold the labels of the protocol lines.
 const LABEL_COLUMNS: usize = 4;
 
+/// The rows that may name places: a region, a constituency and a station.
+const HEADER_ROWS: usize = 3;
+
 /// The most rows in a protocol, including all candidates.
 const MOST_LINES: usize = 1000;
 
@@ -36,7 +39,7 @@ pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
     // A place's name may be in a cell merged over several columns; carry it over, except into totals.
     let names_places =
         |row: &usize| matches!(words::header(grid.stores[names].text(*row)), Some(Header::Place | Header::Contest));
-    let merged: Vec<bool> = rows.iter().map(names_places).collect();
+    let merged: Vec<bool> = rows.iter().map(|row| names_places(row) || names_constituencies(grid, *row)).collect();
     // A cell that is merged over all stations says what the row below it holds.
     let is_alone = |row: &&usize| grid.stores.iter().filter(|store| store.code(**row) > 0).count() == 1;
     let heading =
@@ -76,8 +79,8 @@ pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
 /// A column without numbers and with this many texts holds remarks, not a place.
 const MIN_REMARKS: usize = 3;
 
-/// The indices of the place columns, if column `at` labels protocol lines: at least two different account lines, each
-/// once and with numbers in its row.
+/// The indices of the place columns, if column `at` labels protocol lines: at least two different account lines, or
+/// one below a row of places, each once and with numbers in its row.
 fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let text = |row: usize, at: usize| grid.stores[at].text(row);
     // `Of which invalid` is such a line too. Under a header for candidates the rows can be read as they are.
@@ -108,7 +111,7 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
         return None;
     }
     let once = named.iter().map(|(_, row)| text(*row, at)).collect::<BTreeSet<_>>().len() == named.len();
-    named.iter().find(|(account, _)| once && *account != named[0].0)?;
+    named.iter().find(|(account, _)| once && (*account != named[0].0 || heads_places(grid, rows, at)))?;
     let is_number = |cell: &str| cell.starts_with(char::is_numeric);
     // A column of remarks is not a place, but an empty column is.
     let is_place = |other: &usize| {
@@ -141,7 +144,32 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
         })
     };
     let mut above = rows.iter().take_while(|row| !places.iter().any(|at| is_number(text(**row, *at))));
-    (named.iter().all(has_numbers) && !above.any(headed)).then_some(places)
+    (named.iter().all(has_numbers) && (heads_places(grid, rows, at) || !above.any(headed))).then_some(places)
+}
+
+/// Whether a row says that the columns after `at` are places: it is like `Station,101,102`, or names constituencies that
+/// have different candidates.
+fn heads_places(grid: &Grid, rows: &[usize], at: usize) -> bool {
+    let cells = |row: usize| grid.stores[at + 1..].iter().map(move |store| store.text(row));
+    let is_number = |cell: &str| cell.parse::<u32>().is_ok();
+    let has_gap = |row: &&usize| cells(**row).any(is_number) && cells(**row).any(str::is_empty);
+    let numbers_places = |row: usize| {
+        let label = grid.stores[at].text(row);
+        matches!(headers::read(label), Some(Says::Station | Says::Constituency))
+            && !label.contains(char::is_numeric)
+            && cells(row).filter(|cell| is_number(cell)).count() > 1
+    };
+    let mut table = rows.iter().filter(|row| cells(**row).any(|cell| !cell.is_empty())).take(HEADER_ROWS);
+    table.any(|row| {
+        numbers_places(*row) || (names_constituencies(grid, *row) && rows.iter().filter(has_gap).count() > 1)
+    })
+}
+
+fn names_constituencies(grid: &Grid, row: usize) -> bool {
+    let cells = grid.stores.iter().map(|store| store.text(row));
+    let numbered = cells.filter(|cell| cell.contains(char::is_numeric) && cell.contains(char::is_alphabetic));
+    let is_one = |cell: &&str| headers::read(&cell.replace(char::is_numeric, "")) == Some(Says::Constituency);
+    numbered.filter(is_one).collect::<BTreeSet<_>>().len() > 1
 }
 
 fn number(grid: &Grid, row: usize, at: usize) -> Option<u64> {

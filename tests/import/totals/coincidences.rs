@@ -102,12 +102,12 @@ fn a_column_of_invalid_ballots_is_neither_a_vote_nor_passed_over() {
 }
 
 #[test]
-fn a_status_that_cannot_be_applied_stops_the_count() {
+fn a_status_makes_a_ballot_with_several_votes_invalid() {
     let rows = ["Ann Ash,Bo Elm,no", "Bo Elm,Cy Oak,yes", "Cy Oak,Ann Ash,no", "Ann Ash,Bo Elm,no"];
     let sheet = ballots("Vote 1,Vote 2,Invalid", &rows);
     let (election, votes) = (Election::of(&TWO_VOTES, &sheet), "Ann Ash 15, Bo Elm 10, Cy Oak 5");
     election.asks(&[], "--column status=4");
-    election.asks(&["--column=status=4"], "--skip Invalid=yes");
+    assert_eq!(election.votes(&["--column=status=4", "--expect=invalid=5"]), votes);
     assert_eq!(election.votes(&["--column=status=4", "--skip=Invalid=yes"]), votes);
     let mended = Election::of(&TWO_VOTES, &sheet.replace("Bo Elm,Cy Oak,yes", "invalid,invalid,yes"));
     assert_eq!(mended.votes(&["--column=status=4", "--expect=invalid=5"]), votes);

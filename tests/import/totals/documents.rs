@@ -88,9 +88,8 @@ fn the_voters_are_not_elected_under_an_unknown_word() {
     for header in ["Оқушылар саны", "Кол-во детей", "Всего человек"] {
         table(header).asks(&[], "--column none=2");
     }
-    for header in ["Учащихся", "Состоит на учете"] {
-        table(header).finds(&[], "if this column counts voters");
-    }
+    table("Учащихся").asks(&[], "--column none=Учащихся");
+    table("Состоит на учете").finds(&[], "if this column counts voters");
 }
 
 #[test]

@@ -103,11 +103,11 @@ fn a_namesake_does_not_join_two_constituencies() {
     );
 
     let totals = files(&DEPUTIES, ["Округ 1", "Округ 2"], [first, second]);
-    totals.asks(&[], "--column constituency=file");
+    totals.ends_in(&[], both, all);
     totals.ends_in(&["--column=constituency=file"], both, all);
 
     let titled = Election::of(&DEPUTIES, &format!("Округ 1\n{first}\nОкруг 2\n{second}"));
-    titled.asks(&[], "--column constituency=title");
+    titled.ends_in(&[], both, all);
     titled.ends_in(&["--column=constituency=title"], both, all);
 }
 

@@ -116,7 +116,7 @@ fn a_protocol_may_have_an_address_units_and_two_languages() {
 
 #[test]
 fn a_question_offers_to_add_up_the_columns_of_places() {
-    for (kind, header) in [(&LISTS[..], "Party;Station 1;Station 2"), (&CLUB, "Показатель;Участок 1;Участок 2")]
+    for (kind, header) in [(&LISTS[..], "Party;North;South"), (&CLUB, "Показатель;Участок 1;Участок 2")]
     {
         let election =
             Election::of(kind, &format!("{header}\nAnn Ash;82;135\nBo Elm;110;192\nCy Oak;46;68\nSpoilt;11;19\n"));

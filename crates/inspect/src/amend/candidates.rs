@@ -16,8 +16,8 @@ use crate::open::lists::facts::{Facts, Withdrawal};
 use crate::open::lists::{Candidate, List};
 use crate::request::law::lacks_day;
 use crate::words::choices::can_be_id;
-use crate::words::match_key;
 use crate::words::near::may_be_same_name;
+use crate::words::votes::area_key;
 use crate::words::wording::quoted_names;
 
 impl Election<'_> {
@@ -63,12 +63,12 @@ impl Election<'_> {
         let counted: BTreeSet<String> = contests
             .iter()
             .flat_map(|contest| &contest.constituencies)
-            .map(|paper| match_key(paper.id.as_str()))
+            .map(|paper| area_key(paper.id.as_str()))
             .collect();
         let (found, missing): (BTreeSet<&str>, BTreeSet<&str>) = listed
             .iter()
             .filter_map(|one| one.constituency.as_deref())
-            .partition(|name| counted.contains(&match_key(name)));
+            .partition(|name| counted.contains(&area_key(name)));
         let is_whole =
             self.request.filters.is_empty() && self.request.choices.contest.is_none() && !self.request.hints.is_runoff;
         if self.plan.are_ballots() && is_whole && !found.is_empty() && !missing.is_empty() {

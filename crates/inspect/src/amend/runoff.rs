@@ -22,6 +22,7 @@ use crate::open::files;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::match_key;
 use crate::words::near::may_be_same_name;
+use crate::words::votes::area_key;
 use crate::words::wording::quoted_names;
 
 /// The subfolder of the election's folder that holds the files of the second round.
@@ -294,7 +295,7 @@ fn first_round_of<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) 
         (_, [only]) => Some(**only),
         _ => firsts
             .iter()
-            .find(|first| match_key(first.id.as_str()) == match_key(second.id.as_str()))
+            .find(|first| area_key(first.id.as_str()) == area_key(second.id.as_str()))
             .or(with_all)
             .copied(),
     }

@@ -23,7 +23,7 @@ use crate::ask::error::{DraftError, TallyError, refused};
 use crate::check::law::Law;
 use crate::open::lists::List;
 use crate::request::hints::Voters;
-use crate::words::match_key;
+use crate::words::votes::area_key;
 use crate::words::wording::quoted_names;
 
 /// For each contest, the voter numbers of each of its constituencies.
@@ -267,7 +267,7 @@ fn voters_by_constituency<'c>(
     let mut places: BTreeMap<String, (&str, BTreeSet<&Id>, u64)> = BTreeMap::new();
     for station in &count.stations {
         let (_, constituencies, cast) =
-            places.entry(match_key(place(station))).or_insert((place(station), BTreeSet::new(), 0));
+            places.entry(area_key(place(station))).or_insert((place(station), BTreeSet::new(), 0));
         constituencies.insert(&station.constituency);
         *cast = cast.saturating_add(ballots_cast(&station.count, contest));
     }

@@ -136,14 +136,18 @@ impl<'n> Apart<'n> {
             Sign::SameVoters => say!("{names} have the same number of voters. Are they places of one vote?"),
             Sign::OwnBallots => say!("{names} each have their own names and ballots. Are they places of one vote?"),
             Sign::Faint => {
-                ledger
-                    .remark(say!("{names} are added up as places; if they are different votes, count each by itself"));
+                ledger.remark(added_up(self.votes.iter().map(|vote| vote.label)));
                 return false;
             }
         };
         ledger.ask(file, question, ways);
         true
     }
+}
+
+fn added_up<'n>(labels: impl Iterator<Item = &'n str>) -> Message {
+    let names = quoted_names(labels);
+    say!("{names} are added up as places; if they are different votes, count each by itself")
 }
 
 /// Whether a heading names a vote that this election would have to count by itself.
@@ -207,7 +211,13 @@ impl Added<'_> {
         let labels: Vec<_> = self.parts.iter().map(Part::labels).collect();
         let matters = |by: &By| (self.is_one && choices.decides()) || (*by == By::Round && may_have_runoff);
         let found = Apart::find(&labels, matters, choices.may_have_runoff(), self.sign, choices);
-        let Some(found @ Apart { by, votes, .. }) = &found else { return false };
+        let Some(found @ Apart { by, votes, .. }) = &found else {
+            // The electors of a senator vote together, at one sitting.
+            if choices.kind == DraftKind::Senate && self.is_one && !self.has_stations {
+                ledger.remark(added_up(self.parts.iter().map(|part| part.sheet.unwrap_or(part.file()))));
+            }
+            return false;
+        };
         let parts = || votes.iter().map(|vote| &self.parts[vote.parts[0]]);
         let are_sheets = parts().map(|part| part.path).collect::<BTreeSet<_>>().len() < votes.len();
         let are_named_apart =
@@ -219,7 +229,12 @@ impl Added<'_> {
                     && !is_one_contest(choices)
                     && (self.are_totals || !choices.kind.in_constituencies()))
                 .then(each_sheet_alone);
-                alone.into_iter().chain(parts().filter_map(|part| Some(count_only("sheet", part.sheet?)))).collect()
+                let advice = (*by == By::Constituency).then(add_constituencies);
+                alone
+                    .or(advice)
+                    .into_iter()
+                    .chain(parts().filter_map(|part| Some(count_only("sheet", part.sheet?))))
+                    .collect()
             }
             _ if are_sheets => vec![count_apart()],
             (By::Round, [_, Named { label, parts }]) if may_have_runoff => {

@@ -1,10 +1,41 @@
 //! Checks that the names of one vote meet each other. Where they fall into sets that share no place, there are several
 //! ballot papers.
 
+use saylau_reading::disjoint::DisjointSets;
 use saylau_tally::message::{Message, say};
 
 use crate::ask::{Answer, Argument};
+use crate::words::votes::is_remote_voting;
 use crate::words::wording::quoted_names;
+use crate::words::{has_digit, is_named};
+
+/// With fewer votes, a name may meet no other by chance.
+const MIN_VOTES_ALONE: u64 = 20;
+
+/// Among more names than this, some constituency has no namesake, and shows by itself that there are several.
+const MAX_NAMES_WITH_NAMESAKE: usize = 40;
+
+/// Sorts names into sets that share none of the `places`, and leaves out a single name with few `votes`.
+pub(super) fn sets(places: &[Vec<usize>], votes: &[u64]) -> Vec<Vec<usize>> {
+    let mut rivals = DisjointSets::new(votes.len());
+    places.iter().flat_map(|names| names.windows(2)).for_each(|pair| rivals.meet(pair[0], pair[1]));
+    rivals.sets().into_iter().filter(|set| set.len() > 1 || votes[set[0]] >= MIN_VOTES_ALONE).collect()
+}
+
+/// The sets that one name alone holds together, since it may be that of two people.
+pub(super) fn sets_without_namesake(places: &[Vec<usize>], votes: &[u64]) -> Option<Vec<Vec<usize>>> {
+    (0..votes.len()).filter(|_| votes.len() <= MAX_NAMES_WITH_NAMESAKE).find_map(|namesake| {
+        let others = |names: &Vec<usize>| names.iter().copied().filter(|name| *name != namesake).collect();
+        let mut sets = sets(&places.iter().map(others).collect::<Vec<_>>(), votes);
+        sets.retain(|set| *set != [namesake] && set.iter().any(|name| votes[*name] >= MIN_VOTES_ALONE));
+        (sets.len() > 1).then_some(sets)
+    })
+}
+
+/// Whether a file or a sheet may be a station, a box or a pile. A name that it lacks then proves little.
+pub(super) fn may_be_part(name: &str) -> bool {
+    has_digit(name) || is_named(name, "station") || is_remote_voting(name)
+}
 
 /// Two `sets` as a question quotes them.
 pub(super) fn quoted<'n>(sets: [&[usize]; 2], name: impl Fn(usize) -> &'n str) -> [Message; 2] {

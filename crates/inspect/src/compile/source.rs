@@ -35,8 +35,8 @@ pub(crate) struct SourceFile {
 #[derive(Clone)]
 pub(crate) enum Contents {
     Results(Box<TotalsLayout>),
-    /// Ballots from a form or an export.
-    Ballots(Box<BallotSource>),
+    /// Ballots from a form or an export. Those that a column rules invalid are described apart from the others.
+    Ballots(Vec<BallotSource>),
     Register(Register, TableFormat),
 }
 
@@ -65,13 +65,13 @@ impl Source {
 
 impl FileSet {
     /// Wraps these files as a source of the election, to be read with the settings in `keys`.
-    pub(crate) fn as_source(&self, keys: BallotSource) -> Source {
+    pub(crate) fn as_source(&self, keys: Vec<BallotSource>) -> Source {
         let file = |(path, CsvDialect { encoding, delimiter, sheet, .. }): (&InputPath, &CsvDialect)| SourceFile {
             path: path.clone(),
             opening: Opening { encoding: encoding.clone(), delimiter: *delimiter, sheet: sheet.clone() },
         };
         let files = self.paths.iter().zip(&self.dialects).map(file).collect();
-        Source { files, remarks: Remarks::default(), holds: Contents::Ballots(keys.into()) }
+        Source { files, remarks: Remarks::default(), holds: Contents::Ballots(keys) }
     }
 }
 
@@ -143,35 +143,33 @@ pub(super) fn state_sources(
     lacks_an_answer: bool,
 ) -> (Vec<compile::Source>, Vec<(PathBuf, String)>) {
     let FolderNames { named, files } = name_sources(sources);
-    let state = |source: &Source, (opening, names)| {
-        let layout = match &source.holds {
-            Contents::Results(totals) => Layout::Totals(
-                TotalsSource { is_check: has_ballots, ..totals.source_for(choices, lacks_an_answer) }.into(),
-            ),
-            Contents::Ballots(ballots) => Layout::Survey(ballots.clone()),
-            Contents::Register(register, format) => {
-                let constituency = register.constituency.filter(|_| choices.splits());
-                let columns = [
-                    ("station", &register.station[..]),
-                    ("region", register.region.as_slice()),
-                    ("constituency", constituency.as_slice()),
-                    ("on_list", register.on_list.as_slice()),
-                ];
-                let columns = columns.map(|(key, all)| (key, all.iter().map(|at| at + 1).collect()));
-                Layout::Register { columns: columns.into(), totals: register.totals.clone(), format: format.clone() }
-            }
-        };
-        compile::Source {
-            assumed: source.described().map(|totals| totals.says.clone()).unwrap_or_default(),
-            ..opened_as(names, opening, layout, choices)
+    let mut stated = Vec::new();
+    for (source, named) in sources.iter().zip(named) {
+        for (opening, names) in named {
+            let layouts = match &source.holds {
+                Contents::Results(totals) => vec![Layout::Totals(
+                    TotalsSource { is_check: has_ballots, ..totals.source_for(choices, lacks_an_answer) }.into(),
+                )],
+                Contents::Ballots(parts) => parts.iter().map(|part| Layout::Survey(part.clone().into())).collect(),
+                Contents::Register(register, format) => vec![register_layout(register, format, choices)],
+            };
+            stated.extend(layouts.into_iter().map(|layout| compile::Source {
+                assumed: source.described().map(|totals| totals.says.clone()).unwrap_or_default(),
+                ..opened_as(names.clone(), opening.clone(), layout, choices)
+            }));
         }
-    };
-    (
-        sources
-            .iter()
-            .zip(named)
-            .flat_map(|(source, named)| named.into_iter().map(move |alike| state(source, alike)))
-            .collect(),
-        files,
-    )
+    }
+    (stated, files)
+}
+
+fn register_layout(register: &Register, format: &TableFormat, choices: &DraftChoices) -> Layout {
+    let constituency = register.constituency.filter(|_| choices.splits());
+    let columns = [
+        ("station", &register.station[..]),
+        ("region", register.region.as_slice()),
+        ("constituency", constituency.as_slice()),
+        ("on_list", register.on_list.as_slice()),
+    ];
+    let columns = columns.map(|(key, all)| (key, all.iter().map(|at| at + 1).collect()));
+    Layout::Register { columns: columns.into(), totals: register.totals.clone(), format: format.clone() }
 }

@@ -124,12 +124,14 @@ impl Head {
         let (at, end, is_joined) = if joined.is_some() { (at + 1, &rows[at + 1].0, true) } else { (at, end, false) };
         let mut headers =
             joined.unwrap_or_else(|| if has_header { first.clone() } else { vec![String::new(); first.len()] });
-        // If only the data rows end with a delimiter, skip the header as if it were a title.
+        // If only the data rows or only the header end with a delimiter, skip the header as if it were a title.
         let width = rows.get(at + 1).map_or(0, |(_, row)| row.len());
-        let ends_empty =
-            |(_, row): &(usize, Vec<String>)| row.len() == width && row[headers.len()..].iter().all(String::is_empty);
-        let is_short = has_header && width > headers.len() && rows[at + 1..].iter().all(ends_empty);
-        headers.resize(if is_short { width } else { headers.len() }, String::new());
+        let ends_empty = |row: &Row| row.iter().skip(width.min(headers.len())).all(String::is_empty);
+        let is_uneven = has_header
+            && ![0, headers.len()].contains(&width)
+            && ends_empty(&headers)
+            && rows[at + 1..].iter().all(|(_, row)| row.len() == width && ends_empty(row));
+        headers.resize(if is_uneven { width } else { headers.len() }, String::new());
         let titles = rows[..at - usize::from(is_joined)]
             .iter()
             .filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
@@ -142,8 +144,8 @@ impl Head {
             opening: Wanted { delimiter, ..wanted.clone() },
             dialect: CsvDialect {
                 delimiter,
-                titles: at as u64 + u64::from(is_short || is_joined),
-                has_header: has_header && !is_short && !is_joined,
+                titles: at as u64 + u64::from(is_uneven || is_joined),
+                has_header: has_header && !is_uneven && !is_joined,
                 encoding,
                 sheet: wanted.sheet.clone(),
             },

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_ingest::grouped::{DraftHints, Grouped};
 use saylau_statement::Assumed;
-use saylau_statement::compile::{BallotSource, Caveats};
+use saylau_statement::compile::Caveats;
 use saylau_tally::message::say;
 
 use super::files::{self, DescribedFiles};
@@ -108,7 +108,7 @@ fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) 
     let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
     let mut all = Vec::new();
     let stored: Vec<Source> =
-        others.iter().cloned().chain(forms.iter().map(|(files, _)| files.as_source(BallotSource::default()))).collect();
+        others.iter().cloned().chain(forms.iter().map(|(files, _)| files.as_source(Vec::new()))).collect();
     let (sets, grouped) = (!plain.is_empty())
         .then(|| groups::scan(plain, source::taken(&stored), adds_weights, request))
         .transpose()?

@@ -228,8 +228,10 @@ impl<'t> ClassifiedTables<'t> {
     fn add(&mut self, taken: TableReading<'t>, choices: &DraftChoices) {
         let votes = |taken: &TableReading| expected_votes(std::slice::from_ref(taken), false);
         let (own, is_open) = (votes(&taken), !taken.open.is_cut_out() && !choices.has_sheet_for_each_vote());
-        if let Some(other) =
-            self.results.iter().find(|other| is_open && votes(other) == own && sheets::may_repeat(&taken, other))
+        if let Some(other) = self
+            .results
+            .iter()
+            .find(|other| is_open && votes(other) == own && sheets::may_repeat(&taken, other, choices))
         {
             let label = label(&taken);
             let note = sanitized(&say!("“{label}” has the votes of another table and is not counted again"));

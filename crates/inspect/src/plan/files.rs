@@ -117,7 +117,7 @@ fn describe(
     // A row for each choice and a column for each station hold totals, whatever their cells look like.
     if let [first, places @ ..] = &heads[0].headers[..]
         && header_role(first) == Some(Role::Choice)
-        && places.iter().filter(|header| names_station(header)).count() > 1
+        && places.iter().filter(|header| names_station(header)).count() >= places.len().clamp(1, 2)
     {
         return Ok(None);
     }

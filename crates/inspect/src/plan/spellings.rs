@@ -129,8 +129,7 @@ fn by_list(
     let list = List::read(path, &request.look)?;
     let (listed, layout) = (list.candidates(&chosen, &places)?, list.layout(&chosen, &places)?);
     list.unused(&layout.columns(), layout.has_header, ledger);
-    let has_places =
-        listed.iter().any(|one| one.constituency.as_ref().is_some_and(|place| places.contains(&fold(place))));
+    let has_places = listed.iter().any(|one| papers.iter().any(|paper| one.stands_in(&paper.title)));
     let mut meant: BTreeMap<&str, &str> = BTreeMap::new();
     let mut found = BTreeSet::new();
     for paper in papers {

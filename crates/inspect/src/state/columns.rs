@@ -155,7 +155,7 @@ pub(crate) fn apply_roles(
         let column = &table.columns[*at];
         column.header == Some(Header::Contest) && words::is_constituency(&column.name) && role_of(given, *at).is_none()
     };
-    let together = (0..table.columns.len()).filter(|_| !choices.splits() && !table.turned).filter(is_constituency);
+    let together = (0..table.columns.len()).filter(|_| !choices.splits()).filter(is_constituency);
     let together = together.map(|at| (at, is(Role::Constituency)));
     let headed = together.chain(roles_from_headers(&table, filtered, choices)).collect();
     Ok(with_roles(table, headed))

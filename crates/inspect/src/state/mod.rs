@@ -1,5 +1,6 @@
 //! Joins files with the same columns into tables, and applies what headers, options and the ballot paper state.
 
+mod areas;
 mod cells;
 pub(crate) mod columns;
 mod derived;
@@ -184,6 +185,7 @@ fn build_tables(
         let has_gaps = sheet::note_derived(&sheets, &mut table);
         let mut given = if at == first && is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
+        let has_areas = areas::write_out(&mut table, &given, choices);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
         said.for_and_against(&mut table, &mut given, choices);
@@ -196,7 +198,8 @@ fn build_tables(
         }
         let has_suffixes = choices.decides() && without_suffixes(&mut table);
         series::restore_votes(&mut table);
-        let (statement, motions) = state(&mut table, &given, said.paper, gathered, choices);
+        let areas = areas::roles(&table, &given, choices);
+        let (statement, motions) = state(&mut table, &given, &areas, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
         unused.retain(|column| may_split_figures(&Statement::default(), column));
         let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
@@ -204,6 +207,7 @@ fn build_tables(
         let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
             .into_iter()
             .chain(statement::names_hint(&table, said.paper, choices))
+            .chain(areas.iter().map(|(at, role)| (*at, columns::hint(*role))))
             .chain(motions.iter().flat_map(Motions::hints))
             .filter(|(at, _)| role_of(&given, *at).is_none())
             .collect();
@@ -220,6 +224,7 @@ fn build_tables(
             || has_suffixes
             || has_short_labels
             || has_gaps
+            || has_areas
             || motions.as_ref().is_some_and(|motions| motions.has_nils)
             || has_moved_lines;
         said.rename(&mut table, choices, &mut applied);
@@ -332,6 +337,7 @@ impl OpenTable {
 fn state(
     table: &mut Table,
     given: &[AssignedRole],
+    areas: &[(usize, Role)],
     paper: Option<&Paper>,
     gathered: Option<&Document>,
     choices: &DraftChoices,
@@ -350,6 +356,9 @@ fn state(
         protocol::complete(&mut statement, table);
         motions = choices.answers().then(|| Motions::find(table, &statement)).flatten();
         motions.iter().flat_map(|motions| &motions.roles).for_each(|(at, role)| statement.propose(*at, *role));
+    }
+    for (at, role) in areas {
+        statement.propose(*at, *role);
     }
     (applies(&statement, table).then_some(statement), motions)
 }

@@ -272,6 +272,11 @@ pub(crate) fn may_count_votes(label: &str) -> bool {
     label.split(' ').any(|word| words::header(word) == Some(words::Header::Votes))
 }
 
+/// Whether a cell is like `Kim` or `Ann Ash`, and no mark or code.
+pub(crate) fn is_written_as_name(cell: &str) -> bool {
+    has_capitals(cell) && cell.starts_with(char::is_uppercase) && cell.contains(char::is_lowercase)
+}
+
 /// Whether a name is that of a numbered polling station.
 pub(crate) fn names_station(name: &str) -> bool {
     has_digit(name) && has(name, "station")

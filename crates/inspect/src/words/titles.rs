@@ -62,14 +62,13 @@ impl Title {
             && (shortens(self, other) || shortens(other, self))
     }
 
-    /// Whether one has a slip of the pen, or a longer word for the same office.
+    /// Whether one has a slip of the pen, or another word for the same office.
     pub(crate) fn is_near(&self, other: &Self) -> bool {
         if !self.has_labels_of(other) {
             return false;
         }
         let [own, theirs] = [self, other].map(|title| title.words.chars().count());
-        let is_longer = self.words.starts_with(&other.words) || other.words.starts_with(&self.words);
-        (self.is_office() && self.office == other.office && is_longer)
+        (self.is_office() && self.office == other.office)
             || (own.max(theirs) >= MIN_LETTERS && own.abs_diff(theirs) < 2 && is_one_slip(&self.words, &other.words))
     }
 

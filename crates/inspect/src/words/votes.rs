@@ -2,7 +2,9 @@
 
 use saylau_columns::words::{Word, is_way, norm};
 
-use super::{consists_of, has, has_digit, header_role, is_all, is_named, padded, whole_number, words_of_name};
+use super::{
+    consists_of, has, has_digit, header_role, is_all, is_named, match_key, padded, whole_number, words_of_name,
+};
 use crate::Role;
 
 /// The ending of an ordinal number has fewer letters, as in `2nd` and `2-ші`.
@@ -28,8 +30,7 @@ fn is_ending(word: &str) -> bool {
 pub(crate) fn number_of(text: &str, meaning: &str) -> Option<u64> {
     let has_station = is_named(text, "station");
     let clauses = text.split(|sign| has_station && [',', ';', '(', '-', '–', '—'].contains(&sign));
-    clauses.filter(|clause| !is_named(clause, "station")).find_map(|clause| {
-        let words = words_of_name(clause);
+    clauses.flat_map(numbered_parts).filter(|clause| !is_named(clause, "station")).find_map(|words| {
         let words: Vec<&str> = words.split(' ').filter(|word| !is_all(word, "serial")).collect();
         // The last word of a phrase, such as `electoral district`.
         let ends_phrase = |at: &usize| {
@@ -43,6 +44,47 @@ pub(crate) fn number_of(text: &str, meaning: &str) -> Option<u64> {
         let before: Vec<&str> = words[..at].iter().copied().filter(|word| !has(word, "election")).collect();
         after.or_else(|| if let ([number], _) = without_ending(&before) { number.parse().ok() } else { None })
     })
+}
+
+/// The words of a clause. If it names a station and every part has a number, as in `Ward 1 station 7`, those of each part.
+fn numbered_parts(clause: &str) -> Vec<String> {
+    let all = words_of_name(clause);
+    let words: Vec<&str> = all.split(' ').filter(|word| !is_all(word, "serial") && *word != "№").collect();
+    let [leads, ends] = [words.first(), words.last()].map(|word| word.is_some_and(|word| has_digit(word)));
+    if leads == ends || !is_named(clause, "station") {
+        return vec![all];
+    }
+    let parts = words.chunk_by(|one, next| !has_digit(if leads { next } else { one })).map(|part| part.join(" "));
+    let parts: Vec<String> = parts.collect();
+    // A serial number or a day would shift the numbers to the wrong words.
+    let is_known = |part: &String| ["station", "constituency", "round"].iter().any(|meaning| is_named(part, meaning));
+    if parts.iter().all(is_known) { parts } else { vec![all] }
+}
+
+/// The number of a constituency, if a name has nothing else: `Constituency No. 1` is the `1` of another table.
+pub(crate) fn bare_constituency(name: &str) -> &str {
+    let number = name.trim_matches(|sign: char| !sign.is_ascii_digit());
+    if number.is_empty() || number == name || number.contains(|sign: char| !sign.is_ascii_digit()) {
+        return name;
+    }
+    let words = name.replacen(number, " ", 1).replace(['№', '#'], "");
+    let is_bare = consists_of(&words, "constituency", &["serial", "election"]) || Word::Constituency.is(&words);
+    if is_bare { number } else { name }
+}
+
+/// The key by which a table of voters or candidates is matched with the places of the count.
+pub(crate) fn area_key(name: &str) -> String {
+    // A constituency that has a file to itself is called like it.
+    let is_extension = |end: &str| ["csv", "tsv", "txt", "xls", "xlsx", "ods"].contains(&end);
+    match_key(bare_constituency(
+        name.rsplit_once('.').filter(|(_, end)| is_extension(end)).map_or(name, |(own, _)| own),
+    ))
+}
+
+/// The number of the constituency that each of these `labels` names, if they name several.
+pub(crate) fn constituency_numbers<'l>(labels: impl IntoIterator<Item = &'l str>) -> Option<Vec<u64>> {
+    let numbers: Vec<u64> = labels.into_iter().map(|label| number_of(label, "constituency")).collect::<Option<_>>()?;
+    numbers.iter().any(|number| *number != numbers[0]).then_some(numbers)
 }
 
 /// Whether a heading names a station, an area or a way of voting. `Akmola Region` is no person here.
@@ -124,6 +166,9 @@ mod tests {
     fn only_its_own_number_is_that_of_a_constituency() {
         for title in [
             "okrug5",
+            "Constituency 5 Station 1",
+            "Участок 101 округ № 5",
+            "№5 сайлау округі №101 сайлау учаскесі",
             "Electoral district no. 5",
             "№5 сайлау округі, №101 сайлау учаскесі",
             "Выборы 10 мая по округу № 5",
@@ -133,6 +178,7 @@ mod tests {
         for title in [
             "Округ Медеуский, школа 5",
             "Округ Медеуский школа 5",
+            "01 Constituency 5 station 101 results",
             "Участок 5 округ Медеуский",
             "Медеуский округ уч. № 101",
         ] {

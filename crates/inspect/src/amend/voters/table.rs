@@ -18,8 +18,9 @@ use crate::check::law::sum;
 use crate::open::lists::List;
 use crate::open::roll;
 use crate::words::choices::counts_invalid;
+use crate::words::votes::area_key;
 use crate::words::wording::quoted_names;
-use crate::words::{self, match_key, whole_number};
+use crate::words::{self, whole_number};
 
 /// The `--voters` table, with its columns identified.
 pub(super) struct VoterTable {
@@ -138,7 +139,7 @@ impl VoterTable {
 
     /// Finds the column that holds at least half of `places`, all of one `level`, and is not headed as another level.
     pub(super) fn column_of(&self, places: &BTreeSet<&str>, level: Role) -> Option<usize> {
-        let names: BTreeSet<String> = places.iter().map(|name| match_key(name)).collect();
+        let names: BTreeSet<String> = places.iter().map(|name| area_key(name)).collect();
         let is_other = |hint: Role| match level {
             _ if hint == Role::RowNumber => level != Role::Station,
             Role::Station => hint == Role::Constituency,
@@ -195,8 +196,7 @@ impl VoterTable {
         let (listed, names) =
             (self.sums_by(columns), stations.map(|one| (one.station.as_str(), name_suffix(one, columns.len()))));
         let names: BTreeSet<(&str, &str)> = names.collect();
-        let is_spelt =
-            |(name, part): &(&str, &str)| listed.get(&match_key(part)).is_none_or(|(spelt, _)| spelt == name);
+        let is_spelt = |(name, part): &(&str, &str)| listed.get(&area_key(part)).is_none_or(|(spelt, _)| spelt == name);
         let areas: BTreeSet<&str> =
             contests.iter().flat_map(|one| &one.constituencies).map(|one| one.id.as_str()).collect();
         let is_placed = match area {
@@ -227,7 +227,7 @@ impl VoterTable {
         };
         let mut seen = BTreeSet::new();
         match self.rows().find(|row| {
-            !names.is_empty() && !seen.insert(names.iter().map(|at| match_key(&row[*at])).collect::<Vec<_>>())
+            !names.is_empty() && !seen.insert(names.iter().map(|at| area_key(&row[*at])).collect::<Vec<_>>())
         }) {
             Some(row) => Err(self.list.wrong(
                 say!("the table has two rows for {}", quoted_names(names.iter().map(|at| row[*at].as_str()))),
@@ -243,7 +243,7 @@ impl VoterTable {
         for row in self.rows() {
             let name = columns.iter().map(|at| row[*at].as_str()).collect::<Vec<_>>().join("/");
             let figures = self.figures(row);
-            sums.entry(match_key(&name)).and_modify(|(_, sum)| *sum = sum.plus(figures)).or_insert((name, figures));
+            sums.entry(area_key(&name)).and_modify(|(_, sum)| *sum = sum.plus(figures)).or_insert((name, figures));
         }
         sums
     }

@@ -126,6 +126,7 @@ impl LooseEnds<'_> {
         let decides = |value: &str| self.changes_outcome(table, &|group| column.values[column.code(group)] == value);
         if used.is_empty() && column.hint != Some(Role::Choice) {
             self.check_remarks(table, at, ledger);
+            super::votes::check_uncontested(read, at, self.asking, ledger);
         }
         ledger.column(&loose, &decides, self.request);
         if used.is_empty() && column.hint == Some(Role::Choice) {

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
-use saylau_reading::disjoint::DisjointSets;
 use saylau_statement::compile::visible;
 use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
@@ -42,7 +41,7 @@ pub(crate) fn check(
         if asking.choices.kind == DraftKind::Custom {
             check_society(contest, all, asking, ledger)?;
         } else {
-            check_constituencies(contest, all, asking)?;
+            check_constituencies(contest, all, asking, ledger)?;
         }
     }
     check_constituency_option(election, all, asking)
@@ -50,17 +49,22 @@ pub(crate) fn check(
 
 /// Asks the user if the constituencies look wrong: the stations of one fall into sets with no candidate in common, or
 /// the same candidates stand in all of them.
-fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+fn check_constituencies(
+    contest: &Contest,
+    all: &[BallotSet],
+    asking: &BallotContext,
+    ledger: &mut Ledger,
+) -> Result<(), Stop> {
     let BallotSet { table, roles, .. } = &all[contest.parts[0].table];
     if contest.follows.is_some() {
         return Ok(());
     }
     let offered = || -> Vec<Answer> {
         if contest.in_constituencies {
+            let are_sheets = all.iter().all(|read| read.files.are_sheets);
             let paths: BTreeSet<_> = all.iter().flat_map(|read| &read.files.paths).collect();
             let sheets = all.iter().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_ref());
-            // The sheets of a workbook share its name.
-            let mut apart: Vec<_> = if paths.len() > 1 {
+            let mut apart: Vec<_> = if paths.len() > 1 || are_sheets {
                 vec![each_file_elects()]
             } else {
                 sheets.map(|sheet| count_only("sheet", sheet)).collect()
@@ -71,8 +75,20 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
             rivals::other_kinds()
         }
     };
-    if let Some(sets) = disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies) {
+    if let Some(sets) =
+        disjoint_name_sets(contest, all, false).filter(|_| !contest.is_closed || contest.in_constituencies)
+    {
         return Err(asking.ask(rivals::question(&sets, contest.in_constituencies), offered()));
+    }
+    let files = || contest.parts.iter().map(|part| &all[part.table].table).map(|table| &table.columns[table.file()]);
+    let is_open = contest.in_constituencies
+        && contest.parts.iter().all(|part| part.area.is_none())
+        && !files().any(|files| files.is_told);
+    if let Some(sets) = is_open.then(|| disjoint_name_sets(contest, all, true)).flatten() {
+        if roles.stations.is_none() && !files().flat_map(|files| &files.values).any(|name| rivals::may_be_part(name)) {
+            return Err(asking.ask(rivals::are_places(&sets), [each_file_elects(), add_up()]));
+        }
+        ledger.remark(rivals::warning(&sets));
     }
     let is_lists = |part: &&Part| {
         let read = &all[part.table];
@@ -129,7 +145,7 @@ fn check_society(
         && sets().all(|read| !read.is_export() && read.files.told[read.table.file()].is_none())
         && sets().flat_map(|read| &read.table.ballots).sum::<u64>() >= BALLOTS_PER_FILE * files as u64
         && !contest.meanings.values().any(|meaning| matches!(meaning, Meaning::Several(_)));
-    let Some(names) = &is_open.then(|| disjoint_name_sets(contest, all)).flatten() else {
+    let Some(names) = &is_open.then(|| disjoint_name_sets(contest, all, false)).flatten() else {
         return Ok(());
     };
     if has_stations {
@@ -156,7 +172,8 @@ fn check_constituency_option(election: &Election, all: &[BallotSet], asking: &Ba
 }
 
 /// Finds two sets of candidates in one constituency that share no polling station, and formats them for a question.
-fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 2]> {
+/// If the search `is_wide`, a set may be a sole candidate, and two may share a namesake.
+fn disjoint_name_sets(contest: &Contest, all: &[BallotSet], is_wide: bool) -> Option<[Message; 2]> {
     let options = contest.papers.iter().flat_map(|paper| {
         paper
             .options
@@ -166,12 +183,12 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 
     });
     let options: Vec<(&str, &str)> = options.collect();
     let numbers: BTreeMap<(&str, &str), usize> = options.iter().copied().zip(0..).collect();
-    let mut rivals = DisjointSets::new(options.len());
+    let (mut places, mut votes) = (Vec::new(), vec![0_u64; options.len()]);
     for part in &contest.parts {
         let BallotSet { table, roles, .. } = &all[part.table];
         let choice = &table.columns[part.choice];
         let station = |group| roles.stations.map_or(table.inputs[group] as usize, |at| table.columns[at].code(group));
-        let (mut first, mut known) = (FxHashMap::default(), FxHashMap::default());
+        let (mut own, mut known) = (BTreeMap::<_, Vec<usize>>::new(), FxHashMap::default());
         for group in part.groups() {
             let area = part.area.map(|area| table.columns[area].code(group));
             let number = *known.entry((choice.code(group), area)).or_insert_with(|| {
@@ -186,11 +203,19 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 
                     .copied()
             });
             if let Some(number) = number {
-                rivals.meet(number, *first.entry((station(group), area)).or_insert(number));
+                own.entry((station(group), area)).or_default().push(number);
+                votes[number] = votes[number].saturating_add(table.ballots[group]);
             }
         }
+        places.extend(own.into_values());
     }
-    let sets: Vec<_> = rivals.sets().into_iter().filter(|set| set.len() > 1).collect();
+    let mut sets = rivals::sets(&places, &votes);
+    // Files may be the piles of one box, sorted by their choice.
+    if !is_wide || sets.iter().all(|set| set.len() == 1) {
+        sets.retain(|set| set.len() > 1);
+    } else if sets.len() == 1 {
+        sets = rivals::sets_without_namesake(&places, &votes)?;
+    }
     let pair = sets.windows(2).find(|pair| options[pair[0][0]].0 == options[pair[1][0]].0)?;
     Some(rivals::quoted([&pair[0], &pair[1]], |name| options[name].1))
 }

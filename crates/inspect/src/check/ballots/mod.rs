@@ -65,6 +65,7 @@ impl LooseEnds<'_> {
             self.check_rivals(read, ledger);
             self.check_repeated_headers(read, ledger);
             self.check_skipped_questions(read, ledger);
+            rulings::check_order(read, ledger);
             self.check_strays(read, ledger);
             read.check_copies(&self.within[table], ledger);
 

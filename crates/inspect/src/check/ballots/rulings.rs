@@ -1,6 +1,9 @@
 //! Finds ballots that count for somebody although a remark or their status calls them invalid.
 
+use std::collections::BTreeSet;
+
 use saylau_columns::words::Word;
+use saylau_sheets::form::{self, Keep};
 use saylau_tally::message::say;
 
 use super::LooseEnds;
@@ -45,7 +48,6 @@ impl LooseEnds<'_> {
                 && first.is_some_and(|word| words::has(word, "spoilt") || words::is_marked(word).is_some())
         };
         if column.is_told && read.table.groups().any(is_disputed) {
-            // Only plain ballots can be made invalid by another column.
             let values = column.values.iter().zip(&invalid).filter(|(_, is_invalid)| **is_invalid);
             let skips = values.map(|(value, _)| filter_option(&read.files.headers, position, value, RowFilter::skip));
             let ways = [
@@ -75,5 +77,35 @@ impl LooseEnds<'_> {
             );
             ledger.warn(Remark::new(&text, [Argument::column("status", at)]));
         }
+    }
+}
+
+/// Doubts `--keep` beside a column of rulings. The invalid ballots are counted after all others, so a voter's would pass
+/// for their last.
+pub(super) fn check_order(BallotSet { files, table, roles, .. }: &BallotSet, ledger: &mut Ledger) {
+    let (Some((at, rulings)), Some(Keep::First | Keep::Last)) = (&roles.status, files.voters.keep) else { return };
+    let column = &table.columns[*at];
+    let invalid: BTreeSet<_> = column.values.iter().zip(rulings).filter_map(|(cell, is)| is.then_some(cell)).collect();
+    let mut ruled_out = BTreeSet::new();
+    let votes_again = files.rows.iter().any(|row| {
+        let voter = form::voter(files.voters.columns.iter().map(|at| row[at.0].as_str()));
+        if invalid.contains(&row[*at]) && !voter.is_empty() {
+            ruled_out.insert(voter);
+            return false;
+        }
+        ruled_out.contains(&voter)
+    });
+    let (header, unused) = (column.display_name(), Argument::column("none", column.option()));
+    let doubt = say!("--keep takes a ballot that “{header}” calls invalid for its voter's latest row");
+    let advice = say!("write “invalid” in place of its choices, and leave the column out with {unused}");
+    if votes_again {
+        let skips = invalid.iter().map(|value| filter_option(&files.headers, *at, value, RowFilter::skip));
+        ledger.ask(
+            &files.display_name,
+            doubt,
+            [Answer::advice(advice), Answer::new(skips, say!("leave these rows out"))],
+        );
+    } else if (files.rows.len() as u64) < table.rows.iter().sum() {
+        ledger.remark(say!("{doubt}; {advice}"));
     }
 }

@@ -17,9 +17,9 @@ use crate::propose::ballots::contests::{Contest, Election};
 use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::questions::heads_vote;
 use crate::words::address::{addresses_voter, asks_what_voter_does};
-use crate::words::choices::{is_personal_name, names_the_choice};
+use crate::words::choices::{is_personal_name, is_written_as_name, names_the_choice};
 use crate::words::wording::range;
-use crate::words::{has, has_digit, is_all};
+use crate::words::{has, has_digit, is_all, suggested_role};
 
 /// A column that fewer than one voter in this many fills may hold comments.
 const SPARSE_ONE_IN: u64 = 3;
@@ -152,5 +152,31 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
                 vote.warn(ledger);
             }
         }
+    }
+}
+
+/// Warns of an unused column with one name on all ballots, beside votes that are headed by what is elected.
+pub(super) fn check_uncontested(
+    read @ BallotSet { table, roles, .. }: &BallotSet,
+    at: usize,
+    asking: &BallotContext,
+    ledger: &mut Ledger,
+) {
+    let column = &table.columns[at];
+    let [name] = &column.values[..] else { return };
+    let is_titled = |at: &usize| {
+        let own = &table.columns[*at];
+        *at < table.file() && !own.is_told && !own.header.is_empty() && suggested_role(&own.header).is_none()
+    };
+    let heads_office = |at: &usize| Word::Office.is_in(&table.columns[*at].header);
+    let may_be_elected = is_written_as_name(name)
+        && !has_digit(name)
+        && !is_answer(name)
+        && (heads_office(&at) || (column.hint.is_none() && roles.choices.iter().any(heads_office)));
+    if asking.choices.rule.is_some() && read.survey.is_none() && may_be_elected && roles.choices.iter().all(is_titled) {
+        let all: Vec<usize> = (0..table.file()).filter(|own| *own == at || roles.choices.contains(own)).collect();
+        let (title, option) = (column.display_name(), Argument::column("choice", range(&all)));
+        let text = say!("“{title}” has one name on all ballots, and is not counted; if it is a vote, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
     }
 }

@@ -4,11 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::Contest;
 use saylau_reading::column::{Column, Groups, Kind};
-use saylau_reading::disjoint::DisjointSets;
 use saylau_reading::tolerance::Tolerance;
 use saylau_tally::message::say;
 
-use super::papers::{Paper, PlaceResult};
+use super::papers::{Figure, Paper, PlaceResult};
 use crate::Role;
 use crate::ask::common::{add_constituencies, count_apart};
 use crate::ask::ledger::Ledger;
@@ -24,9 +23,6 @@ use crate::words::choices::role;
 use crate::words::near::is_short_for;
 use crate::words::times::days_in;
 
-/// With fewer votes, a name may meet no other by chance.
-const MIN_VOTES_ALONE: u64 = 20;
-
 /// Asks about places that fall into sets with no candidate in common. Under a rule, voters may have spent their votes on
 /// rival slates, so it is a warning unless a column tells the sets apart.
 pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger) {
@@ -35,22 +31,13 @@ pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger
     if !choices.decides() || taken.reading.facts.ballots || (request.hints.candidates.is_some() && !in_constituencies) {
         return;
     }
-    let is_rival: Vec<bool> = paper.names.iter().map(|name| role(name).is_none()).collect();
-    let mut rivals = DisjointSets::new(paper.names.len());
-    let mut places = Vec::new();
-    for place in &paper.places {
-        let mut names = place.figures.iter().filter(|one| one.votes > 0 && is_rival[one.name]).map(|one| one.name);
-        let Some(first) = names.next() else { continue };
-        names.for_each(|name| rivals.meet(first, name));
-        places.push((place, first));
-    }
-    let mut sets = rivals.sets();
-    sets.retain(|set| set.len() > 1 || (is_rival[set[0]] && paper.votes[set[0]] >= MIN_VOTES_ALONE));
-    let [one, other, ..] = &sets[..] else { return };
-    if sets.iter().all(|set| set.len() == 1) && !(in_constituencies && sets.len() > 2) {
-        return;
-    }
-    let places: Vec<_> = places.into_iter().map(|(place, name)| (place, rivals.first(name))).collect();
+    let Some((sets, is_sure)) = ballot_papers(paper, in_constituencies) else { return };
+    let (one, other) = (&sets[0], &sets[1]);
+    let homes: BTreeMap<usize, usize> =
+        sets.iter().zip(0..).flat_map(|(set, at)| set.iter().map(move |name| (*name, at))).collect();
+    let home =
+        |place: &PlaceResult| place.figures.iter().filter(|one| one.votes > 0).find_map(|one| homes.get(&one.name));
+    let places: Vec<_> = paper.places.iter().filter_map(|place| Some((place, *home(place)?))).collect();
     let column = coarsest_column(&places);
     if column.is_some_and(|(column, _)| role_of(&taken.open.given, column.at) == Some(Role::Place)) {
         return;
@@ -67,12 +54,33 @@ pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger
             ledger.ask(&paper.file(), question, [apart].into_iter().chain(together));
         }
         DraftKind::Custom => ledger.remark(rivals::warning(quoted)),
+        _ if !is_sure => ledger.remark(rivals::warning(quoted)),
         _ if in_constituencies => {
             let apart = answer("constituency", alone).unwrap_or_else(add_constituencies);
             ledger.ask(&paper.file(), question, [apart].into_iter().chain(together));
         }
         _ => ledger.ask(&paper.file(), rivals::question(quoted, false), rivals::other_kinds()),
     }
+}
+
+/// The sets of names that have votes in different places, if there are several, and whether that deserves a question.
+fn ballot_papers(paper: &Paper, in_constituencies: bool) -> Option<(Vec<Vec<usize>>, bool)> {
+    let own = |(name, votes): (&&str, &u64)| if role(name).is_none() { *votes } else { 0 };
+    let votes: Vec<u64> = paper.names.iter().zip(&paper.votes).map(own).collect();
+    let with = |least: u64| -> Vec<Vec<usize>> {
+        let stands = |one: &&Figure| one.votes >= least && votes[one.name] > 0;
+        paper.places.iter().map(|place| place.figures.iter().filter(stands).map(|one| one.name).collect()).collect()
+    };
+    let sets = rivals::sets(&with(1), &votes);
+    if sets.len() > 1 && (sets.iter().any(|set| set.len() > 1) || (in_constituencies && sets.len() > 2)) {
+        return Some((sets, true));
+    }
+    // A written 0 shows that the name stood there.
+    let sets =
+        (in_constituencies && paper.title.is_empty()).then(|| rivals::sets_without_namesake(&with(0), &votes))??;
+    let table = paper.places[0].taken.table;
+    let mut places = table.at(&paper.places[0].taken.reading.roles.places).into_iter().flat_map(|column| &column.texts);
+    Some((sets, !table.has_stations() && !places.any(|name| rivals::may_be_part(name))))
 }
 
 /// Of the columns whose every value stays within one set, that with the fewest values, and their number. Each of the

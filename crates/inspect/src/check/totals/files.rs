@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::Kind;
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::words::Account;
 use saylau_sheets::input::InputPath;
@@ -21,7 +22,7 @@ use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
 use crate::state::columns::column_word;
-use crate::words::choices::role;
+use crate::words::choices::{has_capitals, role};
 use crate::words::whole_number;
 use crate::words::wording::sanitized;
 
@@ -69,6 +70,16 @@ pub(super) fn check(
             let correct = Answer::advice(say!("If so, correct it. If not, count without it."));
             let skip = open.files[0].sheet().map(|sheet| leave_out("sheet", sheet));
             ledger.ask(&open.called(), sanitized(&question), [correct].into_iter().chain(skip));
+        } else if decides && has_figures_below_names(table) {
+            let advice =
+                Answer::advice(say!("If these are votes, give them one header row. If not, count without it."));
+            let doubt = sanitized(&say!("“{name}” has figures, and is not counted"));
+            ledger.doubt(
+                &open.called(),
+                doubt,
+                request.choices.kind != DraftKind::Custom && request.is_unreconciled(),
+                [advice],
+            );
         }
     }
     for taken in results {
@@ -88,6 +99,17 @@ pub(super) fn check(
             check_zero_formulas(taken, at, ledger);
         }
     }
+}
+
+/// Whether several figures stand right below names, as they do in stacked tables that each have their own header.
+fn has_figures_below_names(table: &Table) -> bool {
+    let is_result = |column: &Column, row: usize| {
+        let name = column.text(row - 1);
+        whole_number(column.text(row)).is_some() && has_capitals(name) && name.contains(char::is_alphabetic)
+    };
+    let rows =
+        (1..table.rows()).filter(|row| table.columns.iter().filter(|column| is_result(column, *row)).count() > 1);
+    rows.count() > 1
 }
 
 /// Whether an unread table has invalid ballots that the votes lack, and on which an outcome depends.

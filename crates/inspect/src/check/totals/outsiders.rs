@@ -27,12 +27,6 @@ use crate::words::{answer, has, header_role};
 
 /// Warns of a leader whose figures, wording or position suit a line of the protocol.
 pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let is_sum = |name: &usize| {
-        let own = |place: &PlaceResult| votes_of(place, *name);
-        [0, 1].into_iter().any(|spoilt| {
-            paper.places.iter().all(|place| own(place) == sum([place.votes() - own(place), spoilt * place.invalid]))
-        })
-    };
     let leader = (0..paper.names.len()).max_by_key(|name| paper.votes[*name]);
     let has_rivals = paper.votes.iter().filter(|votes| **votes > 0).count() > 2;
     let is_stated = paper.places[0].taken.open.statement.is_some();
@@ -42,7 +36,7 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
     let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
     let is_open = request.choices.decides() && request.hints.candidates.is_none() && role(name).is_none();
     // In a single place that is just half of the votes, and a total would stand last.
-    if is_stated && is_sum(&at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
+    if is_stated && is_sum(paper, at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
         let text = say!(
             "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
         );
@@ -98,6 +92,8 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
         !is_reconciled
             && (stands_apart(paper, at)
                 || lacks_total(paper, at)
+                || is_sum(paper, at)
+                || (has(paper.names[at], "members") && may_be_voters(paper, at, request))
                 || (is_first_and_least && (request.choices.kind != DraftKind::Custom || is_odd_end(at))))
     };
     for (at, name) in paper.names.iter().enumerate() {
@@ -271,6 +267,14 @@ fn may_be_voters(paper: &Paper, name: usize, request: &Request) -> bool {
         own >= place.votes() - own && !has_ballots(place)
     };
     is_unlike && paper.places.iter().all(holds_the_others)
+}
+
+/// Whether a name has the sum of all others in every place, with or without the invalid ballots.
+fn is_sum(paper: &Paper, name: usize) -> bool {
+    let own = |place: &PlaceResult| votes_of(place, name);
+    [0, 1].into_iter().any(|spoilt| {
+        paper.places.iter().all(|place| own(place) == sum([place.votes() - own(place), spoilt * place.invalid]))
+    })
 }
 
 fn votes_of(place: &PlaceResult, name: usize) -> u64 {

@@ -24,7 +24,7 @@ use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
 use crate::words::wording::{joined, sanitized};
-use crate::words::{has, place_key};
+use crate::words::{has, has_digit, place_key};
 
 /// Two stations hardly have identical figures by chance if at least two of the figures are this large.
 const MIN_DISTINCTIVE_VOTES: u64 = 50;
@@ -127,10 +127,12 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let (firsts, seconds): (BTreeSet<_>, BTreeSet<_>) =
         pairs.iter().map(|(first, again)| (std::ptr::from_ref(*first), std::ptr::from_ref(*again))).unzip();
     // `103` and `0103` in a stated column are one station, whatever depends on it. So are two protocols with the same
-    // station and the same voters.
+    // station and the same voters, and a single station and its total.
     let number = |place: &PlaceResult| place.station().into_iter().map(place_key).collect::<Vec<_>>();
+    let is_numbered = |place: &PlaceResult| place.station().pop().is_some_and(has_digit);
     let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
-        (again.on_list.is_some() && again.on_list == first.on_list && are_titled_alike(first, again))
+        (paper.places.len() == 2 && is_numbered(first) != is_numbered(again) && first.votes() == again.votes())
+            || (again.on_list.is_some() && again.on_list == first.on_list && are_titled_alike(first, again))
             || (again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
                 && [first, again]
                     .iter()

@@ -163,6 +163,10 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
     ledger.remark(sanitized(&say!(
         "the row in {one} is counted, and not {other}, which has other figures for the same place"
     )));
+    if let (&[votes], false, true) = (&votes[..], taken.is_wide(), table.rows() > 2 * figures.count()) {
+        let option = Argument::column("weight", votes + 1);
+        ledger.tell(Remark::new(&say!("If each row is a ballot with so many votes, add {option}"), [option]));
+    }
     for (row, place) in [(first, one), (second, other)] {
         let is_own = |column: &&Column| {
             !is_address(column.text(row))

@@ -160,12 +160,16 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
         let shared = repeated(all.iter().map(String::as_str));
         let has_station = set.iter().any(|at| sheets::is_station(&results[*at]));
         let are_named = labels.iter().all(|label| is_named(label, "constituency") && !has_digit(label));
+        let areas: BTreeSet<_> = set.iter().filter_map(|at| sheets::constituency(&results[*at])).collect();
         let skips = labels.iter().map(|label| leave_out("sheet", label));
         if let Some(runoff) = labels.iter().find(|label| round_named(label) == Some(true)).filter(|_| shared.len() > 1)
         {
             let question = say!("Is “{}” the second round?", visible(runoff));
             ledger.ask(&first.open.called(), question, [with_runoff(), leave_out("sheet", runoff), each_sheet_alone()]);
-        } else if (!has_station && shared.len() < 2) || name_different_votes(&labels, choices) {
+        } else if (!has_station && shared.len() < 2)
+            || name_different_votes(&labels, choices)
+            || (areas.len() == set.len() && shared.len() < 2)
+        {
             // Namesakes, or the same parties, may stand in several constituencies.
         } else if choices.kind != DraftKind::Senate && (has_station || (are_people && !are_named)) {
             let question = say!("{names} have the same candidates. Are they places of one constituency?");

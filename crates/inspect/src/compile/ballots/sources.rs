@@ -62,7 +62,7 @@ pub(crate) fn from_surveys(election: &Election, all: &[BallotSet], shared: &Sour
                 read.table.left_out.keys().map(|(at, cell)| Marker { column: Position(*at), equals: cell.clone() });
             form.not_ballots.extend(cells);
         }
-        Some(read.files.as_source(BallotSource { reader: Some(reader), ..source }))
+        Some(read.files.as_source(read.split_by_status(BallotSource { reader: Some(reader), ..source })))
     };
     all.iter().enumerate().filter(|(_, read)| read.survey.is_some()).filter_map(of).collect()
 }
@@ -304,8 +304,21 @@ impl BallotSet {
         let marks = BTreeMap::from([(Spoilt::Invalid.key(), values(true))]);
         let mut spoilt =
             BallotSource { spellings: BTreeMap::new(), options: Vec::new(), marks, separator: None, ..source.clone() };
-        spoilt.columns.retain(|(key, _)| *key != "choice");
-        spoilt.columns.push(("choice", vec![ColumnSource::Cell(*at)]));
+        if let Some(form) = spoilt.reader.as_mut().and_then(|reader| reader.form.as_mut()) {
+            spoilt.marks.clear();
+            for question in &mut form.questions {
+                *question = Question {
+                    title: question.title.clone(),
+                    contest: question.contest,
+                    columns: vec![Position(*at)],
+                    invalid: values(true).into_iter().collect(),
+                    ..Question::default()
+                };
+            }
+        } else {
+            spoilt.columns.retain(|(key, _)| *key != "choice");
+            spoilt.columns.push(("choice", vec![ColumnSource::Cell(*at)]));
+        }
         spoilt.only.insert(*at, values(true));
         source.only.insert(*at, values(false));
         vec![source, spoilt]

@@ -24,6 +24,7 @@ use crate::ask::Answer;
 use crate::ask::error::{stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
 use crate::request::opening::InspectOptions;
+use crate::words::votes::area_key;
 use crate::words::{self, has_digit, match_key, suggested_role};
 use crate::{Role, open};
 
@@ -66,7 +67,7 @@ impl Candidate {
     }
 
     pub(crate) fn stands_in(&self, constituency: &str) -> bool {
-        self.constituency.as_deref().map(match_key) == Some(match_key(constituency))
+        self.constituency.as_deref().map(area_key) == Some(area_key(constituency))
     }
 }
 

@@ -219,6 +219,16 @@ impl<'s> Sheet<'s> {
         is_alone(row) && filled(row).all(|(at, cell)| is_odd(at) && names_day(cell))
     }
 
+    /// Whether a row has only a line of dashes, in a column where no voter could have drawn it.
+    fn is_rule_beside_choices(&self, row: &Row) -> bool {
+        self.pattern.key.is_none()
+            && is_alone(row)
+            && is_rule(row)
+            && self.headers.len() > 1
+            && !row[0].is_empty()
+            && header_role(&self.headers[0]).is_some_and(Role::is_place)
+    }
+
     /// Whether a row below the ballots shows by itself that it is none.
     fn is_evident(&self, at: usize) -> bool {
         let (row, pattern) = (&self.rows[at], &self.pattern);
@@ -272,7 +282,8 @@ impl<'s> Sheet<'s> {
             || (!self.pattern.has_vote(row) && is_footer(row, &self.rows[..at]))
         {
             Some(Kind::Remark)
-        } else if (at < self.end && self.is_day(row)) || self.is_like_header(row) {
+        } else if (at < self.end && (self.is_day(row) || self.is_rule_beside_choices(row))) || self.is_like_header(row)
+        {
             Some(Kind::Unlikely)
         } else if self.absentees.contains(&at) {
             Some(Kind::Signature)

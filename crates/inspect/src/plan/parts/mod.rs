@@ -115,6 +115,11 @@ impl PartReader<'_> {
 
     fn runoff(&mut self, election: &mut Election, part: Option<Part>) -> Result<(), TallyError> {
         let Some(part) = part else { return Ok(()) };
+        // Where rows or columns tell the rounds apart, both have all the files.
+        let may_have_lists =
+            self.request.choices.kind == DraftKind::Majilis && !(part.filters.is_empty() && part.columns.is_empty());
+        let own = may_have_lists.then(|| split::votes(&part, self.request).ok()).flatten();
+        let part = if let Some((Some(own), Some(_))) = own { own } else { part };
         let Some(choices) = election.choices_of_runoff()? else { return Ok(()) };
         let hints =
             &Hints { second_round: Vec::new(), second_date: None, is_runoff: true, ..self.request.hints.clone() };

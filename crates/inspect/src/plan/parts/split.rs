@@ -87,12 +87,18 @@ fn titles_of_rounds(open: &OpenTable) -> Option<&Column> {
     open.table.title_column().filter(|titles| rounds::name_both(values(titles)))
 }
 
-/// The `parts` of each round, if both have some. Where a runoff is said to be there, the first round needs no name.
-fn by_round<P>(parts: Vec<(P, Option<bool>)>, request: &Request) -> Option<[Vec<P>; 2]> {
-    let is_unnamed = request.hints.second_date.is_some() && parts.iter().all(|(_, round)| *round != Some(false));
+fn names_lists(name: &str, request: &Request) -> bool {
+    request.choices.kind == DraftKind::Majilis && has(name, "lists")
+}
+
+/// The `parts` of each round by their names, if both have some. Where a runoff is said to be there, the first round
+/// needs no name.
+fn by_round<P>(parts: Vec<(P, String)>, round: fn(&str) -> Option<bool>, request: &Request) -> Option<[Vec<P>; 2]> {
+    let is_unnamed = request.hints.second_date.is_some() && parts.iter().all(|(_, name)| round(name) != Some(false));
     let mut rounds = [Vec::new(), Vec::new()];
-    for (part, is_second) in parts {
-        rounds[usize::from(is_second.or(is_unnamed.then_some(false))?)].push(part);
+    for (part, name) in parts {
+        let is_second = round(&name).or((is_unnamed || names_lists(&name, request)).then_some(false))?;
+        rounds[usize::from(is_second)].push(part);
     }
     rounds.iter().all(|parts| !parts.is_empty()).then_some(rounds)
 }
@@ -105,7 +111,11 @@ fn sheets_of_rounds(sheets: &[File], request: &Request) -> Option<[Vec<String>; 
         [File { cut: None, .. }, _] => is_second,
         _ => round_named,
     };
-    by_round(sheets.iter().filter_map(File::sheet).map(|sheet| (sheet.to_owned(), named(sheet))).collect(), request)
+    by_round(
+        sheets.iter().filter_map(File::sheet).map(|sheet| (sheet.to_owned(), sheet.to_owned())).collect(),
+        named,
+        request,
+    )
 }
 
 /// Splits the input into the first round and the second, if any. The second may have its own files, sheet or vote
@@ -128,9 +138,14 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     if !has_rounds {
         return Ok((first, None));
     }
-    let paths = files::expand(&first.paths)?;
-    let named = |path: &InputPath| (path.clone(), path.file_stem().and_then(|name| round_named(name.to_str()?)));
-    if let Some(rounds) = hints.second_date.and_then(|_| by_round(paths.iter().map(named).collect(), request)) {
+    // The lists of a Majilis have one round, and show nothing of the others.
+    let stem = |path: &InputPath| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+    let mut paths = files::expand(&first.paths)?;
+    paths.sort_by_key(|path| names_lists(&stem(path), request));
+    let named = |path: &InputPath| (path.clone(), stem(path));
+    if let Some(rounds) =
+        hints.second_date.and_then(|_| by_round(paths.iter().map(named).collect(), round_named, request))
+    {
         let [one, other] = rounds.map(|paths| Part { paths, ..Part::default() });
         return Ok((one, Some(other)));
     }
@@ -141,7 +156,8 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
         let [one, other] = rounds.map(|sheets| Part { sheets, ..first.clone() });
         return Ok((one, Some(other)));
     }
-    let opened = state::tables(grids, &DraftChoices::default(), RowOptions::default())?.tables;
+    let mut opened = state::tables(grids, &DraftChoices::default(), RowOptions::default())?.tables;
+    opened.sort_by_key(|open| open.files[0].sheet().is_some_and(|sheet| names_lists(sheet, request)));
     let columns =
         || opened.iter().take(1).flat_map(|open| &open.table.columns).filter(|column| has(&column.name, "round"));
     let votes = |wanted: bool| {
@@ -222,7 +238,11 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
     let (paths, mut found) = (files::expand(&part.paths)?, Vec::new());
     for path in &paths {
         let opened = tables(path, request)?;
-        for open in opened.iter().filter(|open| Register::detect(&open.table).is_none()) {
+        let is_meant =
+            |open: &OpenTable| open.files[0].sheet().is_some_and(|own| part.sheets.iter().any(|sheet| sheet == own));
+        let are_all = !opened.iter().any(is_meant);
+        for open in opened.iter().filter(|open| (are_all || is_meant(open)) && Register::detect(&open.table).is_none())
+        {
             if let Some([lists, others]) = split_both_votes(open, part).filter(|_| opened.len() == 1) {
                 return Ok((Some(others), Some(lists)));
             }
@@ -269,8 +289,12 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
             found.iter().partition(|one| one.are_lists.unwrap_or(others) == wanted);
         let has = |all: &[&VoteTable], path: &InputPath| all.iter().any(|one| one.path == path);
         let paths = paths.iter().filter(|path| has(&own, path) || !has(&rest, path)).cloned().collect();
-        let sheets = own.iter().filter(|one| has(&rest, one.path)).filter_map(|one| one.sheet.clone()).collect();
-        (!own.is_empty() || (found.is_empty() && wanted == others)).then(|| Part { paths, sheets, ..part.clone() })
+        let sheets: Vec<_> =
+            own.iter().filter(|one| has(&rest, one.path)).filter_map(|one| one.sheet.clone()).collect();
+        let sheets = if rest.is_empty() { part.sheets.clone() } else { sheets };
+        // The columns that tell the rounds apart are those of the constituencies.
+        let part = if wanted && !rest.is_empty() { Part::default() } else { part.clone() };
+        (!own.is_empty() || (found.is_empty() && wanted == others)).then(|| Part { paths, sheets, ..part })
     };
     Ok((of(false), of(true)))
 }
@@ -316,10 +340,11 @@ fn has_rows_of_lists(open: &OpenTable, area: &Column) -> bool {
 fn are_lists(open: &OpenTable, verdict: &Verdict) -> Option<Option<bool>> {
     let table = &open.table;
     let headed = |header: Header| table.columns.iter().any(|column| column.header == Some(header));
-    if verdict.first().is_none() && !headed(Header::Votes) {
-        return None;
-    }
     let label = open.files[0].sheet().unwrap_or(&open.files[0].name);
+    if verdict.first().is_none() && !headed(Header::Votes) {
+        // Only a protocol is turned, so its figures are votes even if they cannot be read.
+        return (table.turned && has(label, "lists")).then_some(Some(true));
+    }
     let has_people = table.columns.iter().any(|column| column.kind == Kind::Text && has(&column.name, "candidates"));
     let has_parties = (headed(Header::Party) || headed(Header::List)) && !has_people;
     // Candidates stand in one constituency each, and lists in all.

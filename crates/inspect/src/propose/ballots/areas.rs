@@ -11,7 +11,7 @@ use crate::propose::BallotContext;
 use crate::request::choices::DraftKind;
 use crate::words::Spoilt;
 use crate::words::choices::role;
-use crate::words::votes::number_of;
+use crate::words::votes::{constituency_numbers, number_of};
 use crate::{Role, words};
 
 /// Per mille of ballots that must choose a name found in one place only, for that place to be a constituency. The rest
@@ -30,10 +30,15 @@ pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) ->
     if !(asking.has_constituencies() || asking.choices.splits()) {
         return vec![None; all.len()];
     }
-    let found: Vec<Option<usize>> = all.iter().map(|read| read.constituency_column(asking)).collect();
-    if found.iter().all(Option::is_none) && asking.has_constituencies() && are_named_as_constituencies(all) {
-        return all.iter().map(|read| Some(read.table.file())).collect();
-    }
+    let is_named = |read: &&BallotSet| asking.has_constituencies() && read.is_named_as_constituency();
+    let first = all.iter().filter(|read| !read.files.is_second).filter(is_named);
+    let names = first.flat_map(|read| &read.table.columns[read.table.file()].values).map(String::as_str);
+    let are_named =
+        constituency_numbers(names).is_some_and(|all| all.iter().collect::<BTreeSet<_>>().len() == all.len());
+    let column = |read: &BallotSet| {
+        if are_named && is_named(&read) { Some(read.table.file()) } else { read.constituency_column(asking) }
+    };
+    let found: Vec<Option<usize>> = all.iter().map(column).collect();
     // A file with a single constituency, as in a repeat vote, cannot reveal the column, so match it by header.
     let headers: Vec<&String> =
         all.iter().zip(&found).filter_map(|(read, area)| read.files.headers.get((*area)?)).collect();
@@ -47,18 +52,19 @@ pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) ->
     all.iter().zip(&found).map(|(read, area)| area.or_else(|| by_header(read))).collect()
 }
 
-/// Whether each of several files or sheets is named as a constituency with a number of its own.
-fn are_named_as_constituencies(all: &[BallotSet]) -> bool {
-    let columns = || all.iter().map(|read| &read.table.columns[read.table.file()]);
-    let names: Vec<&String> = columns().flat_map(|column| &column.values).collect();
-    let number = |name: &&String| number_of(name, "constituency").filter(|_| !words::is_named(name, "station"));
-    let numbers: Option<BTreeSet<u64>> = names.iter().map(number).collect();
-    all.iter().all(|read| read.survey.is_none())
-        && columns().all(|column| !column.is_told)
-        && numbers.is_some_and(|numbers| numbers.len() == names.len().max(2))
-}
-
 impl BallotSet {
+    /// Whether each file or sheet is named as a numbered constituency, and no column or option says otherwise.
+    pub(super) fn is_named_as_constituency(&self) -> bool {
+        let (columns, files) = (&self.table.columns, &self.table.columns[self.table.file()]);
+        self.survey.is_none()
+            && !files.is_told
+            && columns.iter().all(|column| column.hint != Some(Role::Constituency))
+            && files
+                .values
+                .iter()
+                .all(|name| number_of(name, "constituency").is_some() && !words::is_named(name, "station"))
+    }
+
     /// Per mille of the ballots for a name in column `choice` whose name appears under only one value of column
     /// `place`.
     pub(crate) fn confined_per_mille(&self, choice: usize, place: usize) -> u64 {

@@ -24,6 +24,7 @@ use crate::propose::ballots::names::FoundNames;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::choices::can_be_id;
+use crate::words::votes::constituency_numbers;
 use crate::words::wording::{joined, quoted_names};
 use crate::words::{self, suggested_role};
 
@@ -227,6 +228,20 @@ fn stations<'a>(part: &Part, all: &'a [BallotSet]) -> BTreeSet<&'a str> {
     roles.stations.map(|at| part.values(&table.columns[at]).collect()).unwrap_or_default()
 }
 
+/// Whether a value, the header or the name of the file says that a slice is the vote for lists.
+fn says_lists(cell: &ContestSlice, all: &[BallotSet]) -> bool {
+    let BallotSet { table, roles, files, .. } = &all[cell.part.table];
+    let names = &table.columns[table.file()];
+    let file = cell.part.groups().next().map_or("", |group| names.values[names.code(group)].as_str());
+    match cell.part.paper.filter(|paper| Some(*paper) == roles.paper) {
+        Some(_) if roles.choices.len() == 1 => words::has(&cell.name, "lists"),
+        _ => {
+            files.hints.get(cell.part.choice) == Some(&Some(Role::Party))
+                || (roles.choices.len() == 1 && words::has(file, "lists"))
+        }
+    }
+}
+
 /// Marks each slice as the list vote or the candidate vote. A list vote has names that appear in several
 /// constituencies, or a header, value or file name that says "lists".
 fn tell_votes_apart(cells: &mut [ContestSlice], all: &[BallotSet], listed: &[Candidate], asking: &BallotContext) {
@@ -241,26 +256,22 @@ fn tell_votes_apart(cells: &mut [ContestSlice], all: &[BallotSet], listed: &[Can
     {
         homes.entry(name).or_default().insert(constituency);
     }
-    for (cell, found) in cells.iter_mut().zip(&found) {
-        let BallotSet { table, roles, files, .. } = &all[cell.part.table];
+    let said: Vec<bool> = cells.iter().map(|cell| says_lists(cell, all)).collect();
+    let of_lists = found.iter().zip(&said).filter(|(_, is_said)| **is_said).flat_map(|(found, _)| found.keys());
+    let lists: BTreeSet<&str> = of_lists.map(|(name, _)| *name).collect();
+    for ((cell, found), is_said) in cells.iter_mut().zip(&found).zip(said) {
+        let BallotSet { table, roles, .. } = &all[cell.part.table];
         let named = || found.iter().filter(|(_, found)| found.spoilt.is_none());
         // Namesakes may stand in several constituencies, if the ballot paper or the header says that they are candidates.
-        let are_people = is_only_vote && words::has(&table.columns[cell.part.choice].header, "candidates");
+        let are_people = (is_only_vote || (cell.part.paper.is_none() && cell.part.area == Some(table.file())))
+            && words::has(&table.columns[cell.part.choice].header, "candidates");
         let crosses = |name: &str| {
-            !are_people && !placed.contains(&fold(name)) && homes.get(name).is_some_and(|homes| homes.len() > 1)
+            !are_people
+                && (lists.is_empty() || lists.contains(name))
+                && !placed.contains(&fold(name))
+                && homes.get(name).is_some_and(|homes| homes.len() > 1)
         };
         let crossing: u64 = named().filter(|((name, _), _)| crosses(name)).map(|(_, found)| found.ballots).sum();
-        let file =
-            cell.part.groups().next().map_or("", |group| {
-                table.columns[table.file()].values[table.columns[table.file()].code(group)].as_str()
-            });
-        let is_said = match cell.part.paper.filter(|paper| Some(*paper) == roles.paper) {
-            Some(_) if roles.choices.len() == 1 => words::has(&cell.name, "lists"),
-            _ => {
-                files.hints.get(cell.part.choice) == Some(&Some(Role::Party))
-                    || (roles.choices.len() == 1 && words::has(file, "lists"))
-            }
-        };
         let is_placeless = cell.part.area.is_none() && !homes.is_empty();
         let has_seats = homes.is_empty()
             && roles.choices.len() == 1
@@ -472,11 +483,15 @@ fn check_votes_and_rounds(
     // Two files with the same stations, one of them with only two names, look like an undeclared runoff.
     let is_runoff = |read: &BallotSet| {
         let file = &read.table.columns[read.table.file()];
-        (0..file.values.len()).filter(|_| file.values.len() == 2 && read.roles.round.is_none()).find_map(|second| {
-            read.roles
-                .is_runoff(&read.table, read.table.file(), &[second == 0, second == 1])
-                .then(|| file.values[second].clone())
-        })
+        let are_apart = file.hint == Some(Role::Constituency)
+            || constituency_numbers(file.values.iter().map(String::as_str)).is_some();
+        (0..file.values.len()).filter(|_| file.values.len() == 2 && read.roles.round.is_none() && !are_apart).find_map(
+            |second| {
+                read.roles
+                    .is_runoff(&read.table, read.table.file(), &[second == 0, second == 1])
+                    .then(|| file.values[second].clone())
+            },
+        )
     };
     match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
         Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(

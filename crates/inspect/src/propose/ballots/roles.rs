@@ -18,7 +18,7 @@ use crate::Role;
 use crate::ask::{Answer, Argument};
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
-use crate::words::choices::has_capitals;
+use crate::words::choices::is_written_as_name;
 use crate::words::votes::office;
 use crate::words::wording::range;
 use crate::words::{self, has_digit, suggested_role};
@@ -552,15 +552,12 @@ fn names_office(column: &Column, asking: &BallotContext) -> bool {
 }
 
 fn is_uncontested(column: &Column, asking: &BallotContext) -> bool {
-    let is_name = |value: &String| {
-        has_capitals(value) && value.starts_with(char::is_uppercase) && value.contains(char::is_lowercase)
-    };
     !column.is_told
         && !column.varies()
         && names_office(column, asking)
         // An `Election Secretary` runs the vote.
         && (Word::Office.is(&column.header) || column.header.ends_with('?'))
-        && column.values.iter().all(is_name)
+        && column.values.iter().all(|value| is_written_as_name(value))
 }
 
 /// Picks the choice columns among those `found`, according to the kind of election; `None` if that is ambiguous.

@@ -64,7 +64,9 @@ impl BallotSet {
         let Some(mut guess) = files.form.take() else { return Err(DraftError::NothingToCount.into()) };
         let filters = files.filters(request.filters);
         let role = |at: usize| files.told[at].or(files.hints[at]);
-        let is_wanted = |at: usize| filters.contains_key(&at) || role(at).is_some_and(Role::is_place);
+        let is_wanted = |at: usize| {
+            filters.contains_key(&at) || role(at).is_some_and(|role| role.is_place() || role == Role::Status)
+        };
         let is_asked =
             |at: usize| guess.form.questions.iter().any(|question| question.positions().any(|own| own == at));
         let is_summed = |at: &usize| {
@@ -216,7 +218,11 @@ impl BallotSet {
             (of(Role::Station), of(Role::Region).pop(), [of(Role::Constituency), of(Role::Region)].concat());
         let (paper, choices) = (Some(table.file() + 2), vec![table.file() + 3]);
         let stations = (!station.is_empty()).then(|| table.join(&station));
-        let roles = Roles { station, stations, region, places, paper, choices, ..Roles::default() };
+        let has_whole_rows = files.form.is_some() && files.voters.keep != Some(Keep::Together);
+        let status = (0..table.file())
+            .filter(|at| has_whole_rows && files.told[*at] == Some(Role::Status))
+            .find_map(|at| Some((at, table.columns[at].invalid_rulings()?)));
+        let roles = Roles { station, stations, region, places, paper, choices, status, ..Roles::default() };
         Self { files, table, roles, survey: Some(survey) }
     }
 

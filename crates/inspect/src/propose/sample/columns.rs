@@ -17,6 +17,7 @@ use crate::Role;
 use crate::words::address::without_your;
 use crate::words::choices::{is_full_name, is_head_count};
 use crate::words::heads_weight;
+use crate::words::votes::office;
 use crate::words::{counts, has, has_digit, is, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
 /// The most distinct values that a status column may have.
@@ -260,6 +261,11 @@ impl Column<'_> {
                 || (self.kind == Kind::Counted && (self.is_told || self.filled > 2)))
     }
 
+    /// Whether it says which of several offices a ballot is for.
+    pub(super) fn lists_offices(&self) -> bool {
+        is_all(&self.heading.text, "role") && self.values.len() > 1 && self.mostly(|cell| Word::Office.is(cell))
+    }
+
     pub(super) fn has_recurring_names(&self) -> bool {
         self.kind == Kind::Open && 2 * self.count_cells(|cell| is_full_name(cell) && !has_digit(cell)) > self.filled
     }
@@ -324,7 +330,10 @@ impl Column<'_> {
             || (self.filled == 0 && of.as_ref().is_some_and(|(title, _)| is_all(title, "points")))
         {
             Kind::Is(Role::Beside)
-        } else if of.is_some() || hint == Some(Role::Choice) && !differs {
+        } else if of.is_some()
+            || (hint == Some(Role::Contest) && office(text).is_some())
+            || hint == Some(Role::Choice) && !differs
+        {
             Kind::Open
         } else if names("voter") && !counts_people() {
             Kind::Voter(Voter::Headed)

@@ -84,6 +84,8 @@ pub(super) struct FormContext<'a> {
     pub insists: bool,
     /// Whether remarks stand among the rows, which the reader of lists would count.
     pub has_strays: bool,
+    /// Whether the reader of typed lists may get the file if it is no form.
+    pub may_be_list: bool,
 }
 
 impl FormContext<'_> {
@@ -151,6 +153,7 @@ impl FormEvidence {
         if asked.insists
             || questions.iter().any(repeats_names)
             || (figures == 0 && ballots_of_marks(sample, questions, asked).is_some())
+            || (figures == 0 && asked.may_be_list && self.own_places.is_empty() && is_more_than_list(sample, questions))
             || sample.header.is_survey
             || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)
             || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))
@@ -160,8 +163,10 @@ impl FormEvidence {
             return (self.named.is_some() || self.places.is_empty() || is_ranked) && figures <= questions.len();
         } else if self.named.is_some() {
             let most = usize::from(self.named == Some(Voter::Member) || sample.has_answers());
-            // Each deputy has a constituency of their own, but a protocol would have figures.
-            let is_roll_call = sample.own_constituency().is_some()
+            // Each deputy has a constituency of their own and each gardener a plot, but a protocol would have figures.
+            let are_motions = asked.choices.answers()
+                && questions.iter().flat_map(Question::positions).all(|at| sample.columns[at].mostly(is_answer));
+            let is_roll_call = (are_motions || sample.own_constituency().is_some())
                 && figures == 0
                 && is_voted
                 && asked.choices.decides()
@@ -212,6 +217,27 @@ impl FormEvidence {
             && self.own_places.is_empty()
             && (is_ranked || has_several_votes || (self.places.is_empty() && (is_weighed || abstains || approves)))
     }
+}
+
+/// Whether numbered ballots have what the reader of typed lists would miscount: it loses a ballot that is blank in all of
+/// several votes, and takes the voter's branch or class for a vote.
+fn is_more_than_list(sample: &Sample, questions: &[Question]) -> bool {
+    let is_titled = |question: &Question| {
+        matches!(question.columns[..], [Position(at)] if question.holds == Holds::Names
+            && !matches!(suggested_role(&sample.columns[at].heading.text), Some(Role::Choice | Role::Party)))
+    };
+    let Some(number) = sample.first(Kind::Is(Role::Ballot)).or(sample.first(Kind::Voter(Voter::Response))) else {
+        return false;
+    };
+    let is_blank = |row: &Vec<String>| {
+        has_digit(&row[number]) && questions.iter().flat_map(Question::positions).all(|at| row[at].is_empty())
+    };
+    // The last numbers may never have been used.
+    let has_blank = sample.rows.iter().rev().skip_while(|row| is_blank(row)).any(is_blank);
+    let describes_voter = |column: &Column| is_all(&column.heading.text, "of-voter") && column.values.len() > 1;
+    questions.iter().all(is_titled)
+        && questions.iter().any(|question| is_voted_on(sample, question))
+        && ((questions.len() > 1 && has_blank) || sample.columns.iter().any(describes_voter))
 }
 
 /// Infers the layout of a form from `sample`; `None` if the table is not a form.

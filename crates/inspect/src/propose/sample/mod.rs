@@ -144,6 +144,7 @@ impl FileSet {
             paper: asking.paper,
             insists,
             has_strays,
+            may_be_list: system == Some(System::List) && choices.decides() && !asking.insists,
         };
         if glance[0][0] == "META" && glance.iter().any(|row| row[0] == "PROJECTS") {
             let why = say!("This is a participatory budget. Saylau has no rule that spends a budget on projects.");
@@ -332,7 +333,7 @@ fn is_exported(records: &Result<Option<Described>, Error>, sample: &Sample) -> b
     }
 }
 
-/// Whether reading a table as this ES&S `export` would lose a place, a round or the ballot numbers. Any table with ranks
+/// Whether reading a table as this ES&S `export` would lose a place, a round, a status or the ballot numbers. Any table with ranks
 /// beside them looks like ES&S, whose reader knows only that vendor's headers.
 fn would_lose_columns(export: &Described, sample: &Sample) -> bool {
     let is_headed = |column: &Column, header: &str| column.heading.text.eq_ignore_ascii_case(header);
@@ -344,8 +345,9 @@ fn would_lose_columns(export: &Described, sample: &Sample) -> bool {
             Kind::Is(role) if column.is_told || role == Role::Ballot => Some(role),
             _ => documented(header),
         };
-        role.is_some_and(|role| role.is_place() || matches!(role, Role::Round | Role::Ballot))
-            && (is_ranked_by_hand || export.contests.iter().any(|contest| contest.name == *header))
+        role.is_some_and(|role| {
+            role.is_place() || matches!(role, Role::Round | Role::Ballot) || (role == Role::Status && is_ranked_by_hand)
+        }) && (is_ranked_by_hand || export.contests.iter().any(|contest| contest.name == *header))
     })
 }
 
@@ -530,6 +532,9 @@ impl PlainBallots<'_> {
                 .all(|other| suggested_role(other) != Some(Role::Choice))
                 .then_some(Role::Choice),
             None if header.contains(['№', '#']) => Some(Role::RowNumber),
+            None if personal.is_empty() && self.sample.columns.get(at).is_some_and(Column::lists_offices) => {
+                Some(Role::Contest)
+            }
             None if asked == Some(at) => Some(Role::Choice),
             known => known,
         };

@@ -19,7 +19,7 @@ use crate::state::OpenTable;
 use crate::state::columns::role_of;
 use crate::words::choices::account_named_by;
 use crate::words::wording::{self, joined};
-use crate::words::{header_role, is_all};
+use crate::words::{has, header_role, is_all};
 
 /// The zero-based column indices of each account. An account with several columns is their sum.
 pub(crate) type Accounts = BTreeMap<Account, Vec<usize>>;
@@ -63,7 +63,7 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
         told.extend(given.role.account().map(|account| (account, given.columns.clone())));
     }
     let used = [&roles.choices, &roles.votes, &roles.places, &roles.contests];
-    let away = non_voters_column(table, reading);
+    let away = non_voters_column(table, reading).or_else(|| absent_column(table));
     let is_free = |column: &&Column| {
         column.kind == Kind::Figure
             && Some(column.at) != away
@@ -115,10 +115,14 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
         let exceed =
             of_parts.whole() > invalid.whole() || (more > 1 && 100 * more > MAX_MISTYPED_PERCENT * table.rows());
         let are_abstentions = of_parts.iter().any(|column| is_all(&column.name, "abstains"));
-        // At one station, as many ballots may have been taken home by chance.
+        // Where a header says that they are included, one station's sum may fit by chance.
+        let by_chance = usize::from(
+            invalid.iter().any(|column| column.name.eq_ignore_ascii_case(Account::Invalid.name()))
+                || of_parts.iter().any(|column| has(&column.name, "of-which")),
+        );
         let all = [&table.at(&roles.choices)[..], &invalid, &of_parts].concat();
         let were_issued = accounts.get(&Account::Issued).map(|issued| table.at(issued)).is_some_and(|issued| {
-            (0..table.rows()).filter(|row| of_parts.sum_in(*row) > 0).count() > 1
+            (0..table.rows()).filter(|row| of_parts.sum_in(*row) > 0).count() > by_chance
                 && (0..table.rows()).all(|row| all.sum_in(row) == issued.sum_in(row))
         });
         if rest != Some(invalid.whole())
@@ -264,6 +268,13 @@ impl SumFinder<'_> {
             accounts.entry(Account::IssuedOutside).or_default().insert(0, early);
         }
     }
+}
+
+/// Finds a column such as `Did not vote` that is just what the ballots leave of the voters.
+fn absent_column(table: &Table) -> Option<usize> {
+    let absent = table.columns.iter().find(|column| is_all(&column.name, "absent") && column.whole() > 0)?;
+    let sum = |account| table.counting(account).map(Column::whole).max();
+    (sum(words::Account::Ballots)? + absent.whole() == sum(words::Account::Electors)?).then_some(absent.at)
 }
 
 /// Finds an abstentions column that counts non-voters rather than blank ballots: together with the ballots cast it

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_columns::words::{self, Account, Word, begins_total, ends_in_total, key, norm};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::disjoint::DisjointSets;
-use saylau_statement::Vote;
+use saylau_statement::{Role, Vote, says_total};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
@@ -18,10 +18,11 @@ use crate::state::OpenTable;
 use crate::words::choices::{is_personal_name, role};
 use crate::words::figures::{first_number, station_number};
 use crate::words::has_digit;
+use crate::words::near::may_be_same_name;
 use crate::words::rounds::round_named;
-use crate::words::votes::number_of;
+use crate::words::votes::{bare_constituency, number_of};
 use crate::words::wording::sanitized;
-use crate::words::{choice_key, has, is_named};
+use crate::words::{choice_key, has, header_role, is_named};
 
 /// In any of the votes at one meeting, at least this share of the largest number of votes is cast.
 const SAME_VOTERS_PERCENT: u128 = 90;
@@ -37,7 +38,7 @@ fn votes(taken: &TableReading) -> BTreeMap<String, u64> {
 }
 
 /// Whether a table may be a copy, a translation or a summary of an `other` that has the same numbers of votes.
-pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
+pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading, choices: &DraftChoices) -> bool {
     let (own, others) = (votes(taken), votes(other));
     let [one, two] = [taken, other].map(label);
     let are_named =
@@ -45,7 +46,16 @@ pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading) -> bool {
 
     let are_two = station_in_title(taken, 0).zip(station_in_title(other, 0)).is_some_and(|(one, two)| one != two)
         || are_named && first_number(&one).zip(first_number(&two)).is_some_and(|(one, two)| one != two);
+    // A translation has another script, or spells a person much the same.
+    let may_be_one = |one: &String, other: &String| one.is_ascii() != other.is_ascii() || may_be_same_name(one, other);
+    let have_own_people = || {
+        let others = candidates(other, 0);
+        choices.kind.in_constituencies()
+            && (taken.open.headers == other.open.headers || are_alike(taken.open, other.open))
+            && !candidates(taken, 0).iter().any(|one| others.iter().any(|other| one == other || may_be_one(one, other)))
+    };
     !are_two
+        && !have_own_people()
         && !taken.is_apart_from(other)
         && own.iter().all(|(name, votes)| others.get(name).is_none_or(|others| others == votes))
 }
@@ -147,12 +157,12 @@ pub(crate) fn constituencies(results: &[TableReading], choices: &DraftChoices) -
     let is_place = |taken: &TableReading| {
         taken.contests().count() == 1 && taken.district().is_none() && taken.reading.roles.contests.is_empty()
     };
-    if choices.vote() != Vote::Constituencies
-        || choices.has_sheet_for_each_vote()
-        || !are_sheets(results)
-        || !results.iter().all(is_place)
-    {
+    if choices.vote() != Vote::Constituencies || choices.has_sheet_for_each_vote() || !are_sheets(results) {
         return None;
+    }
+    let stated = named_constituencies(results, choices);
+    if stated.is_some() || !results.iter().all(is_place) {
+        return stated;
     }
     let sets = Some(by_candidates(results)).filter(|sets| (2..results.len()).contains(&sets.len()))?;
     if sets
@@ -166,17 +176,14 @@ pub(crate) fn constituencies(results: &[TableReading], choices: &DraftChoices) -
     let is_told = choices.has_sheet_for_each_station();
     let rounds: BTreeSet<bool> = names.iter().map(|name| round_named(name) == Some(true)).collect();
     for set in &sets {
-        let number = |at: &usize| {
-            let mut labels = [names[*at].clone()].into_iter().chain(titles_above(&results[*at], 0));
-            labels.find_map(|label| number_of(&label, "constituency"))
-        };
+        let number = |at: &usize| constituency(&results[*at]);
         // Namesakes may stand in two constituencies.
         let all: BTreeSet<String> = set.iter().flat_map(|at| candidates(&results[*at], 0)).collect();
         let has_most = |at: &usize| 2 * candidates(&results[*at], 0).len() > all.len();
         let are_stations = set.len() == 1 || set.iter().all(|at| is_station(&results[*at]) && has_most(at));
-        let name = match Vec::from_iter(set.iter().filter_map(number).collect::<BTreeSet<_>>())[..] {
+        let name = match &Vec::from_iter(set.iter().filter_map(number).collect::<BTreeSet<_>>())[..] {
             _ if !(is_told || (are_stations && rounds.len() == 1)) => return None,
-            [number] => number.to_string(),
+            [number] => number.clone(),
             [] if !is_told && !have_own_numbers(results) => return None,
             [] if set.len() == 1 && is_told => continue,
             [] if set.len() > 1 => format!("{} … {}", names[set[0]], names[set[set.len() - 1]]),
@@ -187,6 +194,42 @@ pub(crate) fn constituencies(results: &[TableReading], choices: &DraftChoices) -
         }
     }
     Some(names)
+}
+
+/// The constituency that a column, the name or a title gives to a whole sheet.
+pub(crate) fn constituency(taken: &TableReading) -> Option<String> {
+    let is_headed =
+        |column: &&Column| header_role(&column.name) == Some(Role::Constituency) && !has_digit(&column.name);
+    match taken.table.columns.iter().find(is_headed) {
+        _ if taken.contests().count() > 1 => None,
+        Some(column) => match column.texts[1..].iter().filter(|cell| !says_total(cell)).collect::<Vec<_>>()[..] {
+            [only] => Some(bare_constituency(only).to_owned()),
+            _ => None,
+        },
+        None => {
+            let mut labels = [label(taken)].into_iter().chain(titles_above(taken, 0));
+            labels.find_map(|label| number_of(&label, "constituency")).map(|number| number.to_string())
+        }
+    }
+}
+
+/// The constituencies of stations that each name theirs. Two maslikhats use the same numbers, for other candidates.
+fn named_constituencies(results: &[TableReading], choices: &DraftChoices) -> Option<Vec<String>> {
+    let names: Vec<String> = results.iter().map(constituency).collect::<Option<_>>()?;
+    let mut papers = BTreeMap::new();
+    let have_one_paper = results.iter().zip(&names).all(|(taken, name)| {
+        let own = candidates(taken, 0);
+        !papers.entry(name).or_insert_with(|| own.clone()).is_disjoint(&own)
+    });
+    let rounds: BTreeSet<_> = results.iter().map(|taken| round_named(&label(taken)) == Some(true)).collect();
+    let are_stations =
+        have_one_paper && papers.len() < names.len() && rounds.len() == 1 && results.iter().all(is_station);
+    let has_column =
+        || results.iter().all(|taken| !taken.reading.roles.contests.is_empty() || taken.district().is_some());
+    let are_several = names.iter().any(|name| *name != names[0]);
+    ((are_stations && (are_several || has_column()))
+        || (choices.has_sheet_for_each_station() && are_several && has_column()))
+    .then_some(names)
 }
 
 /// Whether two sheets may only spell their candidates differently: each name has a word of one on the other, and no other

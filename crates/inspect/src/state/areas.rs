@@ -1,0 +1,128 @@
+//! Reads the constituencies and stations that headers, titles and the names of files give. The guesser would go by who
+//! stands where, which a namesake or a sole candidate upsets.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::tolerance::Tolerance;
+use saylau_reading::words::{self, Account, Header};
+use saylau_statement::{Vote, documented, says_total};
+
+use super::cells::column;
+use super::columns::{AssignedRole, role_of};
+use crate::Role;
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::words::choices::{may_be_line, names_station, role};
+use crate::words::header_role;
+use crate::words::rounds::round_named;
+use crate::words::votes::{constituency_numbers, number_of};
+
+/// Adds a column of constituencies to stations that are named like `Constituency 1, station 7`. Returns whether it did.
+pub(super) fn write_out(table: &mut Table, given: &[AssignedRole], choices: &DraftChoices) -> bool {
+    let Some((labels, numbers)) = labelled(table, given, choices) else { return false };
+    if numbers == labels.distinct || !labels.texts[1..].iter().all(|label| names_station(label)) {
+        return false;
+    }
+    let number = |label: &str| number_of(label, "constituency").map(|number| number.to_string()).unwrap_or_default();
+    let numbers: Vec<String> = labels.texts.iter().map(|label| number(label)).collect();
+    let cells = labels.cells.iter().map(|code| numbers[*code as usize].as_str());
+    table.columns.push(column(table.columns.len(), "constituency", cells));
+    true
+}
+
+/// The columns of the constituencies, or those of the votes in each station.
+pub(super) fn roles(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Vec<(usize, Role)> {
+    let own = labelled(table, given, choices).filter(|(labels, numbers)| named(labels).count() == *numbers);
+    let constituency = own.map(|(labels, _)| labels.at).or_else(|| headed(table, given, choices));
+    let votes = stations(table, given, choices).into_iter().flatten().map(|column| (column.at, Role::Votes));
+    constituency.map(|at| (at, Role::Constituency)).into_iter().chain(votes).collect()
+}
+
+fn is_open(given: &[AssignedRole], choices: &DraftChoices) -> bool {
+    choices.vote() == Vote::Constituencies
+        && choices.reading.is_none()
+        && !given.iter().any(|given| matches!(given.role, Role::Constituency | Role::Contest))
+}
+
+fn heads_constituency(column: &Column) -> bool {
+    header_role(&column.name) == Some(Role::Constituency) && number_of(&column.name, "constituency").is_none()
+}
+
+/// The only column that is headed as the constituency, unless each of the larger areas before it numbers its own.
+fn headed(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<usize> {
+    let [only] = table.columns.iter().filter(|column| heads_constituency(column)).collect::<Vec<_>>()[..] else {
+        return None;
+    };
+    let is_within = |area: &Column| {
+        area.kind != Kind::Text || Groups::by(&[only], table.rows()).determines(area, Tolerance::Exactly)
+    };
+    (is_open(given, choices)
+        && role_of(given, only.at).is_none()
+        && only.account.is_none()
+        && documented(&only.name).is_none()
+        && only.distinct > 1
+        && have_own_candidates(table, |row| Some(only.name_code(row).into()))
+        && table.columns[..only.at].iter().all(is_within))
+    .then_some(only.at)
+}
+
+/// Whether most candidates have votes in one `area` only. A rural district is called by the same word as a constituency.
+fn have_own_candidates(table: &Table, area: impl Fn(usize) -> Option<u64>) -> bool {
+    let rows = || (0..table.rows()).filter_map(|row| Some((row, area(row)?)));
+    let mut homes: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
+    if let Some(names) =
+        table.columns.iter().find(|column| column.header == Some(Header::Choice) && column.kind == Kind::Text)
+    {
+        rows().for_each(|(row, area)| _ = homes.entry(names.name_of(row)).or_default().insert(area));
+    } else {
+        for votes in table.columns.iter().filter(|column| column.header.is_none() && column.account.is_none()) {
+            homes.insert(&votes.name, rows().filter(|(row, _)| votes.number(*row) > 0).map(|(_, area)| area).collect());
+        }
+    }
+    homes.retain(|name, areas| !areas.is_empty() && role(name).is_none() && !may_be_line(name) && !says_total(name));
+    2 * homes.values().filter(|areas| areas.len() == 1).count() > homes.len()
+}
+
+fn named(labels: &Column) -> impl Iterator<Item = &str> {
+    labels.texts[1..].iter().map(AsRef::as_ref).filter(|label| !says_total(label))
+}
+
+/// The titles, file names or column heads that each number a constituency of one round, and how many they name.
+fn labelled<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<(&'t Column, usize)> {
+    let has_own = |column: &Column| column.header == Some(Header::Contest) || heads_constituency(column);
+    if !is_open(given, choices) || table.columns.iter().any(has_own) {
+        return None;
+    }
+    let heads = table.columns.iter().filter(|column| table.turned && column.kind == Kind::Text);
+    let all = table.title_column().into_iter().chain(table.file_column()).chain(heads);
+    all.filter(|labels| role_of(given, labels.at).is_none()).find_map(|labels| {
+        let numbers = BTreeSet::from_iter(constituency_numbers(named(labels))?);
+        let rounds: BTreeSet<_> = named(labels).map(round_named).collect();
+        let areas: Vec<_> = labels.texts.iter().map(|label| number_of(label, "constituency")).collect();
+        (rounds.len() == 1 && have_own_candidates(table, |row| areas[labels.cells[row] as usize]))
+            .then_some((labels, numbers.len()))
+    })
+}
+
+/// The columns that follow the names, if each is headed as a numbered station.
+fn stations<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<Vec<&'t Column>> {
+    let (names, others) = table.columns.split_first()?;
+    let added = [table.file_column(), table.title_column()].map(|column| column.map(|column| column.at));
+    let others: Vec<&Column> = others.iter().filter(|column| !added.contains(&Some(column.at))).collect();
+    let is_station = |column: &&Column| {
+        column.kind == Kind::Figure
+            && column.account.is_none()
+            && column.above.is_empty()
+            && names_station(&column.name)
+    };
+    let is_line = |label: &str| words::account(label) == Some(Account::Invalid);
+    (choices.kind != DraftKind::Custom
+        && choices.reading.is_none()
+        && given.iter().all(|given| added.contains(&given.columns.first().copied()))
+        && names.kind == Kind::Text
+        && (names.header.is_some_and(|header| header != Header::Place)
+            || names.texts.iter().any(|label| is_line(label)))
+        && others.iter().all(is_station))
+    .then_some(others)
+}
