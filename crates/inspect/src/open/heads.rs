@@ -128,7 +128,7 @@ impl Head {
         let width = rows.get(at + 1).map_or(0, |(_, row)| row.len());
         let ends_empty = |row: &Row| row.iter().skip(width.min(headers.len())).all(String::is_empty);
         let is_uneven = has_header
-            && ![0, headers.len()].contains(&width)
+            && ![0, 1, headers.len()].contains(&width)
             && ends_empty(&headers)
             && rows[at + 1..].iter().all(|(_, row)| row.len() == width && ends_empty(row));
         headers.resize(if is_uneven { width } else { headers.len() }, String::new());

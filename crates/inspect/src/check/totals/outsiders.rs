@@ -88,12 +88,13 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
     };
     // Under the law every candidate has a full name, but a society may vote on anything.
     let is_asked = |at: usize| {
+        let is_open = !request.choices.describe_votes();
         let is_first_and_least = at == 0 && paper.votes.iter().all(|votes| *votes >= paper.votes[at]);
         !is_reconciled
             && (stands_apart(paper, at)
                 || lacks_total(paper, at)
-                || is_sum(paper, at)
-                || (has(paper.names[at], "members") && may_be_voters(paper, at, request))
+                || (is_open && is_sum(paper, at))
+                || (is_open && has(paper.names[at], "members") && may_be_voters(paper, at, request))
                 || (is_first_and_least && (request.choices.kind != DraftKind::Custom || is_odd_end(at))))
     };
     for (at, name) in paper.names.iter().enumerate() {
