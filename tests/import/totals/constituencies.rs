@@ -135,3 +135,20 @@ fn rural_districts_with_the_same_candidates_elect_one_deputy() {
     let table = "Сельский округ,Кандидат,Голоса\nАксу,Ахметов,100\nАксу,Беков,40\nКоктал,Ахметов,30\nКоктал,Беков,50\n";
     Election::of(&DEPUTIES, table).ends_in(&[], "59.09%", "Ахметов 130, Беков 90");
 }
+
+#[test]
+fn sheets_of_rural_districts_elect_one_deputy() {
+    let sheets = [
+        ("Участок 101", "Сельский округ,Кандидат,Голоса\nАксу,Ахметов,100\nАксу,Беков,40"),
+        ("Участок 102", "Сельский округ,Кандидат,Голоса\nАксу,Ахметов,90\nАксу,Беков,30"),
+        ("Участок 103", "Сельский округ,Кандидат,Голоса\nКоктал,Ахметов,30\nКоктал,Беков,50"),
+    ];
+    Election::of_sheets(&DEPUTIES, &sheets).ends_in(&[], "Ахметов is elected.", "Ахметов 220, Беков 120");
+}
+
+#[test]
+fn a_lettered_constituency_is_one_with_and_without_its_word() {
+    let table = "Constituency,Station,Candidate,Votes\n1A,1,Ann Ash,50\n1A,1,Bo Elm,20\n\
+                 Constituency 1A,2,Ann Ash,20\nConstituency 1A,2,Bo Elm,30\n";
+    Election::of(&DEPUTIES, table).ends_in(&[], "Ann Ash is elected.", "Ann Ash 70, Bo Elm 50");
+}

@@ -21,8 +21,8 @@ use crate::words::choices::{
 };
 use crate::words::header_role;
 use crate::words::place_key;
-use crate::words::votes::{bare_constituency, heads_motions};
-use crate::words::{has, has_digit, is_all};
+use crate::words::votes::heads_motions;
+use crate::words::{consists_of, has, has_digit, is_all};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
 const VOTES_PER_BLANK: u128 = 8;
@@ -293,10 +293,11 @@ pub(crate) fn join_contests(table: &mut Table) {
     }
 }
 
-/// The signs of `Budget +5%` and `Budget -5%` tell them apart.
+/// `Constituency 1` is the `1` of another file.
 fn contest_key(name: &str) -> String {
-    let before = &name[..name.find(char::is_numeric).unwrap_or(0)];
-    place_key(bare_constituency(name)) + if before.ends_with('+') { "+" } else { "" }
+    let (before, number) = name.split_at(name.find(char::is_numeric).unwrap_or(0));
+    place_key(if consists_of(before, "constituency", &["serial"]) { number } else { name })
+        + if before.ends_with('+') { "+" } else { "" }
 }
 
 /// The index of the only constituency column, if it spells some constituency in two ways. A count by raw cell values

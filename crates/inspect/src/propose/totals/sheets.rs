@@ -221,6 +221,12 @@ fn named_constituencies(results: &[TableReading], choices: &DraftChoices) -> Opt
         let own = candidates(taken, 0);
         !papers.entry(name).or_insert_with(|| own.clone()).is_disjoint(&own)
     });
+    // Rural districts are called by the same word, and have the same candidates.
+    if papers.len() > 1
+        && papers.values().all(|own| papers.values().all(|other| own == other || own.intersection(other).count() > 1))
+    {
+        return None;
+    }
     let rounds: BTreeSet<_> = results.iter().map(|taken| round_named(&label(taken)) == Some(true)).collect();
     let are_stations =
         have_one_paper && papers.len() < names.len() && rounds.len() == 1 && results.iter().all(is_station);
