@@ -22,6 +22,7 @@ mod literal;
 mod marks;
 mod meetings;
 mod motions;
+mod names;
 mod offices;
 mod paper;
 mod proposed;

@@ -107,7 +107,7 @@ pub struct BallotRules {
     pub blank: Vec<String>,
     #[doc(hidden)]
     pub invalid: Vec<String>,
-    /// The revision of the readers by which an export or a described table is read; the first where absent.
+    /// The revision of the readers by which an export, a form or a described table is read; the first where absent.
     #[doc(hidden)]
     pub revision: Option<u64>,
     /// What the columns hold, where the ballots are the answers of a form.

@@ -196,7 +196,8 @@ impl Assembler<'_> {
     ) -> Result<BTreeSet<Origin>, Error> {
         let mut removed = BTreeSet::new();
         numbered.sort_by(|(contest, _, a), (other, _, b)| {
-            (contest, &a.within, &a.number, a.origin).cmp(&(other, &b.within, &b.number, b.origin))
+            let by_order = || self.order(a.origin).cmp(&self.order(b.origin));
+            (contest, &a.within, &a.number).cmp(&(other, &b.within, &b.number)).then_with(by_order)
         });
         for same in numbered
             .chunk_by(|(contest, _, a), (other, _, b)| (contest, &a.within, &a.number) == (other, &b.within, &b.number))
@@ -234,6 +235,13 @@ impl Assembler<'_> {
             }
         }
         Ok(removed)
+    }
+
+    /// Orders the rows of a voter. Those of a revised form go by their lines, even if several sources share the file.
+    fn order(&self, origin: Origin) -> (usize, Option<u64>, Origin) {
+        let Usage { file, source } = self.inputs.usages[origin.usage];
+        let source = &self.scope.settings.sources[source];
+        (file, (source.ballots.form.is_some() && source.is_revised()).then_some(origin.place.line), origin)
     }
 
     /// Merges the partial long-layout protocols of the same station and version across files.

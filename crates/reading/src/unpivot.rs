@@ -1,29 +1,16 @@
 //! Unpivots rows that list several candidates side by side, each with columns for a name and votes.
 
+use saylau_columns::headers::{self, Says};
+
 use crate::column::{Column, Kind};
 use crate::grid::ColumnBuilder;
 use crate::table::Table;
 use crate::tolerance::{HALF, ratio};
-use crate::words::{self, Header, Word};
+use crate::words::{self, Account, Header, Word};
 
 /// Gives each candidate listed side by side a row of their own. Any other table is returned unchanged.
 pub(crate) fn side_by_side(mut table: Table) -> Table {
-    name_trailing_columns(&mut table.columns);
-    let ways = [Heading::by_number, Heading::by_first_word, Heading::by_last_word]
-        .map(|told| table.columns.iter().map(|column| told(&column.name)).collect::<Vec<Heading>>());
-    let found = ways.iter().find_map(|names| repeated(names, &table.columns).map(|found| (found, names)));
-    let alike = found.map(|(RepeatedGroup { start, size, times, last }, names)| {
-        let end = start + (times - 1) * size + last;
-        CandidateColumns {
-            each: (start..end).step_by(size).map(|first| (first..end.min(first + size)).collect()).collect(),
-            names: names[start..start + size].iter().map(|name| name.text.clone()).collect(),
-            rest: (0..start).chain(end..names.len()).collect(),
-        }
-    });
-    let blocks = ways.iter().find_map(|names| in_blocks(names, &table.columns));
-    // On a tie the last layout wins, since it keeps more columns per candidate.
-    let most = paired(&table.columns).into_iter().chain(blocks).chain(alike).max_by_key(|people| people.each.len());
-    let Some(CandidateColumns { each, names, rest }) = most else { return table };
+    let Some(CandidateColumns { each, names, rest }) = layout(&mut table) else { return table };
     let mut rows = Vec::new();
     let mut groups = Vec::new();
     for row in 0..table.rows() {
@@ -40,11 +27,19 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
         let cells = rows.iter().map(|&row| column.cells[row]).collect();
         columns.push(Column::new(columns.len(), column.name.clone(), String::new(), cells, column.texts.clone()));
     }
+    let texts = (0..names.len()).filter(|at| table.columns[each[0][*at]].kind == Kind::Text);
+    let named =
+        texts.min_by_key(|at| words::header(&names[*at]) != Some(Header::Choice) && !Word::Called.is(&names[*at]));
     for (at, name) in names.iter().enumerate() {
         let mut store = ColumnBuilder::default();
         for (new, (&row, group)) in rows.iter().zip(&groups).enumerate() {
-            if let Some(at) = group.get(at) {
-                store.push(new, table.columns[*at].text(row).as_bytes());
+            let cell = match group[..] {
+                [line] if words::header(name) == Some(Header::Votes) => Some(table.columns[line].text(row)),
+                [line] => (Some(at) == named).then_some(table.columns[line].name.as_str()),
+                _ => group.get(at).map(|at| table.columns[*at].text(row)),
+            };
+            if let Some(cell) = cell {
+                store.push(new, cell.as_bytes());
             }
         }
         let all: Vec<usize> = (0..rows.len()).collect();
@@ -60,6 +55,35 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
     table.rebuilt(columns, &rows)
 }
 
+impl Table {
+    /// If it lists candidates side by side, the columns of the whole row. They come first once it is unpivoted.
+    #[doc(hidden)]
+    pub fn shared_columns(&mut self) -> Option<Vec<usize>> {
+        layout(self).map(|layout| layout.rest)
+    }
+}
+
+fn layout(table: &mut Table) -> Option<CandidateColumns> {
+    name_trailing_columns(&mut table.columns);
+    let ways = [Heading::by_number, Heading::by_first_word, Heading::by_last_word]
+        .map(|told| table.columns.iter().map(|column| told(&column.name)).collect::<Vec<Heading>>());
+    let found = ways.iter().find_map(|names| repeated(names, &table.columns).map(|found| (found, names)));
+    let alike = found.map(|(RepeatedGroup { start, size, times, last }, names)| {
+        let end = start + (times - 1) * size + last;
+        CandidateColumns {
+            each: (start..end).step_by(size).map(|first| (first..end.min(first + size)).collect()).collect(),
+            names: names[start..start + size].iter().map(|name| name.text.clone()).collect(),
+            rest: (0..start).chain(end..names.len()).collect(),
+        }
+    });
+    let blocks = ways.iter().find_map(|names| in_blocks(names, &table.columns));
+    // On a tie the last layout wins, since it keeps more columns per candidate.
+    let mut most =
+        paired(&table.columns).into_iter().chain(blocks).chain(alike).max_by_key(|people| people.each.len())?;
+    most.find_lines(&table.columns);
+    Some(most)
+}
+
 /// The column layout of a table with candidates side by side.
 struct CandidateColumns {
     /// For each candidate, the indices of their columns, in the same order for all.
@@ -68,6 +92,22 @@ struct CandidateColumns {
     names: Vec<String>,
     /// The indices of the columns that apply to the whole row.
     rest: Vec<usize>,
+}
+
+impl CandidateColumns {
+    /// Adds the columns of votes against all, or for all others. Each is a group of one column, named by its header.
+    fn find_lines(&mut self, columns: &[Column]) {
+        let is_line = |column: &&Column| {
+            column.kind == Kind::Figure
+                && !column.name.contains('%')
+                && (Word::Rest.is(&column.name) || headers::read(&column.name) == Some(Says::AgainstAll))
+                && !self.each.iter().any(|group| group.contains(&column.at))
+        };
+        let has_votes = self.names.iter().any(|name| words::header(name) == Some(Header::Votes));
+        let lines: Vec<usize> = columns.iter().filter(is_line).filter(|_| has_votes).map(|column| column.at).collect();
+        self.rest.retain(|at| !lines.contains(at));
+        self.each.extend(lines.into_iter().map(|at| vec![at]));
+    }
 }
 
 /// Detects the layout with all names first and then all votes: `name_1`, `name_2`, `votes_1`, `votes_2`.
@@ -124,6 +164,7 @@ fn paired(columns: &[Column]) -> Option<CandidateColumns> {
         .filter(|first| each.len() > 2 || (each.len() == 2 && Word::Winner.heads(&columns[first[0]].name)))?[0];
     let of_row = |column: &&Column| {
         matches!(column.header, Some(Header::Place | Header::Contest))
+            || column.account == Some(Account::Invalid)
             || (column.at < first && (column.kind == Kind::Figure || (column.header.is_none() && !is_name(column))))
     };
     let rest = columns.iter().filter(of_row).map(|column| column.at).collect();

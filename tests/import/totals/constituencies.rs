@@ -152,3 +152,27 @@ fn a_lettered_constituency_is_one_with_and_without_its_word() {
                  Constituency 1A,2,Ann Ash,20\nConstituency 1A,2,Bo Elm,30\n";
     Election::of(&DEPUTIES, table).ends_in(&[], "Ann Ash is elected.", "Ann Ash 70, Bo Elm 50");
 }
+
+#[test]
+fn rural_districts_of_several_constituencies_are_a_question() {
+    let sheets = [
+        ("Station 101", "Сельский округ,Candidate,Votes\nAkzhar,Ann Ash,30\nAkzhar,Di Fir,12"),
+        ("Station 102", "Сельский округ,Candidate,Votes\nAkzhar,Ann Ash,40\nAkzhar,Di Fir,18"),
+        ("Station 103", "Сельский округ,Candidate,Votes\nBeskol,Ann Ash,41\nBeskol,Di Fir,16"),
+        ("Station 104", "Сельский округ,Candidate,Votes\nKoktal,Bo Elm,80\nKoktal,Cy Oak,26"),
+    ];
+    let election = Election::of_sheets(&DEPUTIES, &sheets);
+    election.asks(&[], "--column station=file");
+    elects_both(&election, &["--column=station=file"]);
+}
+
+#[test]
+fn each_constituency_has_its_invalid_ballots_from_another_sheet() {
+    let sheets = [
+        ("Votes", "Constituency,Candidate,Votes\n1,Ann Ash,111\n1,Di Fir,46\n2,Bo Elm,80\n2,Cy Oak,26"),
+        ("Turnout", "Constituency,Voters,Ballots cast,Invalid\nConstituency 2,170,114,8\nConstituency 1,210,160,3"),
+    ];
+    for outcome in ["111 votes (81 needed)", "80 votes (58 needed)"] {
+        Election::of_sheets(&DEPUTIES, &sheets).ends_in(&[], outcome, "Ann Ash 111, Bo Elm 80, Cy Oak 26, Di Fir 46");
+    }
+}

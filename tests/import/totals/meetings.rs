@@ -216,5 +216,5 @@ fn last_empty_lines_are_a_question_if_they_decide() {
 #[test]
 fn shared_initials_are_no_second_name() {
     let table = block(1, ["Ashby S.B.", "Elmer S.B.", "Ashby S.B."]) + &rows(13, ["Ashby", "Elmer", "Ashby S.B."]);
-    Election::of(&CLUB, &table).finds(&[], "it is nearly “Ashby S.B.”");
+    Election::of(&CLUB, &table).asks(&[], "“Ashby” and “Ashby S.B.”; “Elmer” and “Elmer S.B.”");
 }

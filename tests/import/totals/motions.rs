@@ -143,3 +143,37 @@ fn a_way_of_voting_or_a_region_decides_no_motion_by_itself() {
         assert_eq!(election.answered("one vote?", &ADDED), "Against 68, For 62");
     }
 }
+
+#[test]
+fn answers_with_several_figures_are_no_single_ballots() {
+    let table =
+        "Motion,Vote,In person,Online\nBudget,For,60,20\nBudget,Against,25,8\nRoof,For,21,7\nRoof,Against,64,21\n";
+    let votes =
+        Election::of(&QUESTION, table).answered("Which column", &["--column", "choice=2", "--column", "votes=3-4"]);
+    assert_eq!(votes, "Against 118, For 108");
+    let election = Election::of(&QUESTION, "Vote,Motion 1,Motion 2\nFor,63,28\nAgainst,36,71\n");
+    assert_eq!(
+        election.answered("Which column", &["--column", "choice=1", "--column", "votes=2"]),
+        "Against 36, For 63"
+    );
+}
+
+#[test]
+fn columns_with_the_same_voters_and_ballots_may_be_motions() {
+    let table = "Ответ,Смета,Ремонт крыши,Устав\nЗа,34,106,38\nПротив,99,27,95\nИзбирателей,159,159,159\n\
+                 Проголосовало,136,136,136\nНедействительных,3,3,3\n";
+    Election::of(&QUESTION, table).asks(&[], "--column contest=1");
+}
+
+#[test]
+fn motions_side_by_side_keep_their_abstentions() {
+    let table = "Station,Question 1,,,Question 2,,\n,For,Against,Abstentions,For,Against,Abstentions\n\
+                 101,45,40,15,30,61,9\n102,52,44,18,35,72,7\n";
+    Election::of(&QUESTION, table).ends_in(&["--base=ballots"], "97 of 214", "Against 217, For 162");
+}
+
+#[test]
+fn the_ways_of_voting_on_a_motion_are_added_up() {
+    let table = "Station,Question,Yes,,No,\n,,In person,Postal,In person,Postal\n101,Budget,47,5,21,17\n102,Budget,65,8,24,19\n";
+    Election::of(&QUESTION, table).ends_in(&[], "The decision is adopted", "No 81, Yes 125");
+}

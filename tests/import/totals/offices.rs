@@ -91,9 +91,15 @@ fn rows_that_repeat_may_be_weighted_ballots() {
 fn an_invalid_ballot_is_not_taken_for_the_last_of_its_voter() {
     let table = "Email,Chair,Valid\na@x.example,Ann,no\nb@x.example,Ann,no\na@x.example,Ann,yes\nb@x.example,Ann,yes\n\
                  c@x.example,Ann,yes\nd@x.example,Bob,yes\ne@x.example,Bob,yes\n";
-    Election::of(&CLUB, table).asks(&["--column=status=3", "--keep=last"], "--column none=3");
-    let corrected = Election::of(&CLUB, &table.replace("Ann,no", "invalid,no"));
-    corrected.ends_in(&["--column=none=3", "--keep=last"], "Ann is elected", "Ann 3, Bob 2");
+    let election = Election::of(&CLUB, table);
+    election.ends_in(&["--column=status=3", "--keep=last"], "Ann is elected", "Ann 3, Bob 2");
+    election.ends_in(&["--column=status=3", "--keep=first"], "Bob is elected", "Ann 1, Bob 2");
+
+    // An election that was stored without the key keeps its result.
+    election.says(&format!("certify a.csv {} --column=status=3 --keep=last --out=r", CLUB.join(" ")), "Ann is elected");
+    let stored = election.folder.path().join("r-election/election.toml");
+    std::fs::write(&stored, std::fs::read_to_string(&stored).unwrap().replace("revision = 2", "")).unwrap();
+    election.says("certify r-election --out=stored", "Bob is elected");
 }
 
 #[test]
@@ -106,4 +112,24 @@ fn a_status_makes_a_ranked_ballot_invalid() {
         "Ann is elected",
         "Ann 4, Bob 3, Cy 0",
     );
+}
+
+#[test]
+fn an_unknown_ruling_gets_a_warning() {
+    let table = "Ballot,Choice,Valid\n1,Ann,yes\n2,Ann,torn\n3,Ann,torn\n4,Bob,yes\n5,Bob,yes\n6,Bob,no\n";
+    Election::of(&CLUB, table).finds(&[], "--invalid torn");
+    assert_eq!(Election::of(&CLUB, table).votes(&["--invalid=torn"]), "Ann 1, Bob 2");
+}
+
+#[test]
+fn empty_ballots_at_the_end_of_a_list_get_a_warning() {
+    let table = "Ballot,Chair,Secretary\n1,Ann,Cy\n2,Ann,Cy\n3,Ann,Di\n4,Bob,Cy\n5,Bob,Di\n6,,\n7,,\n";
+    Election::of(&CLUB, table).finds(&[], "are not counted (2)");
+}
+
+#[test]
+fn a_signature_is_no_mark() {
+    let rows: Vec<_> = (1..=30).map(|flat| format!("{flat},{},+\n", if flat % 3 == 0 { ",V" } else { "V," })).collect();
+    let table = format!("Кв.,За,Против,Подпись\n{}", rows.concat());
+    assert_eq!(Election::of(&["--rule=question", "--date=2026-01-10"], &table).votes(&[]), "За 20, Против 10");
 }

@@ -302,3 +302,18 @@ fn protocols_that_begin_with_the_same_line_are_no_ballots() {
     let election = Election::of_files(&PRESIDENT, &[("a.csv", &protocol(70, 30)), ("b.csv", &protocol(20, 45))]);
     election.ends_in(&[], "Ann Ash is elected", "Ann Ash 90, Bo Elm 75");
 }
+
+#[test]
+fn a_heading_between_groups_of_stations_is_no_damaged_row() {
+    let table = "Station,Ann Ash,Bo Elm,Invalid\nАктюбинская область\n101,70,30,1\n102,41,16,2\nИтого: Актюбинская область,111,46,3\n\
+                 г. Алматы\n103,52,47,1\n104,20,12,0\n105,13,9,0\nИтого: г. Алматы,85,68,1\n";
+    Election::of(&PRESIDENT, table).ends_in(&[], "Ann Ash is elected", "Ann Ash 196, Bo Elm 114");
+    Election::of(&PRESIDENT, &table.replacen("г. Алматы", "Отменены судом", 1)).stops(&[], "1 cell");
+}
+
+#[test]
+fn voters_with_absentee_certificates_are_no_candidate() {
+    let table = "Наименование,Цифрами\nОбщее число избирателей,644\nПроголосовало по открепительным удостоверениям,7\n\
+                 Число недействительных бюллетеней,10\nКим А.Б.,348\nПак В.Г.,138\n";
+    assert_eq!(Election::of(&PRESIDENT, table).votes(&[]), "Ким А.Б. 348, Пак В.Г. 138");
+}

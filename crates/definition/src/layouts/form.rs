@@ -25,6 +25,7 @@ layout! {
         #[serde(default)]
         voter: Vec<Position>,
         keep: Option<Spanned<Keep>>,
+        revision: Option<Spanned<u64>>,
         weight: Option<Weight>,
         without_contest: Option<WithoutContest>,
         #[serde(default)]
@@ -92,6 +93,7 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
         questions: format.question.into_iter().map(Spanned::into_inner).collect(),
     };
     let ballots = BallotRules {
+        revision: reading.revision(format.revision)?,
         trim: false,
         number_optional: format.number_optional,
         distinct_numbers: format.distinct_numbers,

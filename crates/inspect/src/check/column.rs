@@ -217,6 +217,7 @@ impl<'c> LooseColumn<'c> {
         ["aside", "harmless", "part-beside", "free-text", "shown-order"]
             .iter()
             .any(|meaning| has(self.header(), meaning))
+            || (is_all(self.header(), "given-name") && self.headers.iter().any(|header| is_all(header, "surname")))
             || Word::Notes.heads(self.header())
             || self.values.iter().all(|(value, _)| is_known(value))
     }

@@ -129,7 +129,7 @@ fn validate(given: &AssignedRole, all: &[AssignedRole], table: &Table) -> Result
 /// `--only` or `--skip` used.
 pub(crate) fn apply_roles(
     mut table: Table,
-    given: &[AssignedRole],
+    given: &mut [AssignedRole],
     documented: Vec<(usize, Is)>,
     filtered: &[usize],
     choices: &DraftChoices,
@@ -150,7 +150,7 @@ pub(crate) fn apply_roles(
         .filter_map(|at| Some((at, is(role_of(given, at).or_else(|| of_senders(at))?))))
         .chain(documented)
         .collect();
-    let table = table.finished(ColumnHints { columns, votes_each: choices.votes_each });
+    let table = finished(table, ColumnHints { columns, votes_each: choices.votes_each }, given);
     let is_constituency = |at: &usize| {
         let column = &table.columns[*at];
         column.header == Some(Header::Contest) && words::is_constituency(&column.name) && role_of(given, *at).is_none()
@@ -159,6 +159,25 @@ pub(crate) fn apply_roles(
     let together = together.map(|at| (at, is(Role::Constituency)));
     let headed = together.chain(roles_from_headers(&table, filtered, choices)).collect();
     Ok(with_roles(table, headed))
+}
+
+/// Finishes a table. Candidates who stand side by side get a row each, unless their columns have a stated role. The
+/// `hints` and the `given` roles move with the other columns.
+fn finished(mut table: Table, mut hints: ColumnHints, given: &mut [AssignedRole]) -> Table {
+    let has_options = hints.columns.iter().any(|(_, is)| *is == Is::Option);
+    let is_open = !(hints.columns.is_empty()
+        || has_options
+        || given.iter().any(|given| matches!(given.role, Role::Choice | Role::Votes)));
+    let has_given = |shared: &Vec<usize>| given.iter().flat_map(|given| &given.columns).all(|at| shared.contains(at));
+    let Some(shared) = is_open.then(|| table.shared_columns()).flatten().filter(has_given) else {
+        return table.finished(hints);
+    };
+    let moved = |at: &usize| shared.iter().position(|own| own == at);
+    for given in given {
+        given.columns = given.columns.iter().filter_map(moved).collect();
+    }
+    let roles = hints.columns.drain(..).filter_map(|(at, is)| Some((moved(&at)?, is))).collect();
+    with_roles(table.finished(hints), roles)
 }
 
 /// Adds role hints for further columns to a table.

@@ -12,6 +12,7 @@ pub(crate) mod rows;
 pub(crate) mod series;
 mod sheet;
 pub(crate) mod statement;
+mod ways;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -186,6 +187,7 @@ fn build_tables(
         let mut given = if at == first && is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
         let has_areas = areas::write_out(&mut table, &given, choices);
+        let has_ways = ways::add_up(&mut table, &given, choices);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
         said.for_and_against(&mut table, &mut given, choices);
@@ -211,13 +213,15 @@ fn build_tables(
             .chain(motions.iter().flat_map(Motions::hints))
             .filter(|(at, _)| role_of(&given, *at).is_none())
             .collect();
-        let mut table = apply_roles(table, &given, documented, &applied.filtered, choices)?;
+        let mut table = apply_roles(table, &mut given, documented, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
+        let people = is_rearranged.then(|| statement::names_hint(&table, said.paper, choices)).flatten();
+        table = with_roles(table, Vec::from_iter(people));
         // A column that its role empties, such as one of remarks, keeps its header.
         let is_emptied = |(name, header): (&String, &String)| name.is_empty() && !header.is_empty();
         let lost_header = table.columns.len() == untold.len() && names(&table).iter().zip(&untold).any(is_emptied);
-        let headers = if given.is_empty() && !lost_header { names(&table) } else { untold };
-        let statement = statement.filter(|_| !is_rearranged);
+        let headers = if is_rearranged || (given.is_empty() && !lost_header) { names(&table) } else { untold };
+        let (statement, unused) = if is_rearranged { (None, None) } else { (statement, unused) };
         let has_moved_lines = statement.as_ref().is_some_and(|statement| name_lines(statement, &mut table, choices));
         let is_rearranged = is_rearranged
             || gathered.is_some()
@@ -225,6 +229,7 @@ fn build_tables(
             || has_short_labels
             || has_gaps
             || has_areas
+            || has_ways
             || motions.as_ref().is_some_and(|motions| motions.has_nils)
             || has_moved_lines;
         said.rename(&mut table, choices, &mut applied);

@@ -49,19 +49,32 @@ pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<St
 pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftChoices) -> Option<(usize, Is)> {
     let headed = |header| table.columns.iter().find(|column| column.header == Some(header));
     let is_listed = |column: &Column| paper.is_some_and(|paper| column.texts[1..].iter().any(|text| paper.has(text)));
-    let party = headed(Header::Party)
-        .filter(|_| choices.decides() && !choices.describe_votes() && choices.reading.is_none())?;
+    if !choices.decides() || choices.describe_votes() || choices.reading.is_some() {
+        return None;
+    }
+    let elects_people = choices.vote() != Vote::Lists && choices.rule != Some(DraftRule::PartyList);
+    let Some(party) = headed(Header::Party) else {
+        let has_surnames = headed(Header::Choice)
+            .is_some_and(|names| is_all(&names.name, "surname") || is_all(&names.name, "given-name"));
+        let lists = headed(Header::List).filter(|lists| lists.kind == Kind::Text && !is_listed(lists))?;
+        return (elects_people && has_surnames).then_some((lists.at, Is::Header(Header::Party)));
+    };
     if let Some(lists) = headed(Header::List) {
         return (lists.kind == Kind::Figure && !is_listed(lists) && is_listed(party))
             .then_some((lists.at, Is::Nothing));
     }
-    let elects_people = choices.vote() != Vote::Lists && choices.rule != Some(DraftRule::PartyList);
     let is_open = elects_people && headed(Header::Choice).is_none();
     let has_people = |column: &&Column| {
         let people = column.texts.iter().filter(|text| choices::is_personal_name(text));
+        let names = || {
+            column.texts[1..]
+                .iter()
+                .filter(|text| words::account(text).is_none() && !choices::is_protocol_line(text))
+                .count()
+        };
         column.header.is_none()
             && Word::Called.is(&column.name)
-            && if paper.is_some() { is_listed(column) } else { 2 * people.count() > column.distinct }
+            && if paper.is_some() { is_listed(column) } else { 2 * people.count() > names().min(column.distinct) }
             && (0..table.rows()).all(|row| column.name_code(row) > 0 || party.name_code(row) == 0)
             // A place may be written like a person, but has a row for every party.
             && 2 * Groups::by(&[column, party], table.rows()).count() <= 3 * column.distinct

@@ -37,9 +37,14 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
     low.sort_unstable();
     low.dedup();
     let answers = low.iter().filter(|name| words::is_answer(name)).count();
+    // `Candidate 1` may stand above `Name` and `Votes`.
+    let has_names = low.iter().any(|name| words::header(name) == Some(Header::Choice) || Word::Called.is(name))
+        && paths.iter().filter(|path| path.len() > 1).all(|path| words::names_choice(&path[0]));
     // Yes and no repeat under every question, but are the choices.
-    let grouped =
-        all > 0 && answers < 2 && (ratio(low.len(), all) <= THIRD || (2 * low.len() <= all + 1 && by_way(&low)));
+    let grouped = all > 0
+        && answers < 2
+        && !has_names
+        && (ratio(low.len(), all) <= THIRD || (2 * low.len() <= all + 1 && by_way(&low)));
     // A party's full name may be above its abbreviation: both rows name it, and neither is a contest.
     let different = |at: fn(&Vec<String>) -> usize| {
         let mut cells: Vec<&String> = paths.iter().filter(|path| path.len() > 2).map(|path| &path[at(path)]).collect();

@@ -336,7 +336,8 @@ impl<'g> RowClassifier<'g> {
                 && self.width > 2
                 && numeric.first() == Some(&0)
                 && !grid.stores[0].text(row).contains(char::is_numeric)
-                && matches!(headers::read(grid.stores[0].text(row)), Some(Says::Place | Says::Region))
+                && (matches!(headers::read(grid.stores[0].text(row)), Some(Says::Place | Says::Region))
+                    || self.has_subtotal(row))
         };
         let headed = self.has_headings(head, top);
         let is_heading = |row: usize| {

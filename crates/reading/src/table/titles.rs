@@ -85,6 +85,12 @@ impl RowClassifier<'_> {
         }
     }
 
+    /// Whether the numbered rows below a `heading` end in a total that names it.
+    pub(super) fn has_subtotal(&self, heading: usize) -> bool {
+        let end = (heading + 1..self.grid.rows()).map(|row| self.label(row)).find(|label| !looks_like_number(label));
+        end.is_some_and(|end| words::has_total(end) && end.contains(self.label(heading)))
+    }
+
     /// The last row above the first table, if it is a single cell.
     fn first_title(&self, head: &[usize], top: usize) -> Option<usize> {
         let above = (0..head.first().copied().unwrap_or(top)).rfind(|row| self.filled[*row] > 0);

@@ -137,6 +137,8 @@ impl Toml {
             self.line("trim = true");
         } else if source.layout() == "cvr" {
             self.line("revision = 3");
+        } else if form.is_some_and(|form| form.keep.is_some()) {
+            self.line("revision = 2");
         }
         if source.reader.as_ref().is_some_and(|reader| reader.has_all_contests) {
             self.key("without_contest", &text("blank"));

@@ -49,6 +49,7 @@ impl LooseEnds<'_> {
         {
             return;
         }
+        self.check_nameless(table, column, ledger);
         let used: Vec<Role> =
             read.roles_of(at, table, self.election, &self.within[table]).into_iter().map(|(role, _)| role).collect();
         let headed = documented(&column.header);
@@ -124,14 +125,19 @@ impl LooseEnds<'_> {
         let loose =
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
         let decides = |value: &str| self.changes_outcome(table, &|group| column.values[column.code(group)] == value);
-        if used.is_empty() && column.hint != Some(Role::Choice) {
+        if used.is_empty() {
+            self.check_unused(table, at, ledger);
+        }
+        ledger.column(&loose, &decides, self.request);
+    }
+
+    fn check_unused(&self, table: usize, at: usize, ledger: &mut Ledger) {
+        let read = &self.all[table];
+        if read.table.columns[at].hint != Some(Role::Choice) {
             self.check_remarks(table, at, ledger);
             super::votes::check_uncontested(read, at, self.asking, ledger);
         }
-        ledger.column(&loose, &decides, self.request);
-        if used.is_empty() && column.hint == Some(Role::Choice) {
-            self.check_namesakes(table, column, ledger);
-        }
+        self.check_namesakes(table, at, ledger);
     }
 
     /// Whether the unexplained numbers beside named voters would give another outcome as their weights.

@@ -65,7 +65,10 @@ impl LooseEnds<'_> {
             self.check_rivals(read, ledger);
             self.check_repeated_headers(read, ledger);
             self.check_skipped_questions(read, ledger);
-            rulings::check_order(read, ledger);
+            if let (empty @ 1.., true) = (read.empty_rows(), self.asking.choices.decides()) {
+                ledger.remark(rows::empty_lines(&read.files.paths, empty));
+            }
+            rulings::check_unknown(read, ledger);
             self.check_strays(read, ledger);
             read.check_copies(&self.within[table], ledger);
 

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
+use saylau_columns::words::Word;
+use saylau_sheets::alike::fold;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
@@ -11,35 +13,97 @@ use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::table::Column;
-use crate::words::choices::role;
-use crate::words::match_key;
+use crate::words::choices::{is_full_name, role};
 use crate::words::near::is_sure_spelling;
 use crate::words::wording::quoted_names;
+use crate::words::{Spoilt, is_all, match_key};
 
 impl LooseEnds<'_> {
-    /// Asks the user if one name on a ballot paper appears with two values in `codes`, which suggests two candidates.
-    pub(super) fn check_namesakes(&self, table: usize, codes: &Column, ledger: &mut Ledger) {
+    /// Asks the user if one name on a ballot paper appears with two codes or given names in the unused column `at`, which
+    /// suggests two candidates.
+    pub(super) fn check_namesakes(&self, table: usize, at: usize, ledger: &mut Ledger) {
         let read = &self.all[table];
+        let column = &read.table.columns[at];
         let parts = self.election.contests.iter().flat_map(|contest| &contest.parts);
-        for part in parts.filter(|part| part.table == table && codes.is_coded() && !codes.values.is_empty()) {
+        let has_codes = column.hint == Some(Role::Choice) && column.is_coded();
+        let has_names = column.hint != Some(Role::Voter) && is_all(&column.header, "given-name");
+        for part in parts.filter(|part| part.table == table && !column.values.is_empty()) {
             let (choice, mut first) = (&read.table.columns[part.choice], FxHashMap::default());
+            // The given name of a voter or a teller would go with every candidate.
+            let are_surnames = || {
+                is_all(&choice.header, "surname")
+                    || (!choice.values.iter().any(|name| is_full_name(name))
+                        && read.table.determines(at, part.choice)
+                        && column.values.len() < 2 * choice.values.len())
+            };
+            if !(has_codes || (has_names && are_surnames())) {
+                continue;
+            }
             let is_name = choice.names();
+            let spelt = |code: usize| fold(&column.values[code]);
+            let is_short = |one, other| has_names && spelt(other).starts_with(&spelt(one));
+            let are_two = |one, other| one != other && !is_short(one, other) && !is_short(other, one);
             let differs = |group: &usize| {
                 let name = (choice.code(*group), part.area.map(|at| read.table.columns[at].code(*group)));
                 is_name[name.0]
-                    && !codes.values[codes.code(*group)].is_empty()
-                    && *first.entry(name).or_insert(codes.code(*group)) != codes.code(*group)
+                    && !column.values[column.code(*group)].is_empty()
+                    && are_two(*first.entry(name).or_insert(column.code(*group)), column.code(*group))
             };
-            if let Some(group) = part.groups().find(differs) {
-                let (name, at) = (visible(&choice.values[choice.code(group)]), codes.option());
-                let question =
-                    say!("“{name}” has two codes under “{}”. Are these two candidates?", codes.display_name());
-                let ways = [
+            let Some(group) = part.groups().find(differs) else { continue };
+            let (name, header, at) =
+                (visible(&choice.values[choice.code(group)]), column.display_name(), column.option());
+            let (question, apart) = if has_codes {
+                (
+                    say!("“{name}” has two codes under “{}”. Are these two candidates?", header),
                     Answer::new([Argument::column("choice", &at)], say!("yes: count by the codes")),
-                    Answer::new([Argument::column("none", at)], say!("no, it is one")),
-                ];
-                ledger.ask(&read.files.display_name, question, ways);
-            }
+                )
+            } else {
+                (
+                    say!("“{name}” has two names under “{}”. Are these two candidates?", header),
+                    Answer::advice(say!("If so, write their full names under “{}”.", choice.display_name())),
+                )
+            };
+            let one = Answer::new([Argument::column("none", at)], say!("no, it is one"));
+            ledger.ask(&read.files.display_name, question, [apart, one]);
+        }
+    }
+
+    /// Asks about ballots that would be blank, although a `column` has a given name or a party beside the
+    /// missing surname, name or number of a list.
+    pub(super) fn check_nameless(&self, table: usize, column: &Column, ledger: &mut Ledger) {
+        let read = &self.all[table];
+        let [at] = read.roles.choices[..] else { return };
+        let choice = &read.table.columns[at];
+        let describes = column.hint == Some(Role::Party)
+            || (column.hint == Some(Role::Beside) && is_all(&column.header, "given-name"));
+        if !describes
+            || column.values.is_empty()
+            || choice.is_told
+            || !(is_all(&choice.header, "surname")
+                || Word::Called.is(&choice.header)
+                || (choice.hint == Some(Role::Party) && choice.is_coded()))
+        {
+            return;
+        }
+        let empty = read.table.groups().filter(|group| choice.values[choice.code(*group)].is_empty());
+        let mut values = empty.map(|group| &column.values[column.code(group)]);
+        if let Some(value) = values.find(|value| !value.is_empty() && Spoilt::from_cell(value).is_none()) {
+            let question = say!(
+                "Ballots with “{}” have nothing under “{}”. Are they blank?",
+                visible(value),
+                choice.display_name()
+            );
+            let by_party = choice.is_coded().then(|| {
+                Answer::new(
+                    [Argument::column("choice", column.option())],
+                    say!("only “{}” counts", column.display_name()),
+                )
+            });
+            let ways = [
+                Answer::advice(say!("If not, write their choice there.")),
+                Answer::new([Argument::column("choice", choice.option())], say!("yes")),
+            ];
+            ledger.ask(&read.files.display_name, question, by_party.into_iter().chain(ways));
         }
     }
 

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::Error;
+use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::explain;
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use saylau_sheets::sheet::text;
 use saylau_statement::compile::visible;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use crate::ask::error::stray_quote;
 use crate::ask::ledger::Ledger;
@@ -42,6 +43,12 @@ fn has_open_line(block: &[u8]) -> bool {
 
 fn cell(record: &Record, at: usize) -> &[u8] {
     record.iter().nth(at).unwrap_or_default().trim_ascii()
+}
+
+pub(super) fn empty_lines(paths: &[InputPath], empty: u64) -> Message {
+    let names: Vec<_> = paths.iter().map(|path| path.file_name().unwrap_or_default().to_string_lossy()).collect();
+    let name = visible(&names.join(", "));
+    say!("the empty lines of {name} are not counted ({empty}); if they are blank ballots, write “blank” in each")
 }
 
 impl BallotSet {
@@ -178,10 +185,7 @@ impl BallotSet {
             );
         })?;
         if is_plain && self.files.headers.len() == 1 && empty > 0 {
-            let name = visible(&path.file_name().unwrap_or_default().to_string_lossy());
-            ledger.warn(say!(
-                "the empty lines of {name} are not counted ({empty}); if they are blank ballots, write “blank” in each"
-            ));
+            ledger.warn(empty_lines(std::slice::from_ref(path), empty));
         }
         swallowing.map_or(Ok(()), |line| Err(stray_quote(path, line)))
     }

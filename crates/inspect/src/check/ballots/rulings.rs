@@ -1,9 +1,6 @@
 //! Finds ballots that count for somebody although a remark or their status calls them invalid.
 
-use std::collections::BTreeSet;
-
 use saylau_columns::words::Word;
-use saylau_sheets::form::{self, Keep};
 use saylau_tally::message::say;
 
 use super::LooseEnds;
@@ -11,6 +8,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::BallotSet;
 use crate::request::filters::{RowFilter, filter_option};
+use crate::state::MAX_CATEGORIES;
 use crate::words::choices::heads_status;
 use crate::words::{self, Spoilt};
 
@@ -80,32 +78,23 @@ impl LooseEnds<'_> {
     }
 }
 
-/// Doubts `--keep` beside a column of rulings. The invalid ballots are counted after all others, so a voter's would pass
-/// for their last.
-pub(super) fn check_order(BallotSet { files, table, roles, .. }: &BallotSet, ledger: &mut Ledger) {
-    let (Some((at, rulings)), Some(Keep::First | Keep::Last)) = (&roles.status, files.voters.keep) else { return };
+/// Warns of votes whose ruling, under a header such as `Valid`, is neither yes nor no.
+pub(super) fn check_unknown(BallotSet { table, roles, .. }: &BallotSet, ledger: &mut Ledger) {
+    let Some((at, invalid)) = &roles.status else { return };
     let column = &table.columns[*at];
-    let invalid: BTreeSet<_> = column.values.iter().zip(rulings).filter_map(|(cell, is)| is.then_some(cell)).collect();
-    let mut ruled_out = BTreeSet::new();
-    let votes_again = files.rows.iter().any(|row| {
-        let voter = form::voter(files.voters.columns.iter().map(|at| row[at.0].as_str()));
-        if invalid.contains(&row[*at]) && !voter.is_empty() {
-            ruled_out.insert(voter);
-            return false;
-        }
-        ruled_out.contains(&voter)
-    });
-    let (header, unused) = (column.display_name(), Argument::column("none", column.option()));
-    let doubt = say!("--keep takes a ballot that “{header}” calls invalid for its voter's latest row");
-    let advice = say!("write “invalid” in place of its choices, and leave the column out with {unused}");
-    if votes_again {
-        let skips = invalid.iter().map(|value| filter_option(&files.headers, *at, value, RowFilter::skip));
-        ledger.ask(
-            &files.display_name,
-            doubt,
-            [Answer::advice(advice), Answer::new(skips, say!("leave these rows out"))],
+    let is_known = |value: &str| words::is_marked(value).is_some() || words::is_all(value, "counts");
+    let unknown = column
+        .values
+        .iter()
+        .zip(invalid)
+        .filter(|(value, is_invalid)| !**is_invalid && !is_known(value) && Spoilt::from_cell(value).is_none());
+    let options: Vec<Argument> = unknown.map(|(value, _)| Argument::invalid(value)).take(MAX_CATEGORIES).collect();
+    if !options.is_empty() && heads_status(&column.header) && !words::has(&column.header, "state") {
+        let text = say!(
+            "ballots with an unknown word under “{}” count as valid; if they are not, add {}",
+            column.display_name(),
+            Argument::typed(&options)
         );
-    } else if (files.rows.len() as u64) < table.rows.iter().sum() {
-        ledger.remark(say!("{doubt}; {advice}"));
+        ledger.remark(Remark::new(&text, options));
     }
 }

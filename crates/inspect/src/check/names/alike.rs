@@ -134,8 +134,7 @@ impl Names<'_> {
             meant.entry(name).or_insert(usual);
         }
         let pairs: Vec<(&str, &str)> = meant.into_iter().filter(|(name, usual)| name != usual).collect();
-        let moves: Vec<_> = pairs.iter().map(|(name, usual)| (*name, Some(*usual))).collect();
-        if self.are_cells && self.choices().decides() && self.depends_on(&moves) {
+        if self.are_cells && self.choices().decides() && self.depends_on_joining(&pairs) {
             ask_if_same(&self.file, &pairs, ledger);
         } else if !pairs.is_empty() {
             ledger.warn(say!(

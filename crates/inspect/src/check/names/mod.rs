@@ -3,6 +3,7 @@
 
 mod alike;
 mod odd;
+mod short;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -125,6 +126,10 @@ impl<'n> Names<'n> {
             self.variant(name, near, &bracketed).or_else(|| self.typo(name, near)).or_else(|| self.oddity(name, &usual))
         });
         let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| doubt.is_slight);
+        let short = self.short_names(&near);
+        if self.ask_about_short_names(&short, &grave, ledger) {
+            return;
+        }
         slight.sort_by_key(|doubt| doubt.meant.is_none());
         slight.iter().take(MAX_REPORTED).for_each(|doubt| ledger.warn(counted_apart(doubt.name, &doubt.why)));
         grave
@@ -134,6 +139,7 @@ impl<'n> Names<'n> {
         if grave.is_empty() {
             self.check_spellings_of_places(&near, ledger);
             self.check_slips(&near, ledger);
+            self.warn_of_short_names(&short, ledger);
         }
     }
 
@@ -238,6 +244,11 @@ impl<'n> Names<'n> {
         })
     }
 
+    /// Whether the outcome changes if the names of each pair are one.
+    fn depends_on_joining(&self, pairs: &[(&str, &str)]) -> bool {
+        self.depends_on(&pairs.iter().map(|(name, meant)| (*name, Some(*meant))).collect::<Vec<_>>())
+    }
+
     /// Whether the outcome changes if the figures of a name are no ballots at all.
     fn depends_on_figures_of(&self, name: &str) -> bool {
         self.votes[name].keys().map(|at| &self.papers[*at]).any(|Figures { names, votes, invalid }| {
@@ -251,15 +262,18 @@ impl<'n> Names<'n> {
 /// Asks whether the names of each pair are one.
 pub(crate) fn ask_if_same(file: &str, pairs: &[(&str, &str)], ledger: &mut Ledger) {
     let names = list_pairs(pairs);
-    let ways = [
-        Answer::new(pairs.iter().map(|(one, other)| Argument::same(one, other)), say!("yes, add them up")),
-        Answer::new(pairs.iter().map(|(one, _)| Argument::same(one, one)), say!("no, each stands alone")),
-    ];
     ledger.ask(
         file,
         say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?"),
-        ways,
+        same_or_apart(pairs),
     );
+}
+
+fn same_or_apart(pairs: &[(&str, &str)]) -> [Answer; 2] {
+    [
+        Answer::new(pairs.iter().map(|(one, other)| Argument::same(one, other)), say!("yes, add them up")),
+        Answer::new(pairs.iter().map(|(one, _)| Argument::same(one, one)), say!("no, each stands alone")),
+    ]
 }
 
 fn list_pairs(pairs: &[(&str, &str)]) -> Message {

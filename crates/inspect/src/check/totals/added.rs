@@ -138,11 +138,12 @@ fn sign_of_places<'p, P: Ord>(
     let taken = paper.places[0].taken;
     let are_protocols = is_question(paper) && taken.table.title_column().is_some() && !taken.is_wide();
     // One meeting votes on all its motions, and each may have a column.
-    let mut present = taken.accounts.get(&Account::Present).into_iter().flatten();
+    let is_same =
+        |account| taken.accounts.get(&account).into_iter().flatten().any(|at| taken.table.columns[*at].distinct == 1);
     if taken.table.turned
         && is_question(paper)
         && !taken.is_chosen
-        && present.any(|at| taken.table.columns[*at].distinct == 1)
+        && (is_same(Account::Present) || (is_same(Account::OnList) && is_same(Account::InBoxes)))
     {
         Some(Sign::SameVoters)
     } else if voters == 0 || parts.is_empty() || parts.values().any(|other| *other != voters) {

@@ -12,6 +12,7 @@ pub(crate) mod long;
 mod motions;
 mod names;
 mod outsiders;
+mod owners;
 pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
@@ -70,6 +71,7 @@ pub(crate) fn check(
         }
         if request.choices.decides() {
             further_tables::check_side_by_side(taken, ledger);
+            owners::check(taken, &request.choices, ledger);
             invalid::check_overlap(taken, ledger);
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);

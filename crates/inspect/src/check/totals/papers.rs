@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
+use saylau_reading::facts::Fact;
 use saylau_reading::words;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
@@ -84,7 +85,7 @@ impl<'p> Paper<'p> {
                 let paper = &mut all[at];
                 let place = *places.entry((at, run[0].place)).or_insert_with(|| {
                     let figures = Vec::with_capacity(run.len().max(contest.options.len().min(USUAL_NAMES)));
-                    paper.places.push(PlaceResult { figures, ..PlaceResult::new(taken, row, run[0].place) });
+                    paper.places.push(PlaceResult { figures, ..PlaceResult::new(taken, &run[0]) });
                     paper.places.len() - 1
                 });
                 for fact in run {
@@ -188,8 +189,9 @@ impl<'p> Paper<'p> {
 }
 
 impl<'p> PlaceResult<'p> {
-    fn new(taken: &'p TableReading<'p>, row: usize, place: u32) -> Self {
-        let account = |account| match taken.elsewhere.of(place).and_then(|lines| lines.get(&account)) {
+    fn new(taken: &'p TableReading<'p>, fact: &Fact) -> Self {
+        let row = fact.row as usize;
+        let account = |account| match taken.elsewhere.of(fact).and_then(|lines| lines.get(&account)) {
             Some(figure) => Some(*figure),
             None => accounts::row_sum(taken.table, taken.accounts.get(&account)?, row),
         };

@@ -11,6 +11,7 @@ use saylau_tally::message::{Message, say};
 
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
+use crate::words::choices::abstains;
 use crate::words::wording::sanitized;
 
 /// Percentages of more than this many times the votes are of something else, such as a larger place.
@@ -42,11 +43,15 @@ pub(crate) fn missing_votes(taken: &TableReading) -> Option<Message> {
             let own = bases(fact.figure, column_of(fact)?.text(fact.row as usize))?;
             Some(*all.start().max(own.start())..=*all.end().min(own.end()))
         })?;
-        let is_cast = |fact: &&&Fact| matches!(facts.choices[fact.choice as usize].account, None | Some(Line::Invalid | Line::Other));
+        let is_cast = |fact: &&&Fact| matches!(facts.choices[fact.choice as usize].account, None | Some(Line::Invalid | Line::Other))
+            || abstains(&facts.choices[fact.choice as usize].text);
         let invalid = taken.accounts.get(&Account::Invalid).into_iter().flatten().map(|at| table.columns[*at].number(row));
+        let elsewhere = taken.elsewhere.of(first);
+        let invalid = invalid.chain(elsewhere.and_then(|lines| lines.get(&Account::Invalid).copied()));
         let ballots = sum(votes.iter().chain(lines.iter().filter(is_cast)).map(|fact| fact.figure).chain(invalid));
         // The table may state the base itself, as its voters or ballots.
-        let mut stated = lines.iter().map(|fact| fact.figure).chain(table.columns.iter().map(|column| column.number(row))).chain([in_all]);
+        let stated = lines.iter().map(|fact| fact.figure).chain(table.columns.iter().map(|column| column.number(row))).chain([in_all]);
+        let mut stated = stated.chain(elsewhere.into_iter().flat_map(|lines| lines.values().copied()));
         let (ballots, least) = (u128::from(ballots), *base.start());
         if base.is_empty() || !(ballots + 1..MAX_BASE_FACTOR * ballots).contains(&least) || stated.any(|figure| base.contains(&figure.into())) {
             return None;

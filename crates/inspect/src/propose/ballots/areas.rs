@@ -138,6 +138,9 @@ impl BallotSet {
         let places = roles.places.iter().copied().chain(roles.paper.filter(is_local));
         let places = places.filter(|at| columns[*at].varies() && !columns[*at].values.contains(&String::new()));
         let places = places.filter(|at| !(columns[*at].is_told && columns[*at].hint == Some(Role::Beside)));
+        // A candidate has one code and one given name, just as they have one constituency.
+        let places = places
+            .filter(|at| columns[*at].hint != Some(Role::Choice) && !words::is_all(&columns[*at].header, "given-name"));
         let measured = places.filter_map(|at| {
             // A constituency has at least two names on average; a column with a value per name is just an alias.
             let choices = roles.choices.iter().filter(|choice| {

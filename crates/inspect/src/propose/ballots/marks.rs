@@ -110,6 +110,7 @@ fn mark_columns(table: &Table, asking: &BallotContext) -> Vec<usize> {
         !(column.is_told
             || matches!(column.hint, Some(Role::Status | Role::Weight | Role::Voter))
             || words::is_flag(&column.header)
+            || words::is_all(&column.header, "signs")
             || column.header.is_empty()
             || column.values.is_empty()
             || (is_placed && !column.values.iter().any(|value| words::is_marked(value) == Some(false))))

@@ -459,8 +459,8 @@ impl Roles {
                 })?)
             }
         };
-        let mut open =
-            free.iter().filter(|at| column(at).hint.is_none() && column(at).varies() && self.paper.is_none());
+        let is_unknown = |column: &Column| column.hint.is_none() && !words::is_all(&column.header, "signs");
+        let mut open = free.iter().filter(|at| is_unknown(column(at)) && column(at).varies() && self.paper.is_none());
         if asking.choices.answers() {
             if let Some(at) = open.find(|at| !column(at).is_coded() || self.is_balanced(table, **at)) {
                 let question = say!("Does “{}” say which question a ballot answers?", column(at).display_name());

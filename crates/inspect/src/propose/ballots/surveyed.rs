@@ -133,6 +133,19 @@ impl BallotSet {
         self.is_typed_list() && roles.paper.is_some_and(|at| table.columns[at].ballots.iter().any(|own| *own < rows))
     }
 
+    /// The rows of a typed list that are in none of its votes.
+    pub(crate) fn empty_rows(&self) -> u64 {
+        let Some(survey) = self.survey.as_ref().filter(|survey| self.is_typed_list() && survey.not_motions.is_empty())
+        else {
+            return 0;
+        };
+        let places = survey.export.parts.iter().flat_map(|part| &part.sums.places);
+        places
+            .map(|place| place.rows)
+            .sum::<u64>()
+            .saturating_sub(self.table.rows.iter().chain(self.table.left_out.values()).sum())
+    }
+
     /// Whether the reader of lists takes column `at` neither for a vote nor for the origin of a ballot.
     pub(crate) fn passes_over(&self, at: usize) -> bool {
         self.survey.as_ref().filter(|_| self.is_typed_list()).is_some_and(|Survey { export, not_motions, .. }| {

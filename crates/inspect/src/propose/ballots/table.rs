@@ -326,7 +326,7 @@ impl Table {
     }
 
     /// Whether column `one` determines column `other` for nearly all ballots.
-    pub(super) fn determines(&self, one: usize, other: usize) -> bool {
+    pub(crate) fn determines(&self, one: usize, other: usize) -> bool {
         self.determined_per_mille(one, other, None) >= NEARLY_ALL
     }
 

@@ -259,7 +259,15 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
         && sample.columns[0].values.len() == sample.rows.len()
         && sample.columns[0].mostly(is_answer)
         && questions.iter().any(|question| question.holds.is_by_candidate());
+    // Where each person has another number, these are their votes.
+    let has_own_figures = |at: usize| {
+        let column = &sample.columns[at];
+        !column.is_told && column.has_figures() && column.values.len() == sample.rows.len()
+    };
+    let lists_votes = !around.is_form
+        && matches!(&questions[..], [only] if only.columns.len() == 1 && only.positions().all(has_own_figures));
     if are_totals
+        || lists_votes
         || lists_answers
         || !around.are_ballots(sample, &questions, figures.len(), asked)
         || (100 * voters < ONE_ROW_EACH_PERCENT * rows && voter < Some(Voter::Headed) && !is_long)

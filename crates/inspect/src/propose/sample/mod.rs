@@ -9,6 +9,7 @@ mod form;
 pub(crate) mod grids;
 mod header;
 mod layout;
+mod nominees;
 pub(crate) mod questions;
 mod ranks;
 pub(crate) mod serial;
@@ -32,6 +33,7 @@ use saylau_tally::message::{Message, say};
 use self::columns::{Column, ColumnOption, Kind, Sample, Voter};
 use self::form::{FormContext, FormGuess};
 use self::header::Header;
+use self::nominees::Nominee;
 use self::serial::{GroupingColumns, SampledRows};
 use self::statement::are_totals;
 use self::voters::Voters;
@@ -155,7 +157,10 @@ impl FileSet {
         let mut told: Vec<ColumnOption> = found.iter().flatten().cloned().collect();
         let mut rows = data_rows(glance, &header);
         let statement = statement::statement(&header, &rows, &told, asking);
-        let choice = statement::choice(&statement, &header, asking);
+        let choice = statement::choice(&statement, &header, asking).filter(|at| {
+            statement.role(*at) != Some(Role::Party)
+                || Nominee::find(&Sample::new(&header, &rows, &told), asking).is_none()
+        });
         told.extend(choice.map(|at| ColumnOption { role: Role::Choice, columns: vec![at] }));
         let is_narrow = insists || header.headings.len() <= MOST_FORM_COLUMNS;
         let may_be_form = |sample: &Sample| {
@@ -444,9 +449,14 @@ impl PlainBallots<'_> {
         for at in &side {
             told[*at] = Some(Role::Beside);
         }
-        let hints = self.hints();
+        let mut hints = self.hints();
+        let nominee = self.guess.is_none().then(|| Nominee::find(sample, asking)).flatten();
+        for (at, hint) in hints.iter_mut().enumerate() {
+            *hint = nominee.as_ref().and_then(|nominee| nominee.role(at)).or(*hint);
+        }
         let voter = sample.voter_key();
         let are_ballots = self.guess.is_some()
+            || nominee.is_some()
             || asked.insists
             || (asked.choices.decides() && asked.has_strays && self.is_sheet_of_crosses());
         let first = SampledRows {

@@ -9,7 +9,7 @@ use super::columns::ColumnOption;
 use super::header::Header;
 use crate::propose::BallotContext;
 use crate::words::choices::is_protocol_line;
-use crate::words::{Spoilt, counts, suggested_role, whole_number};
+use crate::words::{Spoilt, answer, counts, suggested_role, whole_number};
 
 fn headers(header: &Header) -> Vec<&str> {
     header.headings.iter().map(|heading| heading.text.as_str()).collect()
@@ -42,7 +42,7 @@ pub(super) fn are_totals(statement: &Statement, rows: &[Vec<String>]) -> bool {
     !statement.has_ballots()
         && match statement.shape() {
             Some(Shape::Long) => true,
-            _ if are_protocols(rows) => true,
+            _ if are_protocols(rows) || list_answers(rows) => true,
             _ if places.is_empty() || names.len() < 2 || !statement.choice().is_empty() => false,
             _ => {
                 names.iter().all(is_number)
@@ -93,4 +93,17 @@ fn are_protocols(rows: &[Vec<String>]) -> bool {
     line.is_some_and(has_sums)
         || words().find_map(heads_line).is_some_and(has_sums)
         || head().is_some_and(|at| 2 * figures(at).count() > rows.len())
+}
+
+/// Whether each motion has one row for yes and one for no, with several figures after the answer.
+fn list_answers(rows: &[Vec<String>]) -> bool {
+    let Some(at) = rows.first().and_then(|row| row.iter().position(|cell| answer(cell).is_some())) else {
+        return false;
+    };
+    let motions =
+        |side: bool| rows.iter().filter(|row| answer(&row[at]) == Some(side)).map(|row| &row[..at]).collect::<Vec<_>>();
+    rows.iter().all(|row| row[at..].iter().filter(|cell| whole_number(cell).is_some()).count() > 1) && {
+        let all = motions(true);
+        all == motions(false) && all.iter().collect::<BTreeSet<_>>().len() == all.len()
+    }
 }

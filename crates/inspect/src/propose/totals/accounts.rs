@@ -270,6 +270,22 @@ impl SumFinder<'_> {
     }
 }
 
+/// Whether a `column` has the abstentions on one of several questions. Outside a chamber, they may be the non-voters if
+/// they make up the electorate with the ballots.
+pub(super) fn has_abstentions(table: &Table, column: &Column, question: &saylau_reading::Contest) -> bool {
+    let invalid = table
+        .counting(words::Account::Invalid)
+        .filter(|other| other.at != column.at)
+        .map(Column::whole)
+        .max()
+        .unwrap_or(0);
+    let all = column.whole() + invalid + question.options.iter().map(|(.., votes)| u128::from(*votes)).sum::<u128>();
+    let is_electorate = |electors: u128| {
+        electors > MAX_CHAMBER_SIZE && 100 * electors.abs_diff(all) < TURNOUT_TOLERANCE_PERCENT * electors
+    };
+    is_all(&column.name, "abstains") && !table.counting(words::Account::Electors).map(Column::whole).any(is_electorate)
+}
+
 /// Finds a column such as `Did not vote` that is just what the ballots leave of the voters.
 fn absent_column(table: &Table) -> Option<usize> {
     let absent = table.columns.iter().find(|column| is_all(&column.name, "absent") && column.whole() > 0)?;

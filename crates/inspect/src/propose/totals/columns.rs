@@ -141,7 +141,9 @@ impl<'t> Stated<'t> {
     pub(super) fn roles(&self, guess: Option<&Reading>) -> Option<Roles> {
         let (mut statement, table) = (self.statement.clone(), self.table);
         let is_long = guess.map_or(statement.shape() == Some(Shape::Long), |guess| !guess.roles.votes.is_empty());
-        if guess.is_some_and(|guess| guess.facts.ballots) || (guess.is_none() && !is_long && !self.is_wide()) {
+        if guess.is_some_and(|guess| guess.facts.ballots || self.joins_columns(guess))
+            || (guess.is_none() && !is_long && !self.is_wide())
+        {
             return None;
         }
         let (choices, votes) = if is_long {
@@ -166,6 +168,17 @@ impl<'t> Stated<'t> {
             return None;
         }
         (!choices.is_empty()).then_some(Roles { choices, votes, places, contests, regions: Vec::new() })
+    }
+
+    /// Whether a guess adds up several open columns for one candidate, as those of the ways of voting.
+    fn joins_columns(&self, guess: &Reading) -> bool {
+        let mut columns = self.table.at(&guess.roles.choices);
+        let ([contest], []) = (&guess.contests[..], &guess.roles.votes[..]) else { return false };
+        columns.retain(|column| column.whole() > 0);
+        let headers: FxHashSet<_> = columns.iter().map(|column| (&column.above, &column.name)).collect();
+        contest.options.len() < headers.len()
+            && contest.options.iter().map(|(.., votes)| u128::from(*votes)).sum::<u128>() == columns.whole()
+            && self.has_open_columns()
     }
 
     /// Whether this is the table of an election as the manual describes it: every open column has a candidate's name.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Kind};
+use saylau_reading::facts::Fact;
 use saylau_statement::Role;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -13,13 +14,16 @@ use crate::request::choices::DraftKind;
 use crate::state::OpenTable;
 use crate::state::protocol::lines::{self, Lines};
 use crate::words::figures::{is_figure, labelled_figure};
+use crate::words::votes::bare_constituency;
 use crate::words::{has_digit, header_role, place_key};
+
+/// The lines of each protocol, by the indices of its contest and its place.
+type Protocols = BTreeMap<(u32, u32), Lines>;
 
 /// The accounts that a table lacks.
 #[derive(Default)]
 pub(crate) struct Elsewhere<'t> {
-    /// The lines of each place, by its index.
-    places: Vec<Lines>,
+    places: Protocols,
     /// The other table that has them.
     pub table: Option<&'t OpenTable>,
 }
@@ -30,11 +34,11 @@ impl Elsewhere<'_> {
     }
 
     pub(crate) fn has_invalid(&self) -> bool {
-        self.places.iter().any(|lines| lines.contains_key(&Account::Invalid))
+        self.places.values().any(|lines| lines.contains_key(&Account::Invalid))
     }
 
-    pub(crate) fn of(&self, place: u32) -> Option<&Lines> {
-        self.places.get(place as usize)
+    pub(crate) fn of(&self, fact: &Fact) -> Option<&Lines> {
+        self.places.get(&(fact.contest, fact.place))
     }
 }
 
@@ -43,14 +47,15 @@ impl<'t> TableReading<'t> {
     /// places.
     pub(crate) fn complete(&mut self, others: &[&'t OpenTable]) {
         let facts = &self.reading.facts;
-        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots || !self.shares_no_station() {
+        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots {
             return;
         }
-        let is_one_place = facts.places.count() < 2;
-        let in_notes = is_one_place.then(|| lines::among(&self.notes())).flatten().map(|own| (vec![own], None));
+        let is_one_place = facts.places.count() < 2 && facts.contests.len() < 2;
+        let in_notes =
+            is_one_place.then(|| lines::among(&self.notes())).flatten().map(|own| (self.everywhere(&own), None));
         let in_tables = others.iter().filter(|other| other.is_whole()).filter_map(|other| {
             let alone = is_one_place.then(|| lines::alone(&other.table)).flatten();
-            Some((alone.map(|own| vec![own]).or_else(|| self.of_same_places(other))?, Some(*other)))
+            Some((alone.map(|own| self.everywhere(&own)).or_else(|| self.of_same_places(other))?, Some(*other)))
         });
         let mut found = in_notes.into_iter().chain(in_tables);
         self.elsewhere = found.find_map(|(places, table)| self.with_invalid(places, table)).unwrap_or_default();
@@ -82,9 +87,13 @@ impl<'t> TableReading<'t> {
             _ => false,
         });
         if !lines.is_empty() {
-            self.elsewhere.places = vec![lines; facts.places.count().max(1)];
+            self.elsewhere.places = self.everywhere(&lines);
             self.reading.notes.push(say!("the quorum rests on figures in the notes around the table"));
         }
+    }
+
+    fn everywhere(&self, lines: &Lines) -> Protocols {
+        self.reading.facts.list.iter().map(|fact| ((fact.contest, fact.place), lines.clone())).collect()
     }
 
     /// The titles and notes, and the texts that stand in place of a name with no figure beside them.
@@ -100,33 +109,39 @@ impl<'t> TableReading<'t> {
 
     /// Adds the blank ballots to the invalid ones, unless the boxes show that they are among them. `None` if there are
     /// neither: then the votes are whole, and are counted where they are.
-    fn with_invalid(&self, mut places: Vec<Lines>, table: Option<&'t OpenTable>) -> Option<Elsewhere<'t>> {
-        let mut votes = vec![0_u64; places.len()];
+    fn with_invalid(&self, mut places: Protocols, table: Option<&'t OpenTable>) -> Option<Elsewhere<'t>> {
+        let mut votes = BTreeMap::<_, u64>::new();
         for fact in self.reading.facts.list.iter().filter(|fact| self.reading.facts.is_choice(fact)) {
-            votes[fact.place as usize] = votes[fact.place as usize].saturating_add(fact.figure);
+            let sum = votes.entry((fact.contest, fact.place)).or_default();
+            *sum = sum.saturating_add(fact.figure);
         }
-        for (lines, votes) in places.iter_mut().zip(votes) {
+        for (place, lines) in &mut places {
+            let votes = votes.get(place).copied().unwrap_or(0);
             let [blank, invalid] =
                 [Account::Blank, Account::Invalid].map(|line| lines.get(&line).copied().unwrap_or(0));
             let is_among = blank <= invalid && lines.get(&Account::InBoxes) == Some(&votes.saturating_add(invalid));
             lines.insert(Account::Invalid, if is_among { invalid } else { invalid.saturating_add(blank) });
         }
-        places.iter().any(|lines| lines[&Account::Invalid] > 0).then_some(Elsewhere { places, table })
+        places.values().any(|lines| lines[&Account::Invalid] > 0).then_some(Elsewhere { places, table })
     }
 
-    /// The lines of each place, if the `other` table has a row for each and for no other.
-    fn of_same_places(&self, other: &OpenTable) -> Option<Vec<Lines>> {
-        let places = &self.reading.facts.places;
+    /// The lines of each protocol, if the `other` table has a row for each and for no other.
+    fn of_same_places(&self, other: &OpenTable) -> Option<Protocols> {
+        let facts = &self.reading.facts;
+        let columns = [facts.places.columns.clone(), self.table.at(&self.reading.roles.contests)].concat();
         let (labels, rows) = lines::by_place(&other.table)?;
-        let counted: BTreeSet<u32> = self.reading.facts.list.iter().map(|fact| fact.place).collect();
-        let own_rows = || counted.iter().map(|place| places.rows[*place as usize] as usize);
-        let cell = |column: &Column, row: usize| place_key(column.text(row));
+        let counted: BTreeMap<_, _> =
+            facts.list.iter().rev().map(|fact| ((fact.contest, fact.place), fact.row as usize)).collect();
+        let own_rows = || counted.values().copied();
+        let cell = |column: &Column, row: usize| place_key(bare_constituency(column.text(row)));
         // Either table may name a station with its region, or have its address too.
         let (mut own, mut theirs) = (Vec::new(), Vec::new());
         for label in labels {
             let names: BTreeSet<String> = rows.keys().map(|row| cell(label, *row)).collect();
             let is_same = |column: &&&Column| names == own_rows().map(|row| cell(column, row)).collect();
-            if let Some(same) = places.columns.iter().find(is_same) {
+            // Constituencies and their stations may have the same numbers.
+            let is_headed_otherwise = |column: &&&Column| header_role(&column.name) != header_role(&label.name);
+            if let Some(same) = columns.iter().filter(is_same).min_by_key(is_headed_otherwise) {
                 own.push(*same);
                 theirs.push(label);
             } else if label.kind == Kind::Figure && !header_role(&label.name).is_some_and(Role::is_place) {
@@ -138,10 +153,6 @@ impl<'t> TableReading<'t> {
         }
         let key = |columns: &[&Column], row| columns.iter().map(|column| cell(column, row)).collect::<Vec<_>>();
         let mut rows: BTreeMap<_, _> = rows.into_iter().map(|(row, lines)| (key(&theirs, row), lines)).collect();
-        let mut all = vec![Lines::new(); places.count()];
-        for (place, row) in counted.iter().zip(own_rows()) {
-            all[*place as usize] = rows.remove(&key(&own, row))?;
-        }
-        Some(all)
+        counted.into_iter().map(|(place, row)| Some((place, rows.remove(&key(&own, row))?))).collect()
     }
 }

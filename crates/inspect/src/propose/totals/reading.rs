@@ -265,11 +265,23 @@ impl<'t> TableReading<'t> {
         }) {
             let is_question = || contest.options.iter().all(|(_, name, _)| words::is_answer(name));
             let account = match account_named_by(&column.name, column.account) {
+                _ if column.above == contest.title
+                    && is_question()
+                    && accounts::has_abstentions(self.table, column, contest) =>
+                {
+                    Account::Blank
+                }
                 Some(Account::Invalid) if column.above == contest.title => Account::Invalid,
                 Some(Account::OnList) if column.above.is_empty() && is_question() => Account::OnList,
                 _ => continue,
             };
             accounts.entry(account).or_insert_with(|| vec![column.at]);
+        }
+        // Abstentions are blank ballots, which count among the invalid ones.
+        if let Some(blank) =
+            accounts.get(&Account::Blank).filter(|_| !self.accounts.contains_key(&Account::Blank)).cloned()
+        {
+            accounts.entry(Account::Invalid).or_default().extend(blank);
         }
         accounts
     }

@@ -187,6 +187,7 @@ pub(crate) fn constituencies(results: &[TableReading], choices: &DraftChoices) -
             [] if !is_told && !have_own_numbers(results) => return None,
             [] if set.len() == 1 && is_told => continue,
             [] if set.len() > 1 => format!("{} … {}", names[set[0]], names[set[set.len() - 1]]),
+            districts @ [_, _, ..] if is_told && !districts.iter().any(|name| has_digit(name)) => districts.join(", "),
             _ => return None,
         };
         for at in set {
@@ -222,8 +223,12 @@ fn named_constituencies(results: &[TableReading], choices: &DraftChoices) -> Opt
         !papers.entry(name).or_insert_with(|| own.clone()).is_disjoint(&own)
     });
     // Rural districts are called by the same word, and have the same candidates.
-    if papers.len() > 1
-        && papers.values().all(|own| papers.values().all(|other| own == other || own.intersection(other).count() > 1))
+    let alike = |own: &BTreeSet<String>| {
+        papers.values().filter(|other| own == *other || own.intersection(other).count() > 1).count()
+    };
+    let are_unnumbered = !names.iter().any(|name| has_digit(name));
+    if (papers.len() > 1 && papers.values().all(|own| alike(own) == papers.len()))
+        || (are_unnumbered && papers.values().any(|own| own.len() > 1 && alike(own) > 1))
     {
         return None;
     }

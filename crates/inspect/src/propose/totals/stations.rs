@@ -124,7 +124,7 @@ fn station_counts(
                 firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
             accounts[*account as usize] = figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?)));
         }
-        for (account, figure) in taken.elsewhere.of(facts[0].place).into_iter().flatten() {
+        for (account, figure) in taken.elsewhere.of(facts[0]).into_iter().flatten() {
             accounts[*account as usize] = Some(*figure);
         }
         for fact in facts {

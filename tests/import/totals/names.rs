@@ -1,0 +1,154 @@
+//! The votes go to the right name, wherever it stands. Right sums do not show that.
+
+use super::{CLUB, DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT};
+
+/// Numbers each of these rows so many times.
+fn ballots(header: &str, votes: &[(&str, usize)]) -> String {
+    let rows = votes.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times));
+    rows.zip(1..).fold(format!("Ballot,{header}\n"), |text, (row, number)| text + &format!("{number},{row}\n"))
+}
+
+const PAIRS: &str =
+    "North,51,Ann Ash,1486,Bo Elm,310\nSouth,34,Cy Oak,1617,Di Fir,686\nWest,54,Ed Yew,1766,Flo Box,719\n";
+
+#[test]
+fn candidates_side_by_side_keep_their_names_beside_stated_columns() {
+    for names in ["Candidate 1,Votes 1,Candidate 2,Votes 2", "Winner,Votes,Runner-up,Votes"] {
+        let election = Election::of(&DEPUTIES, &format!("Constituency,Rejected ballots,{names}\n{PAIRS}"));
+        let votes = "Ann Ash 1486, Bo Elm 310, Cy Oak 1617, Di Fir 686, Ed Yew 1766, Flo Box 719";
+        for stated in [&[][..], &["--column=invalid=2"]] {
+            election.ends_in(stated, "Ann Ash is elected with 1,486 votes (924 needed)", votes);
+        }
+    }
+}
+
+#[test]
+fn a_runner_up_does_not_get_the_votes_of_the_winner() {
+    let table = format!("Constituency,Invalid,Elected,Votes,Runner-up,Votes\n{PAIRS}");
+    Election::of(&DEPUTIES, &table).asks(&[], "rival candidates");
+    let table = format!("Constituency,Invalid,Winner,Votes,Runner-up,Lead\n{PAIRS}");
+    Election::of(&DEPUTIES, &table).asks(&[], "--column choice=3 --column votes=4");
+}
+
+#[test]
+fn the_ways_of_voting_of_a_candidate_are_added_up() {
+    let by_name = "101,300,20,250,140,3\n102,280,31,240,120,2\n";
+    for table in [
+        format!("Station,Ann Ash,,Bo Elm,,Invalid\n,In person,Online,In person,Online,\n{by_name}"),
+        format!("Station,Ann Ash (in person),Ann Ash (postal),Bo Elm (in person),Bo Elm (postal),Invalid\n{by_name}"),
+        "Station,In person,,Postal,,Invalid\n,Ann Ash,Bo Elm,Ann Ash,Bo Elm,\n101,300,250,20,140,3\n102,280,240,31,120,2\n".into(),
+    ] {
+        assert_eq!(Election::of(&PRESIDENT, &table).votes(&[]), "Ann Ash 631, Bo Elm 750");
+    }
+}
+
+#[test]
+fn the_total_of_a_candidates_ways_is_checked() {
+    let table = "Station,Ann Ash,,,Bo Elm,,\n,In person,Online,Total,In person,Online,Total\n\
+                 101,34,11,45,506,48,554\n102,50,16,66,518,80,598\n103,160,47,207,589,140,729\n";
+    assert_eq!(Election::of(&CLUB, table).votes(&[]), "Ann Ash 318, Bo Elm 1881");
+    Election::of(&CLUB, &table.replace("598", "589")).stops(&[], "a.csv");
+}
+
+#[test]
+fn votes_for_and_against_two_people_are_not_one_question() {
+    let table = "Station,Ballots cast,Invalid,Ann Ash,,Bo Elm,\n,,,For,Against,For,Against\n\
+                 101,718,3,561,154,154,561\n102,623,3,527,93,93,527\n103,775,3,632,140,140,632\n";
+    Election::of(&MAJORITY, table).asks(&[], "below “Ann Ash”, “Bo Elm”");
+}
+
+#[test]
+fn a_person_is_elected_and_not_the_party() {
+    for table in [
+        ballots("Name,Party", &[("Ann Ash,Green", 14), ("Bo Elm,Labour", 7)]),
+        "Station,Name 1,Party 1,Votes 1,Name 2,Party 2,Votes 2\n101,Ann Ash,Green,8,Bo Elm,Labour,4\n102,Ann Ash,Green,6,Bo Elm,Labour,3\n".into(),
+        "Name,Party,Votes\nAnn Ash,Green,14\nBo Elm,Labour,7\nVoters,,30\nBallots in box,,22\nInvalid,,1\n".into(),
+    ] {
+        Election::of(&PRESIDENT, &table).ends_in(&[], "Ann Ash is elected", "Ann Ash 14, Bo Elm 7");
+    }
+}
+
+#[test]
+fn the_parts_of_a_name_are_one_candidate() {
+    let table = ballots("Фамилия,Имя,Отчество", &[("Ким,Олег,Ильич", 14), ("Пак,Юрий,Львович", 7)]);
+    assert_eq!(Election::of(&CLUB, &table).votes(&[]), "Ким 14, Пак 7");
+    let table = "Family name,Given name,Party,Votes\nAsh,Ann,Green,620\nElm,Bo,Labour,146\n";
+    Election::of(&PRESIDENT, table).says("tally a.csv", "Ash Ann");
+}
+
+#[test]
+fn a_surname_with_two_given_names_is_a_question() {
+    for header in ["Surname,First name", "Candidate,First name"] {
+        let table = ballots(header, &[("Ash,Ann", 8), ("Ash,Cy", 7), ("Elm,Bo", 11)]);
+        Election::of(&CLUB, &table).asks(&[], "“Ash” has two names");
+    }
+}
+
+#[test]
+fn the_code_of_a_candidate_is_no_constituency() {
+    let votes = [("1,1,Ash", 14), ("1,2,Elm", 7), ("1,3,Yew", 3), ("2,1,Oak", 15), ("2,2,Fir", 6), ("2,3,Box", 5)];
+    let run = Election::of(&MAJORITY, &ballots("District,Candidate ID,Candidate", &votes)).certify(&[]).run;
+    assert!(run.stdout.contains("Ash is elected with 14 votes (13 needed)"), "{}", run.said());
+}
+
+#[test]
+fn the_votes_of_two_people_are_not_their_choices() {
+    let election = Election::of(&PRESIDENT, "№,Аты-жөні,Дауыс\n1,Досанов Қайрат,63\n2,Әбенов Талғат,739\n");
+    assert_eq!(election.answered("Are these votes?", &["--reading", "1"]), "Досанов Қайрат 63, Әбенов Талғат 739");
+}
+
+#[test]
+fn one_answer_joins_all_surnames_with_their_full_names() {
+    let table = ballots("Choice", &[("Ann Ash", 13), ("Ash", 12), ("Bo Elm", 15), ("Elm", 6)]);
+    let election = Election::of(&CLUB, &table);
+    let answered = |one, other| election.answered("the same people", &["--same", one, "--same", other]);
+    assert_eq!(answered("Ash=Ann Ash", "Elm=Bo Elm"), "Ann Ash 25, Bo Elm 21");
+    assert_eq!(answered("Ash=Ash", "Elm=Elm"), "Ann Ash 13, Ash 12, Bo Elm 15, Elm 6");
+    let table = ballots("Choice", &[("Ann Ash", 13), ("Ash", 12), ("Bo Elm", 15)]);
+    Election::of(&CLUB, &table).finds(&[], "nearly “Ann Ash”");
+}
+
+#[test]
+fn votes_against_all_count_beside_candidates_side_by_side() {
+    let table = "Station,Candidate 1,Votes 1,Candidate 2,Votes 2,Against all\n101,Ann Ash,300,Bo Elm,250,90\n102,Ann Ash,200,Bo Elm,170,60\n";
+    Election::of(&PRESIDENT, table).ends_in(&[], "runoff", "Against all 150, Ann Ash 500, Bo Elm 420");
+}
+
+#[test]
+fn a_part_of_the_votes_is_not_added_to_them() {
+    for part in ["of which early", "Postal %"] {
+        let table = format!(
+            "Station,Ann Ash,,Bo Elm,\n,In person,{part},In person,{part}\n101,300,20,250,90\n102,280,31,240,80\n"
+        );
+        Election::of(&PRESIDENT, &table).stops(&[], "a.csv");
+    }
+}
+
+#[test]
+fn a_ballot_with_only_a_party_is_a_question() {
+    let table = ballots("Name,Party", &[("Ann Ash,Green", 9), ("Bo Elm,Labour", 7), (",Labour", 4)]);
+    Election::of(&PRESIDENT, &table).asks(&[], "nothing under “Name”");
+}
+
+#[test]
+fn a_candidate_below_two_headings_is_not_two_people() {
+    let table =
+        "Station,Machine,,Hand,,Invalid\n,Ann Ash,Bo Elm,Ann Ash,Bo Elm,\n101,300,250,29,25,3\n102,280,240,28,24,2\n";
+    Election::of(&PRESIDENT, table).asks(&[], "below “Hand”, “Machine”");
+    let table = table.replace("29,25", "299,251").replace("28,24", "280,240");
+    Election::of(&PRESIDENT, &table).ends_in(&["--reading=1"], "Ann Ash is elected", "Ann Ash 1159, Bo Elm 981");
+}
+
+#[test]
+fn people_are_elected_and_not_their_lists() {
+    let table = "Surname,Forename,List,Votes\nAsh,Ann,Labour,45\nElm,Bo,Green,27\nOak,Cy,Liberal,97\n";
+    let run = Election::of(&CLUB, table).certify(&[]).run;
+    assert!(run.stdout.contains("Oak Cy is elected"), "{}", run.said());
+}
+
+#[test]
+fn a_vote_against_all_needs_no_number_of_a_list() {
+    let table = ballots("List number,Party", &[("1,Labour Party", 9), ("2,Green Party", 7), (",Against all", 2)]);
+    let votes = Election::of(&LISTS, &table).answered("“Against all”", &["--column", "choice=3"]);
+    assert_eq!(votes, "Against all 2, Green Party 7, Labour Party 9");
+}
