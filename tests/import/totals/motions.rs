@@ -175,5 +175,5 @@ fn motions_side_by_side_keep_their_abstentions() {
 #[test]
 fn the_ways_of_voting_on_a_motion_are_added_up() {
     let table = "Station,Question,Yes,,No,\n,,In person,Postal,In person,Postal\n101,Budget,47,5,21,17\n102,Budget,65,8,24,19\n";
-    Election::of(&QUESTION, table).ends_in(&[], "The decision is adopted", "No 81, Yes 125");
+    Election::of(&QUESTION, table).ends_in(&[], "60.68%", "No 81, Yes 125");
 }

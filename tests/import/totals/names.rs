@@ -1,6 +1,6 @@
 //! The votes go to the right name, wherever it stands. Right sums do not show that.
 
-use super::{CLUB, DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT};
+use super::{CLUB, DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT, TWO_VOTES};
 
 /// Numbers each of these rows so many times.
 fn ballots(header: &str, votes: &[(&str, usize)]) -> String {
@@ -99,7 +99,7 @@ fn the_votes_of_two_people_are_not_their_choices() {
 
 #[test]
 fn one_answer_joins_all_surnames_with_their_full_names() {
-    let table = ballots("Choice", &[("Ann Ash", 13), ("Ash", 12), ("Bo Elm", 15), ("Elm", 6)]);
+    let table = ballots("Choice", &[("Ann Ash", 13), ("Ash", 9), ("ash", 3), ("Bo Elm", 15), ("Elm", 6)]);
     let election = Election::of(&CLUB, &table);
     let answered = |one, other| election.answered("the same people", &["--same", one, "--same", other]);
     assert_eq!(answered("Ash=Ann Ash", "Elm=Bo Elm"), "Ann Ash 25, Bo Elm 21");
@@ -151,4 +151,11 @@ fn a_vote_against_all_needs_no_number_of_a_list() {
     let table = ballots("List number,Party", &[("1,Labour Party", 9), ("2,Green Party", 7), (",Against all", 2)]);
     let votes = Election::of(&LISTS, &table).answered("“Against all”", &["--column", "choice=3"]);
     assert_eq!(votes, "Against all 2, Green Party 7, Labour Party 9");
+}
+
+#[test]
+fn a_surname_among_several_names_in_a_cell_is_joined_too() {
+    let table = ballots("Choice", &[("Ann Ash;Bo Elm", 8), ("Ash;Elm", 7), ("Cy Oak;Di Fir", 11)]);
+    let answer = ["--same", "Ash=Ann Ash", "--same", "Elm=Bo Elm"];
+    assert_eq!(Election::of(&TWO_VOTES, &table).votes(&answer), "Ann Ash 15, Bo Elm 15, Cy Oak 11, Di Fir 11");
 }

@@ -60,6 +60,14 @@ impl Hints {
         self.same.iter().any(|(written, _)| key(written) == key(name))
     }
 
+    /// The name that `--same` gives to a choice. Another name for it holds whatever its case and spacing.
+    pub(crate) fn renamed(&self, choice: &str) -> Option<&str> {
+        let is_alike = |name: &str| name.to_lowercase().split_whitespace().eq(choice.to_lowercase().split_whitespace());
+        let exact = self.same.iter().find(|(written, _)| written.trim() == choice);
+        let alike = || self.same.iter().find(|(written, meant)| is_alike(written) && !is_alike(meant));
+        exact.or_else(alike).map(|(_, meant)| meant.as_str())
+    }
+
     /// What `--same` makes of a title. A number is left alone: it may be the code of a candidate too.
     pub(crate) fn meant<'h>(&'h self, title: &'h str) -> &'h str {
         let said = self.same.iter().find(|(written, _)| key(written) == key(title) && title.parse::<u64>().is_err());

@@ -323,11 +323,7 @@ impl NameResolver<'_> {
                 && ((is_abstention(name) && !has_answers) || (!self.asking.insists && is_hidden(name)))
         };
         for ((value, _), found) in self.values {
-            let same = hints
-                .same
-                .iter()
-                .find(|(spelling, _)| spelling.trim() == visible(value))
-                .map(|(_, name)| visible(name));
+            let same = hints.renamed(&visible(value)).map(visible);
             let beside = found.name.filter(|_| listed(value).is_none()).map(|name| self.name_for_code(value, name));
             let name = same.clone().or(beside).unwrap_or_else(|| visible(value));
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
@@ -456,8 +452,10 @@ impl NameResolver<'_> {
                 _ => vec![value],
             };
             for part in parts {
-                if let Meaning::Name(name) =
-                    self.meanings.entry(part.to_owned()).or_insert_with(|| Meaning::Name(visible(part)))
+                if let Meaning::Name(name) = self
+                    .meanings
+                    .entry(part.to_owned())
+                    .or_insert_with(|| Meaning::Name(visible(self.asking.hints.renamed(part).unwrap_or(part))))
                 {
                     *self.votes.entry(name.clone()).or_default().entry(constituency).or_default() += found.ballots;
                 }

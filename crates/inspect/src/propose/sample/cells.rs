@@ -123,7 +123,7 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
     };
     let mut alike: BTreeMap<Result<bool, String>, Vec<_>> = BTreeMap::new();
     for (&name, &times) in names {
-        let said = hints.same.iter().find(|(spelling, _)| spelling == name).map(|(_, meant)| meant.as_str());
+        let said = hints.renamed(name);
         let abstains = is_all(name, "abstains");
         let list = match Spoilt::from_cell(name) {
             _ if hints.invalid.iter().any(|word| word == name) => &mut question.invalid,
