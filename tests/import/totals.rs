@@ -27,6 +27,7 @@ mod offices;
 mod paper;
 mod proposed;
 mod protocols;
+mod roll_calls;
 mod sheets;
 mod side_questions;
 mod stacked;
@@ -35,6 +36,7 @@ mod strict;
 mod surroundings;
 mod tellers;
 mod twins;
+mod uncounted;
 mod workbooks;
 
 use std::collections::BTreeMap;

@@ -208,3 +208,16 @@ fn a_year_in_a_title_is_no_station() {
     let titled = |table: &str| format!("Union President 2025 - station return,\n\n{table}");
     assert_eq!(files(&CLUB, ["library", "hall"], [&titled(FIRST), &titled(LIKE_FIRST)]).certify(&[]).votes, ADDED);
 }
+
+#[test]
+fn a_district_or_a_page_break_between_stations_is_no_short_row() {
+    let head = "Station,Ann Ash,Bo Elm,Invalid\n";
+    let [one, two] = [1, 2]
+        .map(|at| format!("Station {at}01,3{at}0,211,4\nStation {at}02,257,1{at}3,7\nStation {at}03,19{at},160,2\n"));
+    for table in [
+        format!("{head}Lake district\n{one}Hill district\n{two}"),
+        format!("{head}{one}\nTable continued\n{head}{two}"),
+    ] {
+        Election::of(&PRESIDENT, &table).ends_in(&[], "Ann Ash is elected", "Ann Ash 1527, Bo Elm 978");
+    }
+}

@@ -177,3 +177,29 @@ fn the_ways_of_voting_on_a_motion_are_added_up() {
     let table = "Station,Question,Yes,,No,\n,,In person,Postal,In person,Postal\n101,Budget,47,5,21,17\n102,Budget,65,8,24,19\n";
     Election::of(&QUESTION, table).ends_in(&[], "60.68%", "No 81, Yes 125");
 }
+
+#[test]
+fn questions_side_by_side_share_the_only_column_of_invalid_ballots() {
+    let table = "Station,Invalid,Land,,Tax,\n,,Yes,No,Yes,No\n101,5,46,44,20,70\n102,4,41,39,30,50\n";
+    let election = Election::of(&["--kind=referendum", "--date=1999-06-06", "--voters=200"], table);
+    election.ends_in(&[], "“Land” is not adopted", "No 203, Yes 137");
+}
+
+#[test]
+fn a_motion_that_is_named_once_holds_for_the_places_below() {
+    let table = "Question,Station,Yes,No\nSell the hall?,North,30,10\n,South,4,29\n";
+    Election::of(&QUESTION, table).ends_in(&[], "34 of 73", "No 39, Yes 34");
+}
+
+#[test]
+fn those_opposed_vote_against() {
+    let table = "Resolution,In favour,Opposed\nAccounts,52,nil\nDues,21,30\n";
+    Election::of(&QUESTION, table).ends_in(&[], "“Dues” is not adopted", "In favour 73, Opposed 30");
+}
+
+#[test]
+fn a_motion_without_its_number_on_another_sheet_is_a_question() {
+    let hall = "Motion,For,Against\nMotion 1: Budget,30,10\nMotion 2: Roof,15,25\n";
+    let sheets = [("Hall", hall), ("Postal", "Motion,For,Against\nBudget,5,20\nRoof,20,5\n")];
+    Election::of_sheets(&QUESTION, &sheets).asks(&["--column=station=file"], "Motion 1: Budget=Budget");
+}

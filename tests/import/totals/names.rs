@@ -3,7 +3,7 @@
 use super::{CLUB, DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT, TWO_VOTES};
 
 /// Numbers each of these rows so many times.
-fn ballots(header: &str, votes: &[(&str, usize)]) -> String {
+pub(super) fn ballots(header: &str, votes: &[(&str, usize)]) -> String {
     let rows = votes.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times));
     rows.zip(1..).fold(format!("Ballot,{header}\n"), |text, (row, number)| text + &format!("{number},{row}\n"))
 }
@@ -158,4 +158,53 @@ fn a_surname_among_several_names_in_a_cell_is_joined_too() {
     let table = ballots("Choice", &[("Ann Ash;Bo Elm", 8), ("Ash;Elm", 7), ("Cy Oak;Di Fir", 11)]);
     let answer = ["--same", "Ash=Ann Ash", "--same", "Elm=Bo Elm"];
     assert_eq!(Election::of(&TWO_VOTES, &table).votes(&answer), "Ann Ash 15, Bo Elm 15, Cy Oak 11, Di Fir 11");
+}
+
+#[test]
+fn the_ways_of_voting_do_not_each_elect_somebody() {
+    let table = "Station,Ann Ash,,,Bo Elm,,\n,In person,Postal,Total,In person,Postal,Total\n\
+                 101,34,11,45,506,48,554\n102,50,16,66,518,80,589\n103,160,47,207,589,140,729\n";
+    let votes =
+        Election::of(&CLUB, table).answered("a.csv:4: The total of “Bo Elm” is 589", &["--column", "option=4,7"]);
+    assert_eq!(votes, "Ann Ash 318, Bo Elm 1872");
+}
+
+#[test]
+fn numbered_lists_keep_their_ids_and_get_their_names() {
+    for table in [
+        "List number,Name,Party name,Votes\n1,Ann Ash,Otan,14\n2,Bo Elm,Asar,6\n".to_owned(),
+        ballots("List,Name", &[("1,Otan", 14), ("2,Asar", 6)]),
+    ] {
+        Election::of(&LISTS, &table).ends_in(&[], "Otan wins 7", "1 14, 2 6");
+    }
+}
+
+#[test]
+fn a_runoff_that_numbers_its_candidates_anew_is_a_question() {
+    let first = ballots("Candidate ID,Name", &[("1,Ann Ash", 9), ("2,Bo Elm", 8), ("3,Cy Oak", 4)]);
+    let second = ballots("Candidate ID,Name", &[("2,Ann Ash", 9), ("1,Bo Elm", 12)]);
+    let election = Election::of(&[&MAJORITY[..], &["--second-date=1999-01-24"]].concat(), &first)
+        .and("--second-round=b.csv", &second);
+    let votes =
+        election.answered("“1” is “Ann Ash” in the first round", &["--column", "choice=3", "--column", "none=2"]);
+    assert_eq!(votes, "Ann Ash 18, Bo Elm 20, Cy Oak 4");
+}
+
+#[test]
+fn the_number_of_invalid_ballots_on_the_list_wins_no_seat() {
+    let header = "List number,Party name";
+    let single = ballots(header, &[("1,Otan", 14), ("2,Asar", 6), ("9,Invalid", 5)]);
+    for table in [format!("{header},Votes\n1,Otan,14\n2,Asar,6\n3,Invalid ballots,5\n"), single] {
+        Election::of(&LISTS, &table).ends_in(&[], "Otan wins 7", "Asar 6, Otan 14");
+    }
+}
+
+#[test]
+fn a_candidate_who_is_counted_by_code_or_party_is_named() {
+    let table = ballots("Candidate ID,Name", &[("1,Ann Ash", 7), ("2,Bo Elm", 14)]);
+    Election::of(&CLUB, &table).ends_in(&[], "Bo Elm is elected", "1 7, 2 14");
+    let listed = Election::of(&CLUB, &table).and("--candidates=paper.csv", "name\nAnn Ash\nBo Elm\n");
+    assert_eq!(listed.votes(&[]), "Ann Ash 7, Bo Elm 14");
+    let table = ballots("Surname,Party", &[("Ash,Green", 8), ("Ash,Liberal", 5), ("Elm,Labour", 11)]);
+    Election::of(&CLUB, &table).ends_in(&[], "Elm (Labour) is elected", "Green 8, Labour 11, Liberal 5");
 }

@@ -142,7 +142,7 @@ fn a_sheet_a_file_or_either_report_of_a_station_can_be_left_out() {
         ],
     );
     election.asks(&[], "--skip sheet=Summary");
-    election.ends_in(&["--skip=sheet=Summary"], "leaves out this sheet", "Ash 80, Elm 100");
+    election.ends_in(&["--skip=sheet=Summary"], "leaves out this table", "Ash 80, Elm 100");
 
     let protocol = |station: u8, ash: u8, elm: u8| {
         format!("Polling station no. {station}\ncandidate,votes\nAsh,{ash}\nElm,{elm}\n")

@@ -10,3 +10,4 @@ mod rivals;
 pub(crate) mod strays;
 pub(crate) mod totals;
 mod twins;
+mod uncounted;

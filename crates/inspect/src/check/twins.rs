@@ -50,10 +50,10 @@ pub(super) fn check(
         for (theirs, other) in titles[at + 1..].iter().take(NEIGHBOURS).filter(|(_, other)| other.title != one.title) {
             let is_same = own.is_same(theirs);
             // Every place votes on every motion.
-            let fills_gaps = one.places + other.places == places
-                && one.is_motion()
-                && own.has_labels_of(theirs)
-                && may_be_same_name(one.title, other.title);
+            let have_gaps = one.places + other.places == places;
+            let fills_gaps = one.is_motion()
+                && ((have_gaps && own.has_labels_of(theirs) && may_be_same_name(one.title, other.title))
+                    || (own.is_unnumbered(theirs) && (have_gaps || request.choices.has_sheet_for_each_station())));
             if !(is_same || fills_gaps || own.is_near(theirs)) {
                 continue;
             }

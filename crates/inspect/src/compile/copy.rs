@@ -13,7 +13,7 @@ use super::figures::Figures;
 use super::totals::contests::{Contest, lack_an_answer, state_contests};
 use super::{Stated, election};
 use crate::compile::beginning::to_csv;
-use crate::compile::options::from_names;
+use crate::compile::options::{from_names, name_numbers};
 use crate::compile::originals::Originals;
 use crate::open::folder::name_paths;
 use crate::propose::totals::stations::Copied;
@@ -35,6 +35,7 @@ pub(crate) fn from_copy(copy: &Figures, blanks: &[Option<usize>], choices: &Draf
         if let Some(name) = blank.map(|at| options.remove(at).name) {
             assumed.push(say!("“{name}” counts as a blank ballot; with --base ballots, shares include these"));
         }
+        name_numbers(&mut options, &copy.names);
         contests.push(Contest { id: copied.id.clone(), votes_each: copied.votes_each, options, ..Contest::default() });
     }
     // The contest of an uncounted row is unknown, so every contest gets at least one such row.

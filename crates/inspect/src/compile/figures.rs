@@ -21,6 +21,8 @@ use crate::words::choices::abstains;
 /// The figures extracted from the tables for the copy, with what is known of their origin.
 pub(crate) struct Figures<'f> {
     pub contests: Vec<Copied>,
+    /// The names of the choices that are numbers, if all tables agree on them.
+    pub names: BTreeMap<String, String>,
     /// The region of each station, if all have one.
     pub regions: BTreeMap<String, String>,
     /// The stated totals that differ from the sum of their places.
@@ -77,8 +79,10 @@ impl<'f> Figures<'f> {
         if contests.iter().flat_map(|contest| &contest.stations).any(|(station, _)| !regions.contains_key(station)) {
             regions.clear();
         }
+        let mut names: BTreeSet<_> = results.iter().map(TableReading::names_of_numbers).collect();
         Self {
             contests,
+            names: names.pop_first().filter(|_| names.is_empty()).unwrap_or_default(),
             regions,
             misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
             originals: Originals::from_tables(results),

@@ -1,6 +1,6 @@
 //! Builds the options of a ballot paper from column headers or choice values.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::headers::{self};
 use saylau_statement::compile::{BallotOption, visible};
@@ -40,4 +40,13 @@ fn free_id(taken: &mut BTreeSet<String>, wanted: &str, number: usize) -> String 
         id = format!("option-{number}-{}", taken.len());
     }
     id
+}
+
+/// Gives numbered options their `names`. The numbers stay their ids, by which programs know them.
+pub(super) fn name_numbers(options: &mut [BallotOption], names: &BTreeMap<String, String>) {
+    for option in options {
+        if let Some(name) = names.get(&option.name) {
+            (option.name, option.role) = (visible(name), role(name));
+        }
+    }
 }

@@ -183,7 +183,7 @@ fn plan_grouped(
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
     let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
     let mut election = checked_contests(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking, request)?;
-    apart::check_unread(&election, &all, &unread, &mut ledger)?;
+    apart::check_unread(&election, &all, &unread, request, &asking, &mut ledger)?;
     if let Some(list) = &voters {
         roll::check_voters(list, &all, look, &mut ledger)?;
     }
@@ -297,7 +297,7 @@ fn checked_contests(
 /// Names the options that may settle a ballot number which stands twice.
 fn tell_of_repeats(all: &[BallotSet], ledger: &mut Ledger) {
     ledger.tell(say!("If a number that stands twice is one ballot, --keep first counts it once."));
-    for option in all.iter().filter_map(BallotSet::restart_option) {
+    for option in all.iter().filter_map(|read| read.restart_option(all)) {
         ledger.tell(Remark::new(&say!("{option}"), option.arguments));
     }
 }

@@ -301,6 +301,7 @@ impl DescribedFiles {
                 ],
             ));
         }
+        self.unread.retain(|head| sources.iter().flat_map(|source| &source.files).all(|file| file.path != head.path));
         self.others = sources;
         self.assumed.extend(left_out.into_iter().map(Assumed::from));
         Ok(())

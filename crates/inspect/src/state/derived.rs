@@ -80,6 +80,12 @@ impl<'g> Row<'g> {
         };
         let is_worded = |meaning| consists_of(self.label, meaning, &["of-derived", "of-lines", "rate", "lead"]);
         match self.cells[..] {
+            [] if has(self.label, "table")
+                && consists_of(self.label, "continued", &["table"])
+                && !has_digit(self.label) =>
+            {
+                Some(Class::Note)
+            }
             [] => (outcome(self.label).is_some()
                 && above.last()?.line + 1 == self.line
                 && above.iter().any(Self::is_answer))

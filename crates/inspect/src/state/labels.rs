@@ -94,14 +94,16 @@ fn from_headings(table: &Table, own: &Column, files: &[File]) -> Option<Column> 
     Some(column(own.at, &own.name, cells.into_iter())).filter(|whole| has_heading && whole.distinct > 1)
 }
 
-/// The labels that stand only beside the first of their candidates.
+/// The labels that stand only beside the first of their candidates, or of the places that vote on a motion.
 fn without_gaps(table: &Table, own: &Column) -> Option<Column> {
     if own.filled == table.rows() || !(names_contests(own) || (names_places(own) && own.distinct > 1)) {
         return None;
     }
     let names = [Header::Choice, Header::Party].into_iter().find_map(|header| {
         table.columns.iter().find(|column| column.header == Some(header) && column.kind == Kind::Text)
-    })?;
+    });
+    let places = || table.columns.iter().find(|column| names_places(column) && heads_motions(&own.name));
+    let names = names.or_else(places)?;
     let is_named = |row: usize| names.name_code(row) > 0 && !says_total(names.text(row));
     let rows: Vec<usize> = (0..table.rows()).filter(|row| is_named(*row)).collect();
     let is_list = |run: &[usize]| {

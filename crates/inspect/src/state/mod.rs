@@ -112,6 +112,7 @@ pub(crate) fn tables(grids: Grids, choices: &DraftChoices, said: RowOptions) -> 
     let mut opened = OpenFiles { tables: Vec::new(), exports, markup, are_sheets, is_partial };
     if !are_sheets {
         opened.tables = build_tables(grids, choices, said, |_| opened.exports.is_empty())?;
+        skip_files(&mut opened.tables, said);
         return Ok(opened);
     }
     let columns = choices.told().filter(|told| !told.names_sheets()).map(|told| told.text.to_owned()).collect();
@@ -139,12 +140,26 @@ pub(crate) fn tables(grids: Grids, choices: &DraftChoices, said: RowOptions) -> 
     }
     for table in opened.tables.iter_mut().filter(|_| skipped.len() < all) {
         for filter in &skipped {
-            table.applied.skip_sheet(filter);
+            table.applied.skip_table(filter);
         }
     }
     match unfit.filter(|_| first.is_none() && opened.exports.is_empty()) {
         Some(error) => Err(error.into()),
         None => Ok(opened),
+    }
+}
+
+/// Applies `--skip file` to files that are tables of their own, and so have no column for their name.
+fn skip_files(tables: &mut Vec<OpenTable>, said: RowOptions) {
+    for filter in said.filters {
+        let is_meant = |open: &OpenTable| {
+            matches!(&open.files[..], [only] if filter.skips_file(&only.path))
+                && !open.headers.iter().any(|header| header == "file")
+        };
+        if tables.iter().any(is_meant) && !tables.iter().all(is_meant) {
+            tables.retain(|open| !is_meant(open));
+            tables[0].applied.skip_table(filter);
+        }
     }
 }
 

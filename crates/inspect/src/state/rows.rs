@@ -51,9 +51,9 @@ pub(crate) struct RowOptionEffects {
 }
 
 impl RowOptionEffects {
-    pub(super) fn skip_sheet(&mut self, filter: &RowFilter) {
+    pub(super) fn skip_table(&mut self, filter: &RowFilter) {
         self.met.insert(filter.option());
-        self.left_out.extend(filter.is_said().then(|| sanitized(&say!("{} leaves out this sheet.", filter.option()))));
+        self.left_out.extend(filter.is_said().then(|| sanitized(&say!("{} leaves out this table.", filter.option()))));
     }
 
     /// Accepts a `--skip` for a row that gives the table no votes anyway, such as a signature.

@@ -45,7 +45,7 @@ pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<St
 }
 
 /// Says which column names the choices, where the guesser would take the number of a list although the ballot paper has
-/// its name, or a party although a person is elected.
+/// its name or invalid ballots have a number too, or a party although a person is elected.
 pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftChoices) -> Option<(usize, Is)> {
     let headed = |header| table.columns.iter().find(|column| column.header == Some(header));
     let is_listed = |column: &Column| paper.is_some_and(|paper| column.texts[1..].iter().any(|text| paper.has(text)));
@@ -53,6 +53,19 @@ pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftCh
         return None;
     }
     let elects_people = choices.vote() != Vote::Lists && choices.rule != Some(DraftRule::PartyList);
+    let has_lines = |numbers: &&Column| {
+        let names = choices::column_of_names(table.columns.iter().map(|column| column.name.as_str()), numbers.at)
+            .map(|at| &table.columns[at]);
+        numbers.kind == Kind::Figure
+            && names.is_some_and(|names| {
+                names.texts.iter().any(|name| {
+                    words::account(name).is_some_and(|line| line < words::Account::Total) || choices::is_no_vote(name)
+                })
+            })
+    };
+    if let Some(numbers) = headed(Header::List).filter(has_lines) {
+        return Some((numbers.at, Is::Nothing));
+    }
     let Some(party) = headed(Header::Party) else {
         let has_surnames = headed(Header::Choice)
             .is_some_and(|names| is_all(&names.name, "surname") || is_all(&names.name, "given-name"));

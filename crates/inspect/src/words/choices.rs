@@ -1,5 +1,7 @@
 //! What a line of a ballot paper or of a protocol is, by its name.
 
+use std::collections::BTreeMap;
+
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
 use saylau_cvr::words::is_abstention;
@@ -285,4 +287,25 @@ pub(crate) fn names_station(name: &str) -> bool {
 /// Whether a word for spoilt ballots may be a candidate's name, as `Blank` and `Over` may.
 pub(crate) fn may_be_surname(header: &str) -> bool {
     header.contains(char::is_uppercase) && has_capitals(header) && !has(header, "of-ballots") && !has(header, "spoilt")
+}
+
+/// The column with the names of the candidates or lists that column `numbers` numbers. Beside that of a list, a bare
+/// `Name` is its leader's.
+pub(crate) fn column_of_names<'h>(headers: impl Iterator<Item = &'h str> + Clone, numbers: usize) -> Option<usize> {
+    let has_lists = |header| matches!(words::header(header), Some(words::Header::List | words::Header::Party));
+    let are_lists = headers.clone().nth(numbers).is_some_and(has_lists);
+    let mut others = headers.enumerate().filter(|(at, _)| *at != numbers);
+    let lists = others.clone().find(|(_, header)| are_lists && has_lists(header));
+    lists.or_else(|| others.find(|(_, header)| Word::Called.is(header))).map(|(at, _)| at)
+}
+
+/// The name of each code, if each has one of its own in all `pairs`.
+pub(crate) fn one_name_each<'t>(pairs: impl Iterator<Item = (&'t str, &'t str)>) -> Option<BTreeMap<String, String>> {
+    let mut names = BTreeMap::new();
+    for (code, name) in pairs {
+        (*names.entry(code).or_insert(name) == name && name.contains(char::is_alphabetic)).then_some(())?;
+    }
+    super::repeated(names.values().copied())
+        .is_empty()
+        .then(|| names.into_iter().map(|(code, name)| (code.to_owned(), name.to_owned())).collect())
 }

@@ -72,6 +72,11 @@ impl Title {
             || (own.max(theirs) >= MIN_LETTERS && own.abs_diff(theirs) < 2 && is_one_slip(&self.words, &other.words))
     }
 
+    /// Whether it is the `other` without its number, as `Budget` is of `Motion 1: Budget`.
+    pub(crate) fn is_unnumbered(&self, other: &Self) -> bool {
+        self.labels.is_empty() && !self.words.is_empty() && self.words == other.words && !other.kinds.is_empty()
+    }
+
     pub(crate) fn has_labels_of(&self, other: &Self) -> bool {
         (&self.labels, &self.kinds) == (&other.labels, &other.kinds)
     }

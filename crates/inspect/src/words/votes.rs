@@ -158,6 +158,12 @@ pub(crate) fn office(text: &str) -> Option<String> {
     (0..words.len()).find_map(elected).or_else(|| is_bare.then(|| norm(text)))
 }
 
+/// Whether tables are named like `In person` and `Postal`. Beside any other name, `Proxies` may be a motion.
+pub(crate) fn are_in_person_and_remote(names: &[String]) -> bool {
+    let others: Vec<&String> = names.iter().filter(|name| !is_remote_voting(name)).collect();
+    names.len() > 1 && matches!(others[..], [only] if has(only, "in-person"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -205,3 +211,4 @@ mod tests {
         }
     }
 }
+

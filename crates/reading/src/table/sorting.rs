@@ -334,7 +334,7 @@ impl<'g> RowClassifier<'g> {
         let is_district = |row: usize| {
             self.filled[row] == 1
                 && self.width > 2
-                && numeric.first() == Some(&0)
+                && (numeric.first() == Some(&0) || self.is_above_numbered(row))
                 && !grid.stores[0].text(row).contains(char::is_numeric)
                 && (matches!(headers::read(grid.stores[0].text(row)), Some(Says::Place | Says::Region))
                     || self.has_subtotal(row))

@@ -91,6 +91,12 @@ impl RowClassifier<'_> {
         end.is_some_and(|end| words::has_total(end) && end.contains(self.label(heading)))
     }
 
+    /// Whether the next row is a station with its number: `Station 100`.
+    pub(super) fn is_above_numbered(&self, row: usize) -> bool {
+        let is_numbered = |label: &str| Word::Poll.is_in(label) && label.contains(char::is_numeric);
+        row + 1 < self.grid.rows() && is_numbered(self.label(row + 1))
+    }
+
     /// The last row above the first table, if it is a single cell.
     fn first_title(&self, head: &[usize], top: usize) -> Option<usize> {
         let above = (0..head.first().copied().unwrap_or(top)).rfind(|row| self.filled[*row] > 0);

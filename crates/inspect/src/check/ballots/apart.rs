@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::headers::counts_votes;
+use saylau_columns::words::Word;
+use saylau_sheets::alike::fold;
 use saylau_sheets::error::Error;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
@@ -12,27 +14,30 @@ use crate::ask::Answer;
 use crate::ask::common::{add_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::check::totals::sheets::kept_apart;
+use crate::check::uncounted::{Tally, Uncounted};
 use crate::open::heads::Head;
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election};
 use crate::propose::sample::questions::UNTITLED;
-use crate::words::votes::is_way_of_voting;
+use crate::request::Request;
+use crate::words::votes::{are_in_person_and_remote, is_way_of_voting};
 use crate::words::wording::quoted_names;
-use crate::words::{answer, choice_key, has, has_digit, header_role, is_marked, repeated, whole_number};
+use crate::words::{answer, choice_key, header_role, whole_number};
 
 fn choices(contest: &Contest) -> BTreeSet<String> {
     contest.papers.iter().flat_map(|paper| &paper.options).map(|option| choice_key(&option.name)).collect()
 }
 
 /// Doubts two contests with the same choices, if no header says what either is about. All motions have the same answers,
-/// and people may stand for two offices, so it is a question only for people in a table that is named like `Postal`.
+/// and people may stand for two offices, so it is a question only if the tables are named as ways of voting.
 pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &BallotContext, ledger: &mut Ledger) {
     if all.len() < 2 || !asking.choices.decides() || asking.choices.told().any(|told| told.names_files()) {
         return;
     }
     let files = |contest: &Contest| &all[contest.parts[0].table].files;
-    let is_untitled = |contest: &Contest| contest.name.is_empty() || contest.name == UNTITLED;
+    let is_untitled =
+        |contest: &Contest| contest.name.is_empty() || contest.name == UNTITLED || Word::Called.is(&contest.name);
     let is_open = |contest: &&Contest| {
         contest.follows.is_none()
             && !files(contest).is_second
@@ -51,7 +56,12 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
         });
         let names = quoted_names(labels.iter().map(String::as_str));
         let is_motion = pair[0].meanings.keys().any(|name| answer(name).is_some());
-        if is_motion || !pair.iter().copied().all(is_untitled) || !labels.iter().any(|label| is_way_of_voting(label)) {
+        let are_ways = if is_motion {
+            are_in_person_and_remote(&labels)
+        } else {
+            labels.iter().any(|label| is_way_of_voting(label))
+        };
+        if !are_ways || !pair.iter().copied().all(is_untitled) {
             ledger.remark(kept_apart(&names));
         } else {
             return ledger.ask(&asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
@@ -59,17 +69,26 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
     }
 }
 
-/// Warns of the `unread` files and sheets that have the choices of a contest, and asks if they are of further stations.
-/// A list of the candidates has each once, and either says what it is or has them all in its first column.
+/// Checks the `unread` files and sheets for votes, and asks if they are of further stations.
 pub(crate) fn check_unread(
     election: &Election,
     all: &[BallotSet],
     unread: &[Head],
+    request: &Request,
+    asking: &BallotContext,
     ledger: &mut Ledger,
 ) -> Result<(), Error> {
     let counted: BTreeSet<String> = election.contests.iter().flat_map(choices).collect();
+    let laws: Vec<_> = election.contests.iter().map(|contest| contest.law(request, asking)).collect();
+    let mut tallies = Vec::new();
+    for (contest, law) in election.contests.iter().zip(&laws) {
+        for (own, invalid) in &contest.names.votes {
+            let (names, votes) = own.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
+            tallies.push(Tally { names, votes, invalid: *invalid, law });
+        }
+    }
     for head in unread {
-        let (rows, _) = head.sample()?;
+        let (rows, is_whole) = head.sample()?;
         let is_choice = |cell: &&String| cell.contains(char::is_alphabetic) && counted.contains(&choice_key(cell));
         let named: BTreeSet<&String> = head.headers.iter().chain(rows.iter().flatten()).filter(is_choice).collect();
         let is_sheet = head.dialect.sheet.is_some() && all.iter().any(|read| read.files.paths.contains(&head.path));
@@ -85,27 +104,20 @@ pub(crate) fn check_unread(
             ledger.ask(&head.path.display().to_string(), question, ways);
             continue;
         }
-        let mut first = head.headers.iter().zip(rows.iter().take(1).flatten());
-        if first.any(|(header, cell)| has_digit(cell) && counts_votes(header)) {
-            continue;
-        }
-        let has_choices = |at: &usize| {
-            let cells = || rows.iter().map(|row| row[*at].as_str()).filter(|cell| counted.contains(&choice_key(cell)));
-            let may_list = || {
-                let is_whole = counted.len() <= cells().count() || has(&head.name(), "candidates");
-                ((*at == 0 && is_whole && !is_way_of_voting(&head.name())) || has(&head.headers[*at], "candidates"))
-                    && repeated(cells()).is_empty()
-            };
-            2 * cells().filter(|cell| cell.contains(char::is_alphabetic)).count() > rows.len() && !may_list()
+        let file = head.path.file_name().unwrap_or_default().to_string_lossy();
+        let table = Uncounted {
+            called: head.path.display().to_string(),
+            file: &file,
+            sheet: head.dialect.sheet.as_deref().filter(|_| is_sheet),
+            rows: [&head.headers]
+                .into_iter()
+                .chain(&rows)
+                .map(|row| row.iter().map(String::as_str).collect())
+                .collect(),
+            is_whole,
         };
-        let has_marks = |at: &usize| {
-            let marks: BTreeSet<_> = rows.iter().map(|row| is_marked(&row[*at])).collect();
-            named.len() > 1 && is_choice(&&head.headers[*at]) && marks.contains(&Some(true)) && !marks.contains(&None)
-        };
-        if let Some(at) = (0..head.headers.len()).find(|at| has_choices(at) || has_marks(at)) {
-            let (name, header) = (visible(&head.name()), visible(&head.headers[at]));
-            ledger.remark(say!("“{name}” is not counted, though it has choices under “{header}”; if these are votes, copy them below the other ballots"));
-        }
+        let cells = || all.iter().flat_map(|read| &read.table.columns).flat_map(|column| &column.values);
+        table.check(&tallies, |name| cells().any(|cell| fold(cell) == fold(name)), ledger);
     }
     Ok(())
 }

@@ -6,7 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::words::Account;
+use saylau_reading::words::{Account, Header, Word};
+use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;
 use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
@@ -16,12 +17,14 @@ use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
+use crate::check::uncounted::{Tally, Uncounted};
 use crate::open::File;
 use crate::propose::totals::reading::{self, TableReading};
+use crate::propose::totals::sheets::is_summary;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use crate::state::OpenTable;
 use crate::state::columns::column_word;
+use crate::state::{MAX_ROWS, OpenTable};
 use crate::words::choices::{has_capitals, role};
 use crate::words::whole_number;
 use crate::words::wording::sanitized;
@@ -61,6 +64,7 @@ pub(super) fn check(
             if request.is_unreconciled() && has_deciding_invalid(open, papers) {
                 ledger.doubt(&open.called(), doubt, true, [copy_invalid()]);
             } else {
+                check_votes(open, results, papers, ledger);
                 ledger.warn(doubt);
             }
         } else if is_twin() {
@@ -80,6 +84,8 @@ pub(super) fn check(
                 request.choices.kind != DraftKind::Custom && request.is_unreconciled(),
                 [advice],
             );
+        } else {
+            check_votes(open, results, papers, ledger);
         }
     }
     for taken in results {
@@ -99,6 +105,41 @@ pub(super) fn check(
             check_zero_formulas(taken, at, ledger);
         }
     }
+}
+
+/// Checks an unread table for further votes.
+fn check_votes(
+    open @ OpenTable { table, files, .. }: &OpenTable,
+    results: &[TableReading],
+    papers: &[Paper],
+    ledger: &mut Ledger,
+) {
+    let header = table.columns.iter().map(|column| column.name.as_str()).collect();
+    let rows = (0..table.rows().min(MAX_ROWS)).map(|row| table.columns.iter().map(|column| column.text(row)).collect());
+    let uncounted = Uncounted {
+        called: open.called(),
+        file: &files[0].path.file_name().unwrap_or_default().to_string_lossy(),
+        sheet: files[0].sheet().filter(|_| results.iter().any(|taken| taken.open.files[0].path == files[0].path)),
+        rows: [header].into_iter().chain(rows).collect(),
+        is_whole: table.rows() <= MAX_ROWS,
+    };
+    let tallies = papers.iter().map(|paper| Tally {
+        names: paper.names.clone(),
+        votes: paper.votes.clone(),
+        invalid: paper.invalid(),
+        law: paper.law,
+    });
+    let columns = results.iter().flat_map(|taken| &taken.table.columns);
+    let labels = columns.flat_map(|column| {
+        let cells = column.texts.iter().filter(|_| column.kind == Kind::Text || column.header == Some(Header::Place));
+        cells.map(AsRef::as_ref).chain([column.name.as_str()])
+    });
+    let has_all = results.iter().map(reading::label).any(|label| is_summary(&label) || Word::Stage.is_in(&label));
+    uncounted.check(
+        &tallies.collect::<Vec<_>>(),
+        |name| has_all || labels.clone().any(|label| fold(label) == fold(name)),
+        ledger,
+    );
 }
 
 /// Whether several figures stand right below names, as they do in stacked tables that each have their own header.

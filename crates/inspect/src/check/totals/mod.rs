@@ -21,6 +21,7 @@ pub(crate) mod sheets;
 mod slips;
 pub(crate) mod sums;
 mod titles;
+mod ways;
 
 use saylau_tally::message::say;
 
@@ -72,6 +73,7 @@ pub(crate) fn check(
         if request.choices.decides() {
             further_tables::check_side_by_side(taken, ledger);
             owners::check(taken, &request.choices, ledger);
+            ways::check(taken, ledger);
             invalid::check_overlap(taken, ledger);
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);

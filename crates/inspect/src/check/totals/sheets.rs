@@ -23,7 +23,7 @@ use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::choices::{is_personal_name, role};
 use crate::words::rounds::round_named;
-use crate::words::votes::{is_remote_voting, may_name_vote, names_place};
+use crate::words::votes::{are_in_person_and_remote, is_remote_voting, may_name_vote, names_place};
 use crate::words::wording::quoted_names;
 use crate::words::{choice_key, has, has_digit, header_role, is_named, repeated};
 
@@ -198,10 +198,8 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
     let may_be_apart = choices.answers() || 2 * contests >= sheets.len();
     let have_one_title =
         titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
-    // A motion may be called `Proxies`, but then no other sheet has it too, or is called `In person`.
-    let others: Vec<&String> = sheets.iter().filter(|sheet| !is_remote_voting(sheet)).collect();
-    let are_ways = others.len() < sheets.len()
-        && (sheets::have_several_motions(results) || matches!(others[..], [only] if has(only, "in-person")));
+    let are_ways = are_in_person_and_remote(&sheets)
+        || (sheets::have_several_motions(results) && sheets.iter().any(|sheet| is_remote_voting(sheet)));
     // The question of a referendum has one result, wherever it is put.
     let are_regions =
         choices.kind == DraftKind::Referendum && !sheets.iter().any(|sheet| sheets::may_be_occasion(sheet));

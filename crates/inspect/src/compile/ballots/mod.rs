@@ -14,6 +14,7 @@ use saylau_tally::message::say;
 use saylau_tally::text::Language;
 
 use super::contest::{contest, paper};
+use super::options::name_numbers;
 use super::source::{Contents, Source, opened_as, state_sources};
 use super::totals::contests;
 use super::{Stated, election};
@@ -183,11 +184,13 @@ fn add_papers(
             .options
             .iter()
             .map(|one| BallotOption { party: one.party.as_ref().map(|name| parties[name].clone()), ..one.clone() });
+        let mut options: Vec<_> = options.chain(unseen).collect();
+        name_numbers(&mut options, &contest.names.labels);
         Constituency {
             id: own.constituency.clone(),
             seats: choices.seats.filter(|_| contest.vote == Vote::List),
             lacks_electors: choices.kind == DraftKind::Senate && hints.voters.is_none() && contest.follows.is_none(),
-            options: paper(&options.chain(unseen).collect::<Vec<_>>(), choices, &mut stated.assumed),
+            options: paper(&options, choices, &mut stated.assumed),
         }
     });
     if contest.in_constituencies {

@@ -22,7 +22,7 @@ use self::contests::Contest;
 use self::numbers::number_format;
 use self::rows::totals;
 use super::contest::{CONTEST, may_stand};
-use super::options::{from_headers, from_names};
+use super::options::{from_headers, from_names, name_numbers};
 use crate::open::File;
 use crate::propose::totals::accounts::adds_up;
 use crate::propose::totals::reading::{TableReading, standing};
@@ -146,7 +146,7 @@ impl TotalsLayout {
             described.source.spellings = spellings(table, &roles.choices);
             described.empty_is_zero = described.blank > 0 && !taken.has_unreported();
         }
-        described.contests = contests(table, reading, &ids, !left_out);
+        described.contests = contests(taken, &ids, !left_out);
         described.is_full = is_full(reading);
         let (cells, one_table) = (&described.source.account_cells, described.source.tables.is_none());
         // Drop a contest without votes by its cells if possible, or else leave it out by name.
@@ -382,7 +382,11 @@ fn is_full(reading: &Reading) -> bool {
 
 /// Lists the contests of a reading with their options, with ids made by joining cells as the count does. Choices that
 /// are columns take theirs from `ids`. If `all` is set, contests without figures are included.
-fn contests(table: &Table, reading: &Reading, ids: &BTreeMap<String, String>, all: bool) -> Vec<Contest> {
+fn contests(
+    taken @ TableReading { table, reading, .. }: &TableReading,
+    ids: &BTreeMap<String, String>,
+    all: bool,
+) -> Vec<Contest> {
     let joined = |columns: &[usize], row: usize, between: &str| {
         let cells = columns.iter().map(|at| table.columns[*at].name_of(row));
         cells.filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join(between)
@@ -401,6 +405,10 @@ fn contests(table: &Table, reading: &Reading, ids: &BTreeMap<String, String>, al
         found[at].options.push(BallotOption { id, name: visible(name), role: role(name), party: None });
         // Regions may each hold a contest of one name.
         found[at].apart |= number != fact.contest;
+    }
+    let names = taken.names_of_numbers();
+    for contest in &mut found {
+        name_numbers(&mut contest.options, &names);
     }
     if !all || roles.votes.is_empty() {
         return found;

@@ -2,6 +2,7 @@
 
 mod layout;
 mod lists;
+pub(crate) mod roll_calls;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};

@@ -107,8 +107,10 @@ impl Sheets<'_> {
         for (path, sha256) in sheets().map(|sheet| (&sheet.path, &sheet.sha256)).collect::<BTreeSet<_>>() {
             election.add_original(path, sha256)?;
         }
-        let names = self.names();
-        election.assume(sanitized(&say!("the ballots stand in blocks, which are counted from copies: {names}")))?;
+        if !self.blocks.is_empty() {
+            let names = self.names();
+            election.assume(sanitized(&say!("the ballots stand in blocks, which are counted from copies: {names}")))?;
+        }
         let encodings = encodings.iter().map(|encoding| say!("the letters are read as {encoding}; check the names"));
         for assumed in encodings.chain(sheets().flat_map(|sheet| sheet.unseen.clone())).chain(self.left_out.clone()) {
             election.assume(assumed)?;

@@ -4,6 +4,7 @@
 
 mod copies;
 mod relation;
+mod roll_calls;
 mod sheets;
 mod votes;
 
@@ -12,7 +13,7 @@ use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::{Message, say};
 
 use self::relation::Relation;
-use self::sheets::{Sheets, open_sheets};
+use self::sheets::{Sheets, open_sheets, prepare_blocks};
 use self::votes::Vote;
 use super::classify::are_minutes;
 use super::parts;
@@ -34,7 +35,10 @@ const MAX_OFFERED: usize = 6;
 /// Plans a request, by blocks if its ballots have several.
 pub(super) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let whole = || parts::plan_request(request);
-    let Some([all, runoff]) = open_sheets(request).filter(|_| !are_minutes(request)) else { return whole() };
+    let Some([mut all, runoff]) = open_sheets(request) else { return whole() };
+    if !prepare_blocks(&mut all, &runoff, request) || are_minutes(request) {
+        return roll_calls::plan(all, request);
+    }
     let sheets = Sheets::new(&all, &runoff, request);
     if sheets.blocks.is_empty() {
         return whole();

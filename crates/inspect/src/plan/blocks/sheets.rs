@@ -25,7 +25,7 @@ use crate::words::votes::names_place;
 /// More files or blocks than this were written by a program.
 const MAX_BLOCKS: usize = 200;
 
-/// The sheets of both rounds; `None` unless one has several blocks.
+/// The sheets of both rounds; `None` unless all may have been typed by hand.
 pub(super) fn open_sheets(request: &Request) -> Option<[Vec<Sheet>; 2]> {
     if !request.choices.decides() || request.choices.reading.is_some() || matches!(request.profile, ByProfile::Named(_))
     {
@@ -48,12 +48,16 @@ pub(super) fn open_sheets(request: &Request) -> Option<[Vec<Sheet>; 2]> {
         let sheets = (paths.len() <= MAX_BLOCKS).then(|| paths.iter().map(of_file).collect::<Option<Vec<_>>>())??;
         Some(sheets.into_iter().flatten().collect::<Vec<_>>())
     });
-    let (mut first, second) = (first?, second?);
-    let blocks = || first.iter().chain(&second).map(|sheet| &sheet.blocks);
+    Some([first?, second?])
+}
+
+/// Names the blocks of the `first` round. Returns whether any sheet has several.
+pub(super) fn prepare_blocks(first: &mut [Sheet], second: &[Sheet], request: &Request) -> bool {
+    let blocks = || first.iter().chain(second).map(|sheet| &sheet.blocks);
     // Beside a column headed `file`, no option could speak of the blocks.
     let has_file_column = blocks().flatten().flat_map(Block::headers).any(|header| header == "file");
     if blocks().all(|own| own.len() < 2) || blocks().flatten().count() > MAX_BLOCKS || has_file_column {
-        return None;
+        return false;
     }
     for sheet in first.iter_mut().filter(|sheet| sheet.blocks.len() == 1 && lists_members(sheet, request)) {
         sheet.blocks.clear();
@@ -63,7 +67,7 @@ pub(super) fn open_sheets(request: &Request) -> Option<[Vec<Sheet>; 2]> {
             name_blocks(sheet, request);
         }
     }
-    Some([first, second])
+    true
 }
 
 /// Gives the name of one of several sheets to its blocks. If they have one subject, it says more than their title, which

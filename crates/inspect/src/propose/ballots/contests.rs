@@ -160,7 +160,7 @@ fn chosen_and_places(all: &[BallotSet], asking: &BallotContext) -> (BTreeSet<Str
     };
     let places =
         |read: &BallotSet| read.roles.places.iter().copied().filter(|at| Some(*at) != read.roles.stations).collect();
-    (values(&|read| read.roles.choices.clone()), values(&places))
+    (values(&|read| read.roles.choices.iter().chain(read.roles.names.values()).copied().collect()), values(&places))
 }
 
 /// Splits the groups of ballot set `at` by choice column, ballot paper, round and, with two votes, by file.

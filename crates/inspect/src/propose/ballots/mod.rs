@@ -8,6 +8,7 @@
 mod areas;
 pub(crate) mod contests;
 pub(crate) mod groups;
+mod labels;
 mod marks;
 pub(crate) mod names;
 pub(crate) mod numbering;

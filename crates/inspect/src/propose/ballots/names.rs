@@ -48,6 +48,8 @@ pub(crate) struct FoundNames {
     pub allowed: Option<Vec<String>>,
     /// The names that stand beside a code.
     pub coded: BTreeSet<String>,
+    /// What the result calls the choices that are numbers or parties on the ballots.
+    pub labels: BTreeMap<String, String>,
 }
 
 /// What a value in the column of choices means.
@@ -206,9 +208,13 @@ pub(super) fn build_papers(
     let found = FoundNames {
         votes: votes.into_values().collect(),
         allowed: listed.as_ref().map(|all| all.iter().map(|one| one.name.clone()).collect()),
+        labels: super::labels::find(contest, all, asking).unwrap_or_default(),
         coded: values.values().filter_map(|found| found.name).map(str::to_owned).collect(),
     };
     (contest.meanings, contest.papers, contest.names) = (names.meanings, papers, found);
+    if let Some(first) = known.first {
+        super::labels::ensure_same(first, contest, all, asking)?;
+    }
     contest.is_closed = listed.is_some() || is_marked || asking.choices.answers();
     Ok(assumed)
 }
@@ -327,8 +333,11 @@ impl NameResolver<'_> {
             let beside = found.name.filter(|_| listed(value).is_none()).map(|name| self.name_for_code(value, name));
             let name = same.clone().or(beside).unwrap_or_else(|| visible(value));
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
-            let spoilt =
-                if same.is_some() { Spoilt::from_cell(&name).filter(|_| name != visible(value)) } else { found.spoilt };
+            let spoilt = if same.is_some() {
+                Spoilt::from_cell(&name).filter(|_| name != visible(value))
+            } else {
+                found.spoilt.or_else(|| found.name.and_then(Spoilt::from_cell))
+            };
             let meaning = match (listed(&name), spoilt) {
                 _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
                 (Some(one), _) if !value.is_empty() => Meaning::Name(one.name.clone()),
@@ -336,6 +345,9 @@ impl NameResolver<'_> {
                 // A form may have a column of marks for them.
                 _ if same.is_none() && counts_invalid(&name) && Spoilt::from_cell(&name).is_some() => {
                     Meaning::Spoilt(Spoilt::Invalid)
+                }
+                _ if same.is_none() && self.asking.choices.answers() && words::is_all(&name, "abstains") => {
+                    Meaning::Spoilt(Spoilt::Blank)
                 }
                 _ if name.is_empty() || (same.is_none() && is_nobody(&name)) => Meaning::Spoilt(Spoilt::Blank),
                 _ => Meaning::Name(name),

@@ -91,7 +91,7 @@ impl BallotSet {
 
     /// The option that lets the numbers begin anew in a column that is no place, such as a scanner's batch. It is only
     /// offered, since ballots that were scanned twice look the same.
-    pub(crate) fn restart_option(&self) -> Option<Answer> {
+    pub(crate) fn restart_option(&self, all: &[Self]) -> Option<Answer> {
         let by_file = |option| Answer::new([option], say!("if each file or sheet numbers its own ballots"));
         if self.survey.is_some() {
             let is_open = self.files.paths.len() > 1 && self.files.told[self.table.file()].is_none();
@@ -101,7 +101,10 @@ impl BallotSet {
         let is_unused =
             |at: &usize| self.table.columns[*at].hint == Some(Role::Beside) && self.table.columns[*at].varies();
         let Some(at) = (0..self.table.file()).filter(is_unused).find(|at| self.restarts_in(None, *at)) else {
-            return self.restarts_in(None, self.table.file()).then(|| by_file(Argument::column("none", number)));
+            let start = |read: &Self| (read.files.is_second, read.table.lowest.iter().min().copied());
+            let begins_like_other = all.iter().filter(|other| start(other) == start(self)).count() > 1;
+            return (begins_like_other || self.restarts_in(None, self.table.file()))
+                .then(|| by_file(Argument::column("none", number)));
         };
         Some(Answer::new(
             [Argument::column("ballot", format!("{},{number}", at + 1))],

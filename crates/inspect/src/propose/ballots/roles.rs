@@ -12,8 +12,8 @@ use saylau_sheets::alike::fold;
 use saylau_statement::compile::{ColumnSource, visible};
 use saylau_tally::message::say;
 
-use super::marks;
 use super::table::{Column, NEARLY_ALL, Table};
+use super::{labels, marks};
 use crate::Role;
 use crate::ask::{Answer, Argument};
 use crate::propose::{BallotContext, Stop};
@@ -96,6 +96,10 @@ impl Roles {
         check_choice_headers(table, &free, asking)?;
         roles.find_places(table, &mut free, asking)?;
         roles.find_choices(table, &mut free, asking)?;
+        roles
+            .names
+            .extend(roles.choices.iter().filter_map(|at| Some((*at, labels::needed_names(table, *at, asking)?))));
+        free.retain(|at| roles.names.values().all(|named| named != at));
         roles.add_uncontested(table, &mut free, asking);
         roles.find_status(table, &mut free);
         roles.find_round(table, &mut free, asking)?;

@@ -42,7 +42,7 @@ pub(super) fn are_totals(statement: &Statement, rows: &[Vec<String>]) -> bool {
     !statement.has_ballots()
         && match statement.shape() {
             Some(Shape::Long) => true,
-            _ if are_protocols(rows) || list_answers(rows) => true,
+            _ if are_protocols(rows) || have_row_for_each_answer(rows) => true,
             _ if places.is_empty() || names.len() < 2 || !statement.choice().is_empty() => false,
             _ => {
                 names.iter().all(is_number)
@@ -96,7 +96,7 @@ fn are_protocols(rows: &[Vec<String>]) -> bool {
 }
 
 /// Whether each motion has one row for yes and one for no, with several figures after the answer.
-fn list_answers(rows: &[Vec<String>]) -> bool {
+fn have_row_for_each_answer(rows: &[Vec<String>]) -> bool {
     let Some(at) = rows.first().and_then(|row| row.iter().position(|cell| answer(cell).is_some())) else {
         return false;
     };

@@ -280,10 +280,14 @@ pub(super) fn has_abstentions(table: &Table, column: &Column, question: &saylau_
         .max()
         .unwrap_or(0);
     let all = column.whole() + invalid + question.options.iter().map(|(.., votes)| u128::from(*votes)).sum::<u128>();
-    let is_electorate = |electors: u128| {
-        electors > MAX_CHAMBER_SIZE && 100 * electors.abs_diff(all) < TURNOUT_TOLERANCE_PERCENT * electors
-    };
-    is_all(&column.name, "abstains") && !table.counting(words::Account::Electors).map(Column::whole).any(is_electorate)
+    is_all(&column.name, "abstains") && !is_electorate(table, all)
+}
+
+/// Whether so many `people` are about all the voters. Small bodies are exempt, since in a chamber everybody may be present.
+fn is_electorate(table: &Table, people: u128) -> bool {
+    table.counting(words::Account::Electors).map(Column::whole).max().is_some_and(|electors| {
+        electors > MAX_CHAMBER_SIZE && 100 * electors.abs_diff(people) < TURNOUT_TOLERANCE_PERCENT * electors
+    })
 }
 
 /// Finds a column such as `Did not vote` that is just what the ballots leave of the voters.
@@ -294,20 +298,15 @@ fn absent_column(table: &Table) -> Option<usize> {
 }
 
 /// Finds an abstentions column that counts non-voters rather than blank ballots: together with the ballots cast it
-/// equals the electorate. Small bodies are exempt, since in a chamber everybody may be present.
+/// equals the electorate.
 fn non_voters_column(table: &Table, reading: &Reading) -> Option<usize> {
     let away = table.counting(words::Account::Electors).find(|column| words::is_away(&column.name))?;
-    let electors = table
-        .counting(words::Account::Electors)
-        .map(Column::whole)
-        .max()
-        .filter(|electors| *electors > MAX_CHAMBER_SIZE)?;
     let cast = || {
         table.at(&reading.roles.choices).whole()
             + table.counting(words::Account::Invalid).map(Column::whole).sum::<u128>()
     };
     let ballots = table.counting(words::Account::Ballots).map(Column::whole).max().unwrap_or_else(cast);
-    (100 * electors.abs_diff(away.whole() + ballots) < TURNOUT_TOLERANCE_PERCENT * electors).then_some(away.at)
+    is_electorate(table, away.whole() + ballots).then_some(away.at)
 }
 
 /// Finds account columns in a table with one row per choice: their value repeats in all rows of a place.

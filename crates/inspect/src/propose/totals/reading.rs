@@ -26,9 +26,9 @@ use crate::open::roles::{Layout, Roles, Why};
 use crate::open::stations;
 use crate::state::OpenTable;
 use crate::state::columns::{self, role_of};
-use crate::words::choices::{account_named_by, has_yes};
+use crate::words::choices::{account_named_by, column_of_names, has_yes, one_name_each, role};
 use crate::words::wording::{column_names, sanitized};
-use crate::words::{has_digit, header_role, heads_weight, is_all};
+use crate::words::{has_digit, header_role, heads_weight, is_all, whole_number};
 
 /// A catch-all option such as "Others" deserves a note if it has more than the leader's votes divided by this.
 const CATCH_ALL_DIVISOR: u64 = 20;
@@ -257,9 +257,23 @@ impl<'t> TableReading<'t> {
     }
 
     /// The accounts of one contest. Of several side by side, each has the invalid ballots under its own heading, and
-    /// questions share the voters.
+    /// questions share the voters and the only column of invalid ballots.
     pub(crate) fn accounts_of(&self, contest: &saylau_reading::Contest) -> Accounts {
         let mut accounts = self.accounts.clone();
+        let is_shared = |own: &Column| {
+            let mut others = self.table.columns.iter().filter(|other| other.at != own.at);
+            // On one ballot paper, all questions have as many answers.
+            let answers = |question: &saylau_reading::Contest| {
+                self.table
+                    .columns
+                    .iter()
+                    .filter(|column| column.above == question.title && column.kind == Kind::Figure)
+                    .map(Column::whole)
+                    .sum::<u128>()
+            };
+            others.all(|other| account_named_by(&other.name, other.account) != Some(Account::Invalid))
+                && self.contests().all(|other| answers(other) == answers(contest) && answers(other) > 0)
+        };
         for column in self.table.columns.iter().filter(|column| {
             self.are_side_by_side && column.kind == Kind::Figure && !self.reading.roles.choices.contains(&column.at)
         }) {
@@ -272,6 +286,9 @@ impl<'t> TableReading<'t> {
                     Account::Blank
                 }
                 Some(Account::Invalid) if column.above == contest.title => Account::Invalid,
+                Some(Account::Invalid) if column.above.is_empty() && is_question() && is_shared(column) => {
+                    Account::Invalid
+                }
                 Some(Account::OnList) if column.above.is_empty() && is_question() => Account::OnList,
                 _ => continue,
             };
@@ -284,6 +301,29 @@ impl<'t> TableReading<'t> {
             accounts.entry(Account::Invalid).or_default().extend(blank);
         }
         accounts
+    }
+
+    /// The name beside each choice, if these are numbers that have one each: `1, Labour`.
+    pub(crate) fn names_of_numbers(&self) -> BTreeMap<String, String> {
+        let numbers: BTreeSet<&str> = self
+            .contests()
+            .flat_map(|contest| &contest.options)
+            .map(|(_, name, _)| name.as_str())
+            .filter(|name| role(name).is_none())
+            .collect();
+        let (&[at], true) = (&self.reading.roles.choices[..], numbers.iter().all(|name| whole_number(name).is_some()))
+        else {
+            return BTreeMap::new();
+        };
+        let pairs = |names: &'t Column| {
+            (0..self.table.rows()).map(move |row| (self.table.columns[at].name_of(row), names.name_of(row)))
+        };
+        let columns = column_of_names(self.table.columns.iter().map(|column| column.name.as_str()), at)
+            .map(|at| &self.table.columns[at]);
+        columns
+            .map(pairs)
+            .and_then(|pairs| one_name_each(pairs.filter(|(number, _)| numbers.contains(number))))
+            .unwrap_or_default()
     }
 
     /// Whether every station belongs to exactly one contest.

@@ -1,0 +1,195 @@
+//! Looks for further votes in the files and sheets that are left out, beside ballots and beside totals.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_reading::letterhead::heads_figures;
+use saylau_statement::compile::visible;
+use saylau_statement::says_total;
+use saylau_tally::message::say;
+
+use super::law::{Law, sum};
+use crate::ask::Answer;
+use crate::ask::common::leave_out;
+use crate::ask::ledger::Ledger;
+use crate::words::choices::is_personal_name;
+use crate::words::figures::station_number;
+use crate::words::votes::{is_remote_voting, is_way_of_voting};
+use crate::words::{choice_key, has, header_role, is_marked, whole_number};
+
+/// A table that is not counted.
+pub(super) struct Uncounted<'t> {
+    /// What questions call it.
+    pub called: String,
+    pub file: &'t str,
+    pub sheet: Option<&'t str>,
+    /// The header, which may be a row like the others, and the rows below it. All are equally long.
+    pub rows: Vec<Vec<&'t str>>,
+    pub is_whole: bool,
+}
+
+/// What is counted for one ballot paper.
+pub(super) struct Tally<'t> {
+    pub names: Vec<&'t str>,
+    pub votes: Vec<u64>,
+    pub invalid: u64,
+    pub law: &'t Law<'t>,
+}
+
+/// What a table would add to the votes of each choice, by its key.
+struct Further<'t> {
+    votes: BTreeMap<&'t str, u64>,
+    /// The header of the choices, if the rows are ballots.
+    header: Option<&'t str>,
+    /// Whether the rows may say something else: that a member has paid, or who holds their proxy.
+    is_doubtful: bool,
+}
+
+/// The key of the choice in each cell.
+type Choices<'t> = [Vec<Option<&'t str>>];
+
+impl Uncounted<'_> {
+    /// Warns if it has votes for the choices of the `tallies`. It is a question if the table
+    /// is named as a further part of the vote and would change an outcome. `is_counted` knows the names of the others.
+    pub(super) fn check(&self, tallies: &[Tally], is_counted: impl Fn(&str) -> bool, ledger: &mut Ledger) {
+        let Some(request) = tallies.first().map(|tally| tally.law.request) else { return };
+        let keys = keys(tallies);
+        let key = |cell: &&str| cell.contains(char::is_alphabetic).then(|| keys.get(&choice_key(cell)))??.as_deref();
+        let choices: Vec<Vec<_>> = self.rows.iter().map(|row| row.iter().map(key).collect()).collect();
+        let label = self.sheet.unwrap_or_else(|| self.file.rsplit_once('.').map_or(self.file, |(stem, _)| stem));
+        let place = station_number(label).map(|number| number.to_string());
+        let is_part = (is_remote_voting(label) || place.is_some())
+            && !is_counted(label)
+            && !place.is_some_and(|place| is_counted(&place));
+        let mut found = Vec::from_iter(self.below_names(&choices));
+        for at in 0..self.rows[0].len() {
+            let totals = self.beside_names(at, &choices);
+            found.extend(
+                totals
+                    .is_empty()
+                    .then(|| self.ballots(at, &choices, label, keys.values().flatten().collect::<BTreeSet<_>>().len()))
+                    .flatten(),
+            );
+            found.extend(totals);
+        }
+        if found.iter().any(|further| further.header.is_none() && tallies.iter().any(|tally| further.repeats(tally))) {
+            return;
+        }
+        // Only a whole summary of a single vote can be told from further votes by its figures.
+        found.retain(|further| further.header.is_some() || is_part || (self.is_whole && tallies.len() == 1));
+        let Some(first) = found.first() else { return };
+        let name = self.sheet.unwrap_or(self.file);
+        let skip = leave_out(if self.sheet.is_some() { "sheet" } else { "file" }, name);
+        let name = visible(name);
+        let decides = |further: &Further| !further.is_doubtful && tallies.iter().any(|tally| further.changes(tally));
+        if is_part && request.is_unreconciled() && found.iter().any(decides) {
+            let question = say!(
+                "“{name}” has votes that would change the outcome, and cannot be added to the others. Does it count?"
+            );
+            let advice = Answer::advice(say!("If so, put its votes into the table that is counted."));
+            ledger.ask(&self.called, question, [advice, skip]);
+        } else if let Some(header) = first.header.map(visible) {
+            ledger.remark(say!("“{name}” is not counted, though it has choices under “{header}”; if these are votes, put them into the table that is counted"));
+        } else {
+            ledger.remark(say!("“{name}” has figures, and is not counted"));
+        }
+    }
+
+    /// The figures or marks in the columns that choices head.
+    fn below_names<'t>(&'t self, choices: &Choices<'t>) -> Option<Further<'t>> {
+        let rows: Vec<_> = self.rows[1..]
+            .iter()
+            .filter(|row| self.rows.len() == 2 || !row.iter().any(|cell| says_total(cell)))
+            .collect();
+        let figure = |cell: &str| whole_number(cell).or_else(|| is_marked(cell).map(u64::from));
+        let of_column =
+            |(key, at): (&Option<&'t str>, usize)| Some(((*key)?, sum(rows.iter().filter_map(|row| figure(row[at])))));
+        let votes: BTreeMap<_, _> = choices[0].iter().zip(0..).filter_map(of_column).collect();
+        let first = choices[0].iter().position(Option::is_some)?;
+        let are_marks = rows.iter().all(|row| is_marked(row[first]).is_some());
+        (votes.len() > 1 && votes.values().any(|votes| *votes > 0)).then(|| Further {
+            votes,
+            header: are_marks.then_some(self.rows[0][first]),
+            is_doubtful: false,
+        })
+    }
+
+    /// Each column of figures after the choices in column `at`, unless it numbers or describes them.
+    fn beside_names<'t>(&'t self, at: usize, choices: &Choices<'t>) -> Vec<Further<'t>> {
+        let named: Vec<_> = self.rows.iter().zip(choices).filter_map(|(row, keys)| Some((keys[at]?, row))).collect();
+        let of_column = |column: usize| {
+            let header = self.rows[0][column];
+            let (mut votes, mut figures) = (BTreeMap::new(), BTreeSet::new());
+            for (key, figure) in named.iter().filter_map(|(key, row)| Some((*key, whole_number(row[column])?))) {
+                let own = votes.entry(key).or_default();
+                *own = sum([*own, figure]);
+                figures.insert(figure);
+            }
+            let describes = || {
+                votes.len() < named.len()
+                    || figures.iter().copied().eq(1..=named.len() as u64)
+                    || ["other-day", "serial", "of-person"].iter().any(|meaning| has(header, meaning))
+                    || header_role(header).is_some_and(|role| role.account().is_none())
+                    || has(self.sheet.unwrap_or(self.file), "candidates")
+            };
+            let are_votes = !header.contains('%') && (heads_figures(header) || says_total(header) || !describes());
+            (votes.len() > 1 && are_votes).then_some(Further {
+                votes,
+                header: None,
+                is_doubtful: has(header, "proxy") || has(header, "names-person"),
+            })
+        };
+        let columns = at + 1..self.rows[0].len();
+        // A total may have more than the part that is counted.
+        let total = columns.clone().filter(|column| says_total(self.rows[0][*column])).find_map(of_column);
+        total.map_or_else(|| columns.filter_map(of_column).collect(), |total| vec![total])
+    }
+
+    /// The choices in column `at`, one vote each. A list of `all` candidates has each once, and either says what it is
+    /// or has them in its first column.
+    fn ballots<'t>(&'t self, at: usize, choices: &Choices<'t>, label: &str, all: usize) -> Option<Further<'t>> {
+        let (header, mut votes) = (self.rows[0][at], BTreeMap::new());
+        let named = choices.iter().filter_map(|keys| keys[at]);
+        let ballots = named.clone().count();
+        named.for_each(|key| *votes.entry(key).or_default() += 1);
+        let is_list = votes.len() == ballots
+            && (has(header, "candidates")
+                || (at == 0 && (all <= ballots || has(label, "candidates")) && !is_way_of_voting(label)));
+        let is_doubtful = votes.len() == ballots
+            || (has(label, "proxy") && votes.len() == 1)
+            || self.rows[1..].iter().all(|row| is_marked(row[at]).is_some());
+        let below = choices[1..].iter().filter(|keys| keys[at].is_some()).count();
+        (2 * below >= self.rows.len() && !is_list).then_some(Further { votes, header: Some(header), is_doubtful })
+    }
+}
+
+/// The key of each choice, by itself and by each word of a person's name; `None` for a word that two have.
+fn keys(tallies: &[Tally]) -> BTreeMap<String, Option<String>> {
+    let names: BTreeSet<&str> = tallies.iter().flat_map(|tally| &tally.names).copied().collect();
+    let mut keys = BTreeMap::new();
+    for name in names.iter().filter(|name| is_personal_name(name)) {
+        for word in name.split(' ').filter(|word| !word.contains('.')) {
+            keys.entry(choice_key(word)).and_modify(|key| *key = None).or_insert_with(|| Some(choice_key(name)));
+        }
+    }
+    keys.extend(names.into_iter().map(choice_key).map(|key| (key.clone(), Some(key))));
+    keys
+}
+
+impl Further<'_> {
+    fn of(&self, name: &str) -> Option<u64> {
+        self.votes.get(choice_key(name).as_str()).copied()
+    }
+
+    /// Whether these are the counted votes once more.
+    fn repeats(&self, tally: &Tally) -> bool {
+        let both: Vec<_> =
+            tally.names.iter().zip(&tally.votes).filter_map(|(name, votes)| Some((self.of(name)?, *votes))).collect();
+        both.len() > 1 && both.iter().all(|(own, counted)| own == counted)
+    }
+
+    fn changes(&self, Tally { names, votes, invalid, law }: &Tally) -> bool {
+        let more: Vec<u64> =
+            names.iter().zip(votes).map(|(name, votes)| sum(self.of(name).into_iter().chain([*votes]))).collect();
+        law.differs(names, (votes, *invalid), (&more, *invalid))
+    }
+}

@@ -1,0 +1,79 @@
+//! Plans a roll call that has no row for each member. A column such as `Quorum` looks like one more member, and a list of
+//! speakers like a division, so such a reading is only offered: `--column voter` states it.
+
+use saylau_tally::message::say;
+
+use super::copies::Arrangement;
+use super::sheets::Sheets;
+use crate::Role;
+use crate::amend::Election;
+use crate::amend::plan::Plan;
+use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::{Answer, Argument};
+use crate::open::blocks::Sheet;
+use crate::open::blocks::roll_calls::RollCall;
+use crate::plan::parts::plan_request;
+use crate::request::Request;
+use crate::words;
+use crate::words::wording::{range, sanitized};
+
+/// Plans `all` sheets as they are, unless one is such a roll call.
+pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, TallyError> {
+    let choices = &request.choices;
+    let is_skipped = |sheet: &Sheet| {
+        request.filters.iter().any(|filter| filter.skips_file(&sheet.path) || filter.skips_sheet(&sheet.label()))
+    };
+    let mut sheets = all.iter().filter(|sheet| choices.answers() && !choices.describe_votes() && !is_skipped(sheet));
+    let Some((sheet, roll)) = sheets.find_map(|sheet| Some((sheet, RollCall::find(sheet)?))) else {
+        return plan_request(request);
+    };
+    let headers: Vec<[&str; 2]> = roll.headers().iter().map(|header| [header.as_str(); 2]).collect();
+    let told = choices.told().filter(|told| told.role == Role::Voter);
+    let members: Vec<usize> = told.flat_map(|told| told.find(&headers)).flatten().collect();
+    if all.len() == 1 && members.iter().any(|at| roll.members.contains(at)) {
+        (all[0].text, all[0].name, all[0].blocks) = (roll.text(&members), None, Vec::new());
+        if let Some(other) = choices.told().find(|told| told.role != Role::Voter) {
+            return Err(refused(&format!("--column {}", other.text), say!("leave it out")).into());
+        }
+        let sheets = Sheets { columns: Vec::new(), ..Sheets::new(&all, &[], request) };
+        let mut election = Election::new(sheets.plan(&Arrangement::default())?, request)?;
+        election.assume(say!("the roll call is counted from a copy with a row for each vote"))?;
+        return election.finished();
+    }
+    let names: Vec<&str> = roll.members.iter().map(|at| headers[*at][0]).collect();
+    let answer = offer(&roll, &names.join("”, “"), sheet, &all);
+    let whole = match plan_request(request) {
+        Err(TallyError::Draft(error)) => return Err(error.offering(&[answer]).into()),
+        whole => whole?,
+    };
+    let contests = || whole.count.iter().flat_map(|loaded| &loaded.election.contests);
+    // The figures for and against may stand beside the members.
+    let has_totals = !roll.is_division() && roll.headers().iter().any(|header| words::answer(header) == Some(true));
+    let is_misread = contests().any(|contest| names.contains(&contest.id.as_str())) || (all.len() == 1 && !has_totals);
+    if !members.is_empty() || whole.count.is_err() || (has_totals && !is_misread) {
+        Ok(whole)
+    } else if is_misread {
+        let votes =
+            Answer::new([Argument::column("choice", range(&roll.members))], say!("each of these is a vote of its own"));
+        Err(DraftError::ask(sheet.path.display().to_string(), say!("Is this a roll call?"), [answer, votes]).into())
+    } else {
+        let mut election = Election::new(whole, request)?;
+        election
+            .remark(sanitized(&say!("“{}” looks like a roll call, and is not counted as one", sheet.label())).into());
+        election.finished()
+    }
+}
+
+/// The answer that states the roll call, whose columns have these `names`.
+fn offer(roll: &RollCall, names: &str, sheet: &Sheet, all: &[Sheet]) -> Answer {
+    if all.iter().any(|other| other.path != sheet.path) {
+        return Answer::advice(sanitized(&say!("If “{}” is a roll call, count it by itself.", sheet.label())));
+    }
+    let meaning = if roll.is_division() {
+        say!("each name under “{names}” is one vote")
+    } else {
+        say!("“{names}” each have one vote")
+    };
+    let only = sheet.name.iter().filter(|_| all.len() > 1).map(|name| Argument::new("sheet", name));
+    Answer::new(only.chain([Argument::column("voter", range(&roll.members))]), sanitized(&meaning))
+}

@@ -1,0 +1,60 @@
+//! A roll call has one vote for each member, however it is laid out.
+
+use super::Election;
+use super::blocks::QUESTION;
+
+const ACROSS: &str = "Motion,Ann Ash,Bo Elm,Cy Oak,Di Fir,Ed Yew,Result\n\
+                      Renew the lease,Aye,Aye,Nay,Aye,Absent,Approved\nSell the bus,Nay,Aye,Nay,Abstain,Absent,Rejected\n";
+const DIVISION: &str = "For,Against,Abstained\nAnn Ash,Di Fir,Flo Box\nBo Elm,Ed Yew,\nCy Oak,,\n";
+
+#[test]
+fn members_may_have_a_column_each() {
+    let election = Election::of(&QUESTION, ACROSS);
+    election.asks(&[], "--column voter=2-6");
+    election.ends_in(&["--strict", "--column=voter=2-6"], "“Sell the bus” is not adopted", "Aye 4, Nay 3");
+}
+
+#[test]
+fn a_mistyped_answer_or_a_motion_twice_is_not_certified() {
+    for (table, text) in [
+        (ACROSS.replace("Abstain", "Agianst"), "Agianst"),
+        (ACROSS.replace("Sell the bus", "Renew the lease"), "a.csv"),
+    ] {
+        Election::of(&QUESTION, &table).stops(&["--column=voter=2-6"], text);
+    }
+}
+
+#[test]
+fn members_may_be_listed_under_their_answers() {
+    for end in ["", "3,2,1\n", "Motion Carried,,\n"] {
+        let election = Election::of(&QUESTION, &format!("{DIVISION}{end}"));
+        assert_eq!(election.answered("each name under", &["--column", "voter=1-3"]), "Against 2, For 3");
+    }
+}
+
+#[test]
+fn a_division_that_contradicts_itself_or_has_two_names_in_a_cell_is_not_certified() {
+    for table in [
+        format!("{DIVISION}3,4,1\n"),
+        DIVISION.replace("Ed Yew", "Ann Ash"),
+        DIVISION.replace("Ed Yew", "Ed Yew and Jo Hill"),
+    ] {
+        Election::of(&QUESTION, &table).stops(&["--column=voter=1-3"], "error");
+    }
+}
+
+#[test]
+fn names_under_answers_do_not_displace_the_results() {
+    let sheets = [("Results", "Choice,Votes\nFor,31\nAgainst,52\n"), ("Speakers", DIVISION)];
+    Election::of_sheets(&QUESTION, &sheets).ends_in(&[], "looks like a roll call", "Against 52, For 31");
+}
+
+#[test]
+fn a_mark_for_abstaining_is_a_blank_ballot() {
+    let marks = ["V,,,,V,", "V,,,,,V", ",V,,V,,", ",,V,,V,"].repeat(6);
+    let rows =
+        marks.iter().zip('а'..).zip(1..).map(|((marks, letter), flat)| format!("{flat},Ким{letter} Олег,{marks}\n"));
+    let head =
+        "Кв.,ФИО собственника,1. Кровля,,,2. Шлагбаум,,\n,,За,Против,Воздержался,За,Против,Воздержался\n".to_owned();
+    Election::of(&QUESTION, &rows.fold(head, |text, row| text + &row)).ends_in(&[], "1 of 2", "За 18, Против 18");
+}
