@@ -36,6 +36,7 @@ mod strict;
 mod surroundings;
 mod tellers;
 mod twins;
+mod typed;
 mod uncounted;
 mod workbooks;
 

@@ -182,9 +182,15 @@ impl<'f> FormReader<'f> {
             rows.get(form.skip_rows..).and_then(|rows| rows.split_at_checked(form.header_rows)).unwrap_or_default();
         let mut names = table::pad_header(header.first().cloned().unwrap_or_default(), below);
         names.resize(names.len().max(below.first().filter(|_| header.is_empty()).map_or(0, Vec::len)), String::new());
-        let sheet = table::open(bytes, form.delimiter, above)?.with_headers(&names, 1);
         let own = form.voter.iter().chain(form.weight.iter().map(|weight| &weight.column)).map(|column| column.0);
         let last = form.questions.iter().flat_map(Question::positions).chain(own).max().unwrap_or(0);
+        // Without a header, the first ballot may have fewer names than the others.
+        let is_wider =
+            || table::parse_rows(&bytes.content, form.delimiter, usize::MAX).iter().any(|row| row.len() > last);
+        if last >= names.len() && header.is_empty() && is_wider() {
+            names.resize(last + 1, String::new());
+        }
+        let sheet = table::open(bytes, form.delimiter, above)?.with_headers(&names, 1);
         if last >= names.len() {
             let message =
                 say!("the form is read from column {}, and the file has {} {1|column|columns}", last + 1, names.len());

@@ -2353,4 +2353,10 @@ saylau_tally::message::texts! {
     "“{}” looks like a roll call, and is not counted as one"
         "«{}» атаулы дауыс беруге ұқсайды, бірақ солай есептелмеді"
         "«{}» похоже на поимённое голосование, но так не подсчитывается"
+    "“{}” is taken for a heading; if it is a ballot, add a header row with “choice” above it"
+        "«{}» тақырып деп қабылданды; ол бюллетень болса, үстіне «choice» деген тақырып жолын қосыңыз"
+        "«{}» принято за заголовок; если это бюллетень, добавьте над ним строку заголовков со словом «choice»"
+    "voters with an empty row ({silent}) count towards the quorum; if they were absent, delete their rows"
+        "жолы бос дауыс берушілер ({silent}) кворумға есептелді; олар қатыспаған болса, жолдарын өшіріңіз"
+        "участники с пустой строкой ({silent}) учтены в кворуме; если они отсутствовали, удалите их строки"
 }

@@ -84,10 +84,12 @@ fn a_code_of_letters_alone_is_a_blank_ballot_and_a_sentence_is_not() {
 }
 
 #[test]
-fn an_answer_counts_every_office_of_a_ballot() {
+fn every_office_of_a_ballot_is_counted() {
     let ballots = rows(1, ["Ann Ash,Cy Oak", "Bo Elm,Cy Oak", "Ann Ash,Di Yew"]);
     let election = Election::of(&CLUB, &format!("Paper,President,Secretary\n{ballots}"));
-    assert_eq!(election.answered("a row is a ballot", &["--column", "choice=2-3", "--column", "none=1"]), BOTH);
+    for options in [&[][..], &["--column=choice=2-3", "--column=none=1"]] {
+        assert_eq!(election.votes(options), BOTH);
+    }
 }
 
 #[test]

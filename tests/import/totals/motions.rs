@@ -195,6 +195,8 @@ fn a_motion_that_is_named_once_holds_for_the_places_below() {
 fn those_opposed_vote_against() {
     let table = "Resolution,In favour,Opposed\nAccounts,52,nil\nDues,21,30\n";
     Election::of(&QUESTION, table).ends_in(&[], "“Dues” is not adopted", "In favour 73, Opposed 30");
+    let table = "Motion,Proposed,Opposed,For,Against\nRoof,Ann Ash,Bo Elm,30,12\nDues,Cy Oak,Di Fir,11,33\n";
+    Election::of(&QUESTION, table).ends_in(&[], "“Dues” is not adopted", "Against 45, For 41");
 }
 
 #[test]

@@ -208,3 +208,36 @@ fn a_candidate_who_is_counted_by_code_or_party_is_named() {
     let table = ballots("Surname,Party", &[("Ash,Green", 8), ("Ash,Liberal", 5), ("Elm,Labour", 11)]);
     Election::of(&CLUB, &table).ends_in(&[], "Elm (Labour) is elected", "Green 8, Labour 11, Liberal 5");
 }
+
+#[test]
+fn a_confirmed_reading_elects_a_candidate_and_no_station() {
+    let table = "Name,Station 1,Station 2\nAnn Ash,2,8\nBo Elm,54,6\nRejected papers,3,1\nSum,59,15\n";
+    Election::of(&PRESIDENT, table).ends_in(&["--reading=1"], "Bo Elm is elected", "Ann Ash 10, Bo Elm 60");
+}
+
+#[test]
+fn bare_numbers_may_head_the_stations() {
+    for head in ["Name,1,2,3", ",101,102,103"] {
+        let election =
+            Election::of(&CLUB, &format!("{head}\nCy Oak,0,8,6\nAnn Ash,1,6,5\nBo Elm,11,3,7\nInvalid,3,3,1\n"));
+        election.asks(&[], "each row is a candidate");
+        election.ends_in(
+            &["--column=choice=1-1", "--column=votes=2-4"],
+            "Bo Elm is elected",
+            "Ann Ash 12, Bo Elm 21, Cy Oak 14",
+        );
+    }
+}
+
+#[test]
+fn the_numbers_of_two_rows_are_no_votes() {
+    let table = "No,Box,Green,Liberal,Labour\n1,1,7,12,4\n2,2,2,12,7\n";
+    assert_eq!(Election::of(&LISTS, table).certify(&[]).votes, "Green 9, Labour 11, Liberal 24");
+}
+
+#[test]
+fn figures_beside_the_choices_of_each_place_are_offered_as_votes() {
+    let table = "101,Ann Ash,0\n101,Bo Elm,28\n101,Cy Oak,52\n102,Ann Ash,21\n102,Bo Elm,38\n102,Cy Oak,51\n";
+    let votes = Election::of(&CLUB, table).answered("Which column", &["--column", "choice=2", "--column", "votes=3"]);
+    assert_eq!(votes, "Ann Ash 21, Bo Elm 66, Cy Oak 103");
+}

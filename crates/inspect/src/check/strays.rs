@@ -4,26 +4,29 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::begins_total;
 use saylau_reading::grid::Class;
+use saylau_sheets::form::{Position, Question};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::ballots::LooseEnds;
 use super::named_votes::names_vote;
 use super::totals::papers::Paper;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
-use crate::open;
 use crate::open::heads::Head;
 use crate::open::strays::{Division, Kind, Stated, Stray};
 use crate::propose::ballots::BallotSet;
+use crate::propose::sample::questions::heads_vote;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option, leaves_out};
+use crate::words::choices::is_personal_name;
 use crate::words::is_marked;
 use crate::words::wording::range;
+use crate::{Role, open};
 
 /// Whether an outcome depends on these rows.
 type Decides<'d> = &'d dyn Fn(&[&Stray]) -> bool;
@@ -32,8 +35,56 @@ impl LooseEnds<'_> {
     pub(super) fn check_strays(&self, read: &BallotSet, ledger: &mut Ledger) {
         if !read.is_export() {
             self.check_ballots(read, ledger);
+            self.check_first_line(read, ledger);
+            self.check_silent_members(read, ledger);
         } else if self.request.choices.decides() && read.is_typed_list() {
             self.check_list(read, ledger);
+        }
+    }
+
+    /// Doubts a person's name at the top of a bare list. Nobody else chose it, so it was taken for a header or a title.
+    fn check_first_line(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let tops: Vec<&String> = match &files.headers[..] {
+            all if all.iter().all(String::is_empty) => files.titles.iter().filter_map(|titles| titles.last()).collect(),
+            [only] if files.told[0].is_none() || self.asking.paper.has(only) => vec![only],
+            _ => return,
+        };
+        let has_people = || files.rows.iter().flatten().any(|cell| is_personal_name(cell));
+        for top in tops {
+            let is_listed = self.asking.paper.has(top);
+            let doubt = taken_for_heading(top);
+            if is_listed || (is_personal_name(top) && !heads_vote(top) && has_people()) {
+                let decides = is_listed
+                    && self.depends_on_rows(&files.headers, &[std::slice::from_ref(top)], u64::saturating_add);
+                ledger.doubt(&files.display_name, doubt, decides, []);
+            } else if !files.headers.contains(top) {
+                ledger.tell(doubt);
+            }
+        }
+    }
+
+    /// Warns of members without any answer, where a blank ballot counts. A list of all members has the absent ones too.
+    fn check_silent_members(&self, BallotSet { files, roles, .. }: &BallotSet, ledger: &mut Ledger) {
+        let is_named = |at: &Position| files.hints[at.0] == Some(Role::Voter);
+        let is_confirmed =
+            self.request.hints.invalid.iter().any(String::is_empty) || files.hints.contains(&Some(Role::Time));
+        if self.request.quorum.is_none()
+            || self.request.is_strict
+            || is_confirmed
+            || !files.voters.columns.iter().any(is_named)
+        {
+            return;
+        }
+        let votes: Vec<usize> = files.form.as_ref().map_or_else(
+            || roles.choices.clone(),
+            |guess| guess.form.questions.iter().flat_map(Question::positions).collect(),
+        );
+        let silent =
+            files.rows.iter().filter(|row| votes.iter().all(|at| row.get(*at).is_some_and(String::is_empty))).count();
+        if silent > 0 && self.request.is_unreconciled() {
+            ledger.remark(say!(
+                "voters with an empty row ({silent}) count towards the quorum; if they were absent, delete their rows"
+            ));
         }
     }
 
@@ -83,9 +134,9 @@ impl LooseEnds<'_> {
                 && !self.request.filters.iter().any(|filter| filter.fits(&stray.label))
         };
         let Ok(wanted) = open::wanted("", &self.request.look) else { return };
-        for Head { strays, headers, .. } in
-            searched(files.paths.iter().map(|path| (path, &wanted)).collect(), self.request)
-        {
+        for head in searched(files.paths.iter().map(|path| (path, &wanted)).collect(), self.request) {
+            doubt_header(&head, |cell| self.election.contests.iter().any(|contest| contest.name == cell), ledger);
+            let Head { strays, headers, .. } = head;
             let decides = |strays: &[&Stray]| self.depends_on_rows(&headers, &rows(strays), u64::saturating_sub);
             ask_about_heading(strays.iter().filter(is_counted), &files.display_name, &headers, self.request, ledger);
             doubt_counted(strays.iter().filter(is_counted), &files.display_name, &headers, &decides, ledger);
@@ -139,6 +190,10 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
         let matters = |paper: &Paper| paper.changes_outcome(&paper.votes, paper.invalid().saturating_add(empty as u64));
         ledger.doubt(&open.called(), doubt, Paper::of_table(papers, taken).any(matters), []);
     }
+    let files = open.files.iter().filter(|_| reading.facts.ballots).map(|file| (&file.path, &file.wanted));
+    for head in searched(files.collect(), request) {
+        doubt_header(&head, |cell| open.headers.iter().any(|header| header == cell), ledger);
+    }
     let strays = counted_strays(taken, request);
     ask_about_heading(strays.iter(), &open.called(), &open.headers, request, ledger);
     doubt_counted(strays.iter(), &open.called(), &open.headers, &decides, ledger);
@@ -154,6 +209,18 @@ pub(crate) fn counted_strays(taken: &TableReading, request: &Request) -> Vec<Str
     let files = taken.open.files.iter().filter(|_| facts.ballots).map(|file| (&file.path, &file.wanted));
     let strays = searched(files.collect(), request).flat_map(|head| head.strays);
     strays.filter(|stray| facts.list.iter().any(|fact| is_in(stray, taken, fact.row as usize))).collect()
+}
+
+/// Warns if the first row is a ballot, and another reader has found that a cell of it `is_header`.
+fn doubt_header(head: &Head, is_header: impl Fn(&str) -> bool, ledger: &mut Ledger) {
+    let first = head.first_ballot.and_then(|at| head.first_rows(at + 1).ok()?.pop()).unwrap_or_default();
+    if let Some(cell) = first.iter().rfind(|cell| !cell.is_empty() && is_header(cell)) {
+        ledger.remark(taken_for_heading(cell));
+    }
+}
+
+fn taken_for_heading(cell: &str) -> Message {
+    say!("“{}” is taken for a heading; if it is a ballot, add a header row with “choice” above it", visible(cell))
 }
 
 /// The starts of these files, each with its strays.

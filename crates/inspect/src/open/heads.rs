@@ -20,9 +20,9 @@ use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
 use saylau_statement::compile::CsvDialect;
 use saylau_statement::{Role, documented};
 
-use super::is_markup;
 use super::strays::looks::is_numbered;
 use super::strays::{self, Row, Stray};
+use super::{headless, is_markup};
 use crate::words::{Spoilt, is_all, is_marked, suggested_role, whole_number};
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
@@ -51,6 +51,8 @@ pub(crate) struct Head {
     pub titles: Vec<String>,
     /// The number of rows up to the last field above the header, such as `Venue,Town hall`.
     pub letterhead: usize,
+    /// The index of the first row, if its cells show that it is a ballot and no header.
+    pub first_ballot: Option<usize>,
     /// The rows that are no ballots, or may be none. Samples lack those that are left out.
     pub strays: Vec<Stray>,
     /// Whether the search for strays found the last row to be cut short.
@@ -83,8 +85,8 @@ impl Head {
         let top = rows.last().filter(|_| rows.iter().map(|(_, row)| filled(row)).find(|cells| *cells > 1) == Some(2));
         let letterhead =
             top.and_then(|(end, _)| Grid::read(&first[..*end], Some(delimiter)).ok()).map_or(0, |top| top.letterhead());
-        let letterhead =
-            strays::above::header(&rows.iter().map(|(_, row)| row).collect::<Vec<_>>()).unwrap_or(letterhead);
+        let cells: Vec<&Row> = rows.iter().map(|(_, row)| row).collect();
+        let letterhead = strays::above::header(&cells).unwrap_or(letterhead);
         let Some(at) = (letterhead..rows.len())
             .find(|at| is_in_table(&rows[*at].1, most) && !is_date_line(rows[*at].1.iter().map(String::as_str)))
         else {
@@ -97,14 +99,6 @@ impl Head {
         let comes_again = |(column, cell): (usize, &String)| {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell) && !heads_page(row))
         };
-        let is_known = |cell: &String| {
-            (suggested_role(cell).is_some()
-                || counts_votes(cell)
-                || Word::Person.heads(cell)
-                || is_all(cell, "voter")
-                || is_all(cell, "attendee"))
-                && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
-        };
         // A printed table repeats its header on every page.
         let heads_figures = |(column, cell): &(usize, &String)| {
             let others = rows[at + 1..].iter().filter(|(_, row)| row != first);
@@ -115,12 +109,16 @@ impl Head {
                 && below.peek().is_some()
                 && below.all(|cell| whole_number(cell).is_some())
         };
-        let has_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
+        let first_ballot = headless::first_ballot(&cells, at, is_known);
+        let may_be_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
             < filled(first).min(REPEATED_CELLS_LIMIT)
-            || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first)
-            || first.iter().enumerate().filter(heads_figures).count() > 1;
-        let below: Vec<&Row> = rows[at + 1..].iter().map(|(_, row)| row).collect();
-        let joined = has_header.then(|| join_header(first, &below)).flatten();
+            || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first);
+        let has_header = (may_be_header && first_ballot.is_none())
+            || first.iter().enumerate().filter(heads_figures).count() > 1
+            || (filled(first) > 1 && heads_figures(&(0, &first[0])));
+        let first_ballot = first_ballot.filter(|_| !has_header);
+        let at = first_ballot.unwrap_or(at);
+        let joined = has_header.then(|| join_header(first, &cells[at + 1..])).flatten();
         let (at, end, is_joined) = if joined.is_some() { (at + 1, &rows[at + 1].0, true) } else { (at, end, false) };
         let mut headers =
             joined.unwrap_or_else(|| if has_header { first.clone() } else { vec![String::new(); first.len()] });
@@ -137,9 +135,10 @@ impl Head {
             .filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
         let encoding = text.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
         Ok(Some(Self {
-            letterhead,
+            letterhead: letterhead.min(at),
             strays: Vec::new(),
             is_cut_off: false,
+            first_ballot,
             path: path.to_owned(),
             opening: Wanted { delimiter, ..wanted.clone() },
             dialect: CsvDialect {
@@ -245,6 +244,16 @@ impl Head {
         let file = ExportInput { name: self.text.path.clone(), path: self.path.clone(), opened: Some(opened) };
         Ok(survey(None, vec![file], &Wanted::default(), 0, &|_, _| Vec::new())?.map(|survey| survey.described))
     }
+}
+
+/// Whether a cell is one of the usual headers.
+fn is_known(cell: &str) -> bool {
+    (suggested_role(cell).is_some()
+        || counts_votes(cell)
+        || Word::Person.heads(cell)
+        || is_all(cell, "voter")
+        || is_all(cell, "attendee"))
+        && !cell.contains(char::is_numeric)
 }
 
 /// The headers of marks under one title, such as `Candidates`, that is merged above a second row with their names.

@@ -7,6 +7,7 @@ pub(crate) mod files;
 pub(crate) mod first_rows;
 pub(crate) mod folder;
 pub(crate) mod grids;
+mod headless;
 pub(crate) mod heads;
 mod lines;
 pub(crate) mod lists;

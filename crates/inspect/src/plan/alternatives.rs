@@ -1,5 +1,7 @@
 //! The plain readings that a question offers beside those of the guesser, so that no doubtful one stands alone.
 
+use std::collections::BTreeSet;
+
 use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
@@ -17,7 +19,7 @@ use crate::state::rows::values;
 use crate::words::choices::{has_capitals, is_personal_name, is_protocol_line, names_station, role};
 use crate::words::votes::office;
 use crate::words::wording::range;
-use crate::words::{has, suggested_role, whole_number};
+use crate::words::{answer, has, suggested_role, whole_number};
 
 /// The most columns or sheets that are offered as the votes.
 const MAX_OFFERED: usize = 6;
@@ -32,9 +34,7 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     }
     let mut answers = candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered));
     answers.extend(without_odd_choice(open, &offered, choices));
-    if offered.is_empty() {
-        answers.extend(lines_in_rows(open));
-    }
+    answers.extend(choices_in_rows(open, &offered));
     answers.extend(with_named_place(open, &offered));
     match marks_in_columns(open) {
         Some(marks) => answers.push(marks),
@@ -88,9 +88,10 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
     let figures: Vec<&Column> = columns[people.at + 1..].iter().filter(has_figures).collect();
     let has_places_in_rows = !matches!(people.header, None | Some(Header::Choice | Header::Party | Header::List))
         || columns[..people.at].iter().any(|column| column.header == Some(Header::Place))
-        || figures.iter().any(|column| is_personal_name(&column.name));
+        || (people.header.is_none() && figures.iter().any(|column| is_personal_name(&column.name)));
+    let has_answers = [true, false].into_iter().all(|side| people.texts.iter().any(|text| answer(text) == Some(side)));
     let is_station = |column: &&Column| names_station(&column.name) || column.name.starts_with('№');
-    if has_places_in_rows && !figures.iter().any(is_station) {
+    if has_places_in_rows && !has_answers && !figures.iter().any(is_station) {
         return None;
     }
     let parts = figures.iter().skip_while(|column| column.account == Some(Account::Other));
@@ -112,13 +113,30 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
     Some(all.iter().rev().map(answer).collect())
 }
 
-/// Where the lines of a protocol recur in a column, the answer that the figures beside them are theirs and the votes.
-fn lines_in_rows(open: &OpenTable) -> Option<Answer> {
+/// Where the same choices or lines of a protocol recur for each place, the answer that the figures beside them are theirs.
+fn choices_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Answer> {
+    let table = &open.table;
     let has_lines = |labels: &Column| {
-        labels.distinct < labels.filled && labels.texts.iter().filter(|label| is_protocol_line(label)).nth(1).is_some()
+        offered.is_empty() && labels.texts.iter().filter(|label| is_protocol_line(label)).nth(1).is_some()
     };
-    let pair = open.table.columns.windows(2).find(|pair| pair[1].kind == Kind::Figure && has_lines(&pair[0]))?;
-    Some(votes_in(open, pair[0].at, &[pair[1].at], &[]))
+    let stand_once_in_each = |labels: &Column, places: &Column| {
+        let pairs: BTreeSet<_> = (0..table.rows()).map(|row| (places.name_code(row), labels.name_code(row))).collect();
+        labels.kind == Kind::Text
+            && labels.distinct > 1
+            && places.distinct < places.filled
+            && pairs.len() == table.rows()
+    };
+    let has_choices = |labels: &Column| {
+        labels.at + 2 == table.columns.len()
+            && table.columns[..labels.at].last().is_some_and(|places| stand_once_in_each(labels, places))
+    };
+    let recur = |labels: &Column| labels.distinct < labels.filled && (has_lines(labels) || has_choices(labels));
+    let pair = table.columns.windows(2).find(|pair| pair[1].kind == Kind::Figure && recur(&pair[0]))?;
+    let (choice, votes) = (pair[0].at, [pair[1].at]);
+    offered
+        .iter()
+        .all(|one| one.roles.choices != [choice] || one.roles.votes != votes)
+        .then(|| votes_in(open, choice, &votes, &[]))
 }
 
 /// The answers that leave out one of the columns that every `offered` reading takes for a choice, if it is no name among

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_ingest::grouped::{DraftHints, Grouped};
+use saylau_sheets::input::InputPath;
 use saylau_statement::Assumed;
 use saylau_statement::compile::Caveats;
 use saylau_tally::message::say;
@@ -22,6 +23,7 @@ use crate::compile::ballots::{Ballots, from_ballots};
 use crate::compile::source::{self, Source};
 use crate::count::Attempt;
 use crate::open::export::Export;
+use crate::open::files::expand;
 use crate::open::heads::Head;
 use crate::open::lists::List;
 use crate::propose::ballots::roles::Roles;
@@ -33,6 +35,9 @@ use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::heads_status;
+
+/// Larger files are not sampled a second time.
+const MAX_TYPED_BYTES: u64 = 1 << 20;
 
 /// All ballots after grouping, with the other files that were given alongside them.
 struct GroupedBallots {
@@ -55,11 +60,37 @@ pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, T
     match plan_grouped(request, are_marks, &|asking| group_ballots(request, asking, true)) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
-        Err(Stop::NoBallots)
-            if hints.keep.is_some() || (tells_of_ballots(choices) && hints.second_round.is_empty()) =>
-        {
-            Err(refuse_unusable(hints).err().unwrap_or(DraftError::NoBallots).into())
+        Err(Stop::NoBallots) => {
+            match plan_typed(request, |head| head.first_ballot.is_some() || matches!(head.as_records(), Ok(None)))? {
+                None if hints.keep.is_some() || (tells_of_ballots(choices) && hints.second_round.is_empty()) => {
+                    Err(refuse_unusable(hints).err().unwrap_or(DraftError::NoBallots).into())
+                }
+                plan => Ok(plan),
+            }
         }
+    }
+}
+
+/// Plans a society's typed ballots, in files of which each `is_left` to the reader of tables. There is too little
+/// evidence for them to displace any other table.
+pub(super) fn plan_typed(request: &Request, is_left: impl Fn(&Head) -> bool) -> Result<Option<Plan>, TallyError> {
+    let Request { paths, choices, .. } = request;
+    let length = || expand(paths).ok()?.iter().map(InputPath::length).sum::<Option<u64>>();
+    if choices.kind != DraftKind::Custom || !choices.decides() || length().is_none_or(|all| all > MAX_TYPED_BYTES) {
+        return Ok(None);
+    }
+    let group = |asking: &BallotContext| {
+        let asking = &BallotContext { may_be_typed: true, ..asking.clone() };
+        let are_all = files::all(request, asking, &mut Ledger::default()).is_ok_and(|files| {
+            files.others.is_empty()
+                && files.unread.is_empty()
+                && files.ballots.iter().all(|(files, heads)| files.form.is_some() && heads.iter().all(&is_left))
+        });
+        if are_all { group_ballots(request, asking, true) } else { Err(Stop::NoBallots) }
+    };
+    match plan_grouped(request, false, &group) {
+        Ok(plan) => Ok(Some(plan)),
+        Err(Stop::Error(error)) => Err(error),
         Err(Stop::NoBallots) => Ok(None),
     }
 }
@@ -170,6 +201,7 @@ fn plan_grouped(
         hints,
         insists,
         are_marks,
+        may_be_typed: false,
         listed: &listed,
         paper: &paper,
         file: String::new(),

@@ -263,6 +263,12 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     {
         return Ok(plan);
     }
+    if !lists.is_empty()
+        && verdict.first().is_none()
+        && let Some(plan) = ballots::plan_typed(request, |_| true)?
+    {
+        return Ok(plan);
+    }
     if !lists.is_empty() && !open.is_whole() {
         return plan_as_table(request);
     }

@@ -41,6 +41,8 @@ pub(crate) struct BallotContext<'a> {
     pub insists: bool,
     /// Whether the table reader has already found that the rows are ballots with marks.
     pub are_marks: bool,
+    /// Whether the files are small, and would else be left to the reader of tables.
+    pub may_be_typed: bool,
     /// The cells of the list of candidates, folded.
     pub listed: &'a BTreeSet<String>,
     pub paper: &'a Paper,

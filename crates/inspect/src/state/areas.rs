@@ -118,7 +118,8 @@ fn stations<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices
     };
     let is_line = |label: &str| words::account(label) == Some(Account::Invalid);
     (choices.kind != DraftKind::Custom
-        && choices.reading.is_none()
+        // The first reading has to be the one that the question showed.
+        && choices.reading.is_none_or(|number| number == 1)
         && given.iter().all(|given| added.contains(&given.columns.first().copied()))
         && names.kind == Kind::Text
         && (names.header.is_some_and(|header| header != Header::Place)

@@ -5,9 +5,11 @@ use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Account, is_way};
 
+use crate::Role;
 use crate::words::choices::{abstains, is_personal_name};
+use crate::words::figures::follows;
 use crate::words::votes::{is_remote_voting, names_part};
-use crate::words::{answer, has, has_digit, header_role};
+use crate::words::{answer, has, has_digit, header_role, is_all};
 
 #[derive(PartialEq)]
 pub(crate) enum Series {
@@ -59,4 +61,18 @@ pub(super) fn restore_votes(table: &mut Table) {
             (table.columns[at].numbering, table.columns[at].time) = (false, false);
         }
     }
+}
+
+/// Takes a first column `No.` with 1 and 2 for the numbers of the rows. In a longer table, the figures show that.
+pub(super) fn number_two_rows(table: &mut Table) {
+    let answers = |side| table.columns.iter().filter(|column| answer(&column.name) == Some(side)).count();
+    let has_one_no = answers(true) > 0 && answers(false) == 1;
+    let Some(first) = table.columns.iter_mut().find(|column| column.filled > 0) else { return };
+    let numbers: Vec<&str> = first.texts.iter().map(AsRef::as_ref).filter(|text| has_digit(text)).collect();
+    first.numbering |= first.kind == Kind::Figure
+        && matches!(numbers[..], [one, two] if follows(one, two))
+        && (["№", "#"].contains(&first.name.as_str())
+            || is_all(&first.name, "row-number")
+            || header_role(&first.name).is_some_and(Role::is_place))
+        && !(has_one_no && answer(&first.name).is_some());
 }

@@ -106,3 +106,13 @@ pub(crate) fn station_number(title: &str) -> Option<u64> {
     };
     after().or_else(|| title.split(" - ").flat_map(|part| part.split([':', '–', '—'])).find_map(before))
 }
+
+/// Whether a running number is the one after the `previous`: `8.` after `7.`, or `B-010` after `B-009`.
+pub(crate) fn follows(previous: &str, next: &str) -> bool {
+    let [previous, next] = [previous, next].map(|cell| {
+        let cell = cell.trim_end_matches(['.', ')']);
+        let series = cell.trim_end_matches(|sign: char| sign.is_ascii_digit());
+        Some((series, cell[series.len()..].parse::<u64>().ok()?))
+    });
+    previous.is_some() && previous == next.and_then(|(series, number)| Some((series, number.checked_sub(1)?)))
+}

@@ -239,7 +239,12 @@ impl<'g> RowClassifier<'g> {
         let heads_stations =
             || numeric.iter().any(|at| Word::Poll.heads(cells[*at]) && !cells[*at].contains(char::is_numeric));
         let years = || {
-            above.is_empty() && (heads_stations() || self.are_years(rows, numeric) || heads_names() || heads_sizes())
+            above.is_empty()
+                && (heads_stations()
+                    || self.are_years(rows, numeric)
+                    || heads_names()
+                    || heads_sizes()
+                    || self.are_station_numbers(rows))
         };
         if ratio(digits, numeric.len()) > MAX_NUMBERS_IN_HEADER && (!above.is_empty() || there < digits + 2) && !years()
         {

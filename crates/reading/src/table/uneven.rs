@@ -119,6 +119,25 @@ impl RowClassifier<'_> {
         })
     }
 
+    /// Whether the first of `rows` numbers the stations, `Name, 101, 102`, above rows that each begin with a name.
+    pub(super) fn are_station_numbers(&self, rows: &[usize]) -> bool {
+        let cells = self.grid.row(rows[0], self.width);
+        let Some(start @ 1..) = cells.iter().position(|cell| looks_like_number(cell)) else { return false };
+        let numbers: Vec<u64> = cells[start..].iter().map_while(|cell| cell.parse().ok()).collect();
+        let (label, names) = (cells[start - 1], &self.grid.stores[start - 1]);
+        let is_headed =
+            Word::Called.is(label) || Word::Person.is(label) || (words::is_header(label) && words::names_choice(label));
+        let counts_up = numbers.windows(2).all(|pair| pair[1].checked_sub(pair[0]) == Some(1));
+        numbers.len() > 1
+            && (is_headed || (label.is_empty() && counts_up))
+            && !label.contains(char::is_numeric)
+            && rows[1..]
+                .iter()
+                .take(2)
+                .map(|row| names.text(*row))
+                .all(|name| name.contains(char::is_alphabetic) && words::header(name).is_none())
+    }
+
     /// Whether the first of `rows` has a year in every numeric column and the next rows hardly any, which makes it a
     /// header.
     pub(super) fn are_years(&self, rows: &[usize], numeric: &[usize]) -> bool {

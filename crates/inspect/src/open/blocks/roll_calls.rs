@@ -10,7 +10,7 @@ use crate::open::strays::looks::signs;
 use crate::words::choices::{abstains, has_capitals, is_personal_name};
 use crate::words::figures::is_nil;
 use crate::words::votes::{heads_motions, number_of};
-use crate::words::{Spoilt, answer, has, has_digit, heads_voters, is_all, is_marked, whole_number};
+use crate::words::{Spoilt, answer, has, has_digit, heads_voters, heads_weight, is_all, is_marked, whole_number};
 
 /// Two columns of answers may be a vote and what became of it.
 const MIN_MEMBERS: usize = 3;
@@ -52,6 +52,7 @@ impl RollCall {
         let motions = (0..first).rfind(names_motions)?;
         let fits = members.len() >= MIN_MEMBERS
             && !header.filled().any(|(at, own)| at > motions && is_position(own) && (has_votes(at) || !are_people))
+            && !rows.iter().any(|row| heads_weight(row.cell(motions)) && !is_vote(&row))
             && !(0..first).any(|at| heads_voters(header.cell(at)));
         let rows = rows.iter().filter(|row| is_vote(row) || !signs(&row.cells));
         fits.then(|| Self { header: header.clone(), rows: rows.cloned().collect(), motions: Some(motions), members })

@@ -17,7 +17,7 @@ use crate::open::lists::Candidate;
 use crate::open::lists::facts::Facts;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
-use crate::words::choices::{AGAINST_ALL, can_be_id, counts_invalid, role};
+use crate::words::choices::{AGAINST_ALL, can_be_id, counts_invalid, is_personal_name, role};
 use crate::words::near::{in_brackets, is_short_for, is_sure_spelling, mixes_scripts};
 use crate::words::{self, Spoilt, match_key};
 
@@ -412,6 +412,10 @@ impl NameResolver<'_> {
                 // A name may hold a comma or a slash.
                 value.contains(*sign)
                     && (known == value.split(*sign).count()
+                        || (*sign == ','
+                            && known > 0
+                            && votes_each > 1
+                            && value.split(',').all(|part| is_personal_name(part.trim())))
                         || *sign == '|'
                         || (*sign == ';' && (known > 0 || votes_each > 1)))
             };
@@ -444,7 +448,10 @@ impl NameResolver<'_> {
             .collect();
         // The reader of typed lists would find a separator in each file by itself, or none.
         let stays = self.asking.insists || self.all.iter().any(|read| read.files.paths.len() > 1);
-        if signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !stays) {
+        // Only the readers of forms and lists allow a separator after the last name.
+        let ends_in_sign = |cell: &String| signs.iter().any(|sign| cell.ends_with(*sign));
+        let is_form = choices.kind == DraftKind::Custom && self.meanings.keys().any(ends_in_sign);
+        if is_form || signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !stays) {
             return Err(Stop::NoBallots);
         }
         if several > all / OVERVOTED_ONE_IN && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {

@@ -251,7 +251,8 @@ impl Roles {
     fn find_choices(&mut self, table: &Table, free: &mut Vec<usize>, asking: &BallotContext) -> Result<(), Stop> {
         let column = |at: &usize| &table.columns[*at];
         let is_open = |at: &usize| {
-            !column(at).is_told && column(at).hint.is_none_or(|hint| hint.is_place() || hint == Role::RowNumber)
+            !(column(at).is_told || Word::Notes.is(&column(at).header))
+                && column(at).hint.is_none_or(|hint| hint.is_place() || hint == Role::RowNumber)
         };
         let told: Vec<usize> =
             free.iter().copied().filter(|at| column(at).is_told && column(at).hint == Some(Role::Choice)).collect();

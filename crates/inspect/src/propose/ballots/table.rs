@@ -383,8 +383,14 @@ impl FileSet {
             return !is_numbered && (cells.len() > 1 + self.serial.left_out.len() || self.stray_like(cells).is_some());
         };
         let rest: Vec<&String> = filled.map(|(_, cell)| cell).collect();
+        let repeats = |at: &usize| !self.headers[*at].is_empty() && one_line(&cells[*at]) == self.headers[*at];
+        // `Approve` may be both the header and an answer.
+        let is_choice = |at: &usize| {
+            words::answer(&cells[*at]).is_some()
+                || (is_numbered && self.serial.keeps_words && self.hints[*at].is_none())
+        };
         let is_header =
-            kept.iter().all(|at| !self.headers[*at].is_empty() && one_line(&cells[*at]) == self.headers[*at]);
+            kept.iter().all(repeats) && (self.serial.scanned().iter().any(repeats) || !kept.iter().all(is_choice));
         let are_figures =
             rest.iter().all(|cell| cell.chars().all(|letter| letter.is_ascii_digit() || letter.is_whitespace()));
         let is_for_number =

@@ -16,6 +16,7 @@ use super::header::{Header, Heading};
 use crate::Role;
 use crate::words::address::without_your;
 use crate::words::choices::{is_full_name, is_head_count};
+use crate::words::figures::follows;
 use crate::words::heads_weight;
 use crate::words::votes::office;
 use crate::words::{counts, has, has_digit, is, is_address, is_all, is_flag, is_unanswered, suggested_role};
@@ -194,8 +195,8 @@ impl<'s> Sample<'s> {
 
     /// Whether most numbers in a column are one more than the one above.
     pub(super) fn counts_up(&self, at: usize) -> bool {
-        let numbers: Vec<u64> = self.rows.iter().filter_map(|row| row[at].parse().ok()).collect();
-        2 * numbers.windows(2).filter(|pair| pair[1].checked_sub(pair[0]) == Some(1)).count() > self.rows.len()
+        let numbers: Vec<&str> = self.rows.iter().map(|row| row[at].as_str()).filter(|cell| has_digit(cell)).collect();
+        2 * numbers.windows(2).filter(|pair| follows(pair[0], pair[1])).count() > self.rows.len()
     }
 
     /// The most certain way in which most rows identify their voter, and the columns that do so together.

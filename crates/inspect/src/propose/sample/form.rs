@@ -11,10 +11,11 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::cells::{is_answer, takes_no_side};
-use super::columns::{Column, Kind, Sample, Voter};
+use super::columns::{Column, Kind, Sample, Voter, is_figure};
 use super::grids::{self, Grid};
 use super::header::Numbered;
 use super::questions::{self, RanksOrScores, UNTITLED, is_voted_on};
+use super::typed;
 use super::voters::Voters;
 use crate::Role;
 use crate::ask::common::are_weights;
@@ -33,7 +34,7 @@ const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
 const OWN_PLACE_PERCENT: usize = 75;
 
 /// Up to this many rows are too few for their marks or their numbering alone to show that they are ballots.
-const FEW_ROWS: usize = 9;
+pub(super) const FEW_ROWS: usize = 9;
 
 /// Up to this many rows of bare numbers are too few to be taken for ranks or scores unasked.
 const FEW_NUMERIC_ROWS: usize = 7;
@@ -74,6 +75,7 @@ impl FormGuess {
 }
 
 /// The user's options and the file's name and delimiter: what is needed to interpret a form and to ask about it.
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub(super) struct FormContext<'a> {
     pub file: &'a str,
     pub delimiter: u8,
@@ -86,6 +88,8 @@ pub(super) struct FormContext<'a> {
     pub has_strays: bool,
     /// Whether the reader of typed lists may get the file if it is no form.
     pub may_be_list: bool,
+    /// Whether only the reader of tables is left, which knows one choice in a row.
+    pub may_be_typed: bool,
 }
 
 impl FormContext<'_> {
@@ -154,6 +158,7 @@ impl FormEvidence {
             || questions.iter().any(repeats_names)
             || (figures == 0 && ballots_of_marks(sample, questions, asked).is_some())
             || (figures == 0 && asked.may_be_list && self.own_places.is_empty() && is_more_than_list(sample, questions))
+            || (asked.may_be_typed && self.own_places.is_empty() && typed::are_votes(sample, questions, asked))
             || sample.header.is_survey
             || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)
             || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))
@@ -243,6 +248,13 @@ fn is_more_than_list(sample: &Sample, questions: &[Question]) -> bool {
 /// Infers the layout of a form from `sample`; `None` if the table is not a form.
 pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<FormGuess>, DraftError> {
     let around = FormEvidence::new(sample, asked);
+    if asked.may_be_typed || (asked.may_be_list && around.named.is_none()) {
+        sample.find_running_numbers();
+        sample.find_motions();
+    }
+    if asked.may_be_typed && asked.choices.answers() {
+        sample.find_members();
+    }
     let Some(questions) = find_questions(sample, &around, asked)? else { return Ok(None) };
     if !check_count_columns(sample, &questions, &around, asked)? {
         return Ok(None);
@@ -266,7 +278,15 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     };
     let lists_votes = !around.is_form
         && matches!(&questions[..], [only] if only.columns.len() == 1 && only.positions().all(has_own_figures));
+    // Numbers head the stations of a table that has a row for each candidate.
+    let has_stations = |question: &Question| {
+        question.holds != Holds::Ranks
+            && question.holds.is_by_candidate()
+            && question.positions().all(|at| !sample.columns[at].is_told && is_figure(&sample.columns[at].heading.text))
+            && Grid::new(sample, &question.positions().collect::<Vec<_>>()).highest() > USUAL_SCALE as u64
+    };
     if are_totals
+        || (!around.is_form && questions.iter().any(has_stations))
         || lists_votes
         || lists_answers
         || !around.are_ballots(sample, &questions, figures.len(), asked)

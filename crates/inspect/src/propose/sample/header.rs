@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::norm;
 
-use crate::open::heads::is_in_table;
+use crate::open::heads::{Head, is_in_table};
 use crate::words::{has, is_all, phrase_index, repeated};
 
 /// The number of rows searched for the header.
@@ -40,8 +40,8 @@ pub(super) struct Numbered {
 }
 
 impl Header {
-    /// Finds the header among a table's first rows. A survey export's header is recognised even if `headed` is false.
-    pub(super) fn find(all: &[Vec<String>], letterhead: usize, headed: bool) -> Option<Self> {
+    /// Finds the header among a table's first rows. A survey export's header is recognised even if the `head` has none.
+    pub(super) fn find(all: &[Vec<String>], head @ &Head { letterhead, .. }: &Head) -> Option<Self> {
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
         let most = all.iter().take(HEADER_SEARCH_ROWS).map(|row| filled(row)).max()?;
         let is_first = |row: &Vec<String>| is_in_table(row, most) || (filled(row) > 2 && is_survey_metadata(&row[0]));
@@ -72,14 +72,21 @@ impl Header {
                 .map(|at| Heading::from_two_rows(question(at.min(first.len() - 1)), cell(second, at)));
             return Some(Self { skip, rows: 2, headings: headings.collect(), is_survey });
         }
+        if head.headers.iter().all(String::is_empty) {
+            let skip = usize::try_from(head.above()).ok()?;
+            let width = all.iter().skip(skip).map(Vec::len).max()?;
+            return Some(Self {
+                skip,
+                rows: 0,
+                headings: (0..width).map(|_| Heading::default()).collect(),
+                is_survey: false,
+            });
+        }
         // A slash also stands between two languages, but then no other heading begins alike.
         let slashed: BTreeSet<_> = first.iter().filter_map(|cell| cell.rsplit_once(" / ")).collect();
         let questions = repeated(slashed.into_iter().map(|(title, _)| title));
-        let headings = first
-            .iter()
-            .map(|cell| if headed { Heading::from_one_row(cell, &questions) } else { Heading::default() })
-            .collect();
-        Some(Self { skip, rows: usize::from(headed), headings, is_survey: false })
+        let headings = first.iter().map(|cell| Heading::from_one_row(cell, &questions)).collect();
+        Some(Self { skip, rows: 1, headings, is_survey: false })
     }
 }
 

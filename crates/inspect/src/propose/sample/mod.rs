@@ -14,6 +14,7 @@ pub(crate) mod questions;
 mod ranks;
 pub(crate) mod serial;
 mod statement;
+mod typed;
 mod voters;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -120,10 +121,12 @@ impl FileSet {
         met: &mut ColumnMatches,
     ) -> Result<Option<Self>, Stop> {
         let first = &heads[0];
-        let records = first.as_records();
+        // The reader of typed lists would take the first ballot for their header.
+        let is_misread = |records: &Described| records.system == System::List && first.first_ballot.is_some();
+        let records = first.as_records().map(|records| records.filter(|records| !is_misread(records)));
         let system = records.as_ref().ok().and_then(|records| Some(records.as_ref()?.system));
         let glance = first.first_rows(SMALL_SAMPLE_ROWS)?;
-        let header = Header::find(&glance, first.letterhead, first.headers.iter().any(|cell| !cell.is_empty()));
+        let header = Header::find(&glance, first);
         let Some(header) =
             header.filter(|_| matches!(system, None | Some(System::List | System::Qualtrics | System::Ess)))
         else {
@@ -146,6 +149,7 @@ impl FileSet {
             paper: asking.paper,
             insists,
             has_strays,
+            may_be_typed: asking.may_be_typed,
             may_be_list: system == Some(System::List) && choices.decides() && !asking.insists,
         };
         if glance[0][0] == "META" && glance.iter().any(|row| row[0] == "PROJECTS") {

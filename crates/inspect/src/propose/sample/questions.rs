@@ -32,7 +32,7 @@ const NO_RANK_WORDS_LIMIT: usize = 3;
 const UNIQUE_PAIRS_PERCENT: usize = 95;
 
 /// The most distinct values in a column whose short numbers are codes for choices.
-const MOST_CODES: usize = 12;
+pub(super) const MOST_CODES: usize = 12;
 
 /// A code for a choice is shorter than this.
 const CODE_LENGTH_LIMIT: usize = 3;
@@ -295,6 +295,7 @@ impl QuestionFinder<'_, '_> {
             matches!(column.kind, Kind::Open | Kind::Word)
                 && column.may_be_candidate_column()
                 && !column.candidate().is_empty()
+                && !(column.values.len() > MOST_CODES.max(columns.len()) && self.sample.counts_up(*at))
                 && (title(at).is_some()
                     || !(column.heading.text.ends_with('?')
                         || counts(&column.heading.text)

@@ -15,7 +15,7 @@ use saylau_tally::count::Account;
 use super::MAX_TYPED_ROWS;
 use super::cells::with_zeros;
 use super::columns::hint;
-use crate::words::choices::{abstains, is_mostly_known, role};
+use crate::words::choices::{abstains, is_mostly_known, is_personal_name, role};
 use crate::words::figures::{is_figure, is_nil};
 use crate::words::tallies::is_spoken_of;
 use crate::words::votes::{heads_motions, is_remote_voting, is_way_of_voting};
@@ -112,7 +112,9 @@ fn has_counts(column: &Column) -> bool {
 fn may_have_votes(Column { name, kind, texts, .. }: &Column) -> bool {
     let names_ballots = |text: &str| ["spoilt", "proxy", "way"].iter().any(|meaning| has(text, meaning));
     let has_more = |text: &str| has_digit(text) && (names_ballots(text) || is_spoken_of(text));
+    // `Opposed` may say who spoke against a motion.
     *kind == Kind::Text
+        && !texts[1..].iter().all(|text| is_personal_name(text))
         && (abstains(name) || role(name).is_some() || names_ballots(name) || texts.iter().any(|text| has_more(text)))
 }
 

@@ -1,0 +1,105 @@
+//! Finds ballots that tellers typed with several names or votes in a row. Such rows hardly repeat, and headers such as
+//! `No.` and `Committee` fit many other tables.
+
+use std::collections::BTreeSet;
+
+use saylau_sheets::form::{Holds, Question};
+
+use super::cells::is_answer;
+use super::columns::{Column, Kind, Sample, Voter};
+use super::form::{FEW_ROWS, FormContext};
+use super::questions::{MOST_CODES, is_voted_on};
+use crate::Role;
+use crate::words::votes::{heads_motions, office};
+use crate::words::{Spoilt, counts, has, suggested_role};
+
+impl Sample<'_> {
+    /// Takes running numbers in the first or last column for those of the ballots.
+    pub(super) fn find_running_numbers(&mut self) {
+        let is_number = |at: &usize| {
+            let column = &self.columns[*at];
+            matches!(column.kind, Kind::Open | Kind::Word)
+                && !(column.is_told || counts(&column.heading.text))
+                && (self.counts_up(*at) || (column.filled > MOST_CODES && column.has_every_number()))
+                && column.values.len() > MOST_CODES.min(self.rows.len() - 1)
+        };
+        if self.first(Kind::Is(Role::Ballot)).is_none()
+            && let Some(at) = [0, self.columns.len() - 1].into_iter().find(is_number)
+        {
+            self.columns[at].kind = Kind::Is(Role::Ballot);
+        }
+    }
+
+    /// Leaves aside what a roll call without a header says of its members, if one column tells all of them apart.
+    pub(super) fn find_members(&mut self) {
+        let describes = |column: &Column| {
+            column.kind == Kind::Open && !(column.is_told || column.has_figures()) && column.count_cells(is_answer) == 0
+        };
+        if self.header.rows == 0
+            && self.columns.iter().any(|column| !column.has_figures() && column.values.len() == self.rows.len())
+        {
+            for column in self.columns.iter_mut().filter(|column| describes(column)) {
+                column.kind = Kind::Is(Role::Beside);
+            }
+        }
+    }
+
+    /// Takes a header such as `Motion 2` for a vote if answers stand below it, and no titles.
+    pub(super) fn find_motions(&mut self) {
+        for column in self.columns.iter_mut().filter(|column| !column.is_told) {
+            if matches!(column.kind, Kind::Word | Kind::Is(Role::Contest))
+                && suggested_role(&column.heading.text) == Some(Role::Contest)
+                && column.has_answers()
+            {
+                column.kind = Kind::Open;
+            }
+        }
+    }
+}
+
+impl Column<'_> {
+    /// Whether it has running numbers in any order, each of them once.
+    fn has_every_number(&self) -> bool {
+        let numbers: BTreeSet<u64> = self.values.keys().filter_map(|cell| cell.parse().ok()).collect();
+        let span = numbers.first().zip(numbers.last()).map(|(first, last)| last - first);
+        numbers.len() == self.filled && span.is_some_and(|span| span < numbers.len() as u64)
+    }
+
+    fn has_answers(&self) -> bool {
+        self.count_cells(is_answer) > 0 && self.mostly(|cell| is_answer(cell) || Spoilt::from_cell(cell).is_some())
+    }
+}
+
+/// Whether all `questions` are the kind of vote that the rule decides, and no other column may hold one.
+pub(super) fn are_votes(sample: &Sample, questions: &[Question], asked: &FormContext) -> bool {
+    let is_vote = |question: &Question| {
+        let column = &sample.columns[question.columns[0].0];
+        if asked.choices.answers() {
+            column.has_answers()
+        } else if question.separator.is_some() {
+            asked.choices.votes_each > Some(1)
+        } else if questions.len() > 1 {
+            column.is_told || office(&column.heading.text).is_some()
+        } else {
+            is_voted_on(sample, question) && !column.has_answers()
+        }
+    };
+    // A rota has a row for each week, minutes have one for each motion, and totals have figures.
+    let says_else = |(at, column): (usize, &Column)| {
+        let header = &column.heading.text;
+        match column.kind {
+            _ if column.is_told || column.kind == Kind::Counted => false,
+            _ if has(header, "period") || heads_motions(header) => true,
+            Kind::Open | Kind::Word => 2 * column.filled > sample.rows.len(),
+            Kind::Is(Role::Time) => 2 * column.values.len() > sample.rows.len(),
+            Kind::Is(role) if role.is_place() => false,
+            Kind::Voter(Voter::Unknown) => {
+                sample.header.rows > 0 && !(sample.counts_up(at) && column.mostly(|cell| !cell.contains(' ')))
+            }
+            _ => column.has_figures() && !sample.counts_up(at) && !column.has_every_number(),
+        }
+    };
+    (sample.rows.len() > FEW_ROWS || (sample.header.rows == 0 && asked.choices.answers()))
+        && questions.iter().all(|question| question.holds == Holds::Names && is_vote(question))
+        && !sample.columns.iter().enumerate().any(says_else)
+}
