@@ -2359,4 +2359,7 @@ saylau_tally::message::texts! {
     "voters with an empty row ({silent}) count towards the quorum; if they were absent, delete their rows"
         "жолы бос дауыс берушілер ({silent}) кворумға есептелді; олар қатыспаған болса, жолдарын өшіріңіз"
         "участники с пустой строкой ({silent}) учтены в кворуме; если они отсутствовали, удалите их строки"
+    "Is “{}” a vote against?"
+        "«{}» қарсы дауыс па?"
+        "«{}» — это голос против?"
 }

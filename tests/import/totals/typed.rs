@@ -46,6 +46,8 @@ fn a_header_may_be_an_answer_or_come_again() {
     {
         assert_eq!(Election::of(&QUESTION, &table).certify(&[]).votes, "No 8, Yes 16");
     }
+    let pages = format!("Candidate name\n{}", "Ann Ash\nBo Elm\nAnn Ash\n".repeat(4)).repeat(2);
+    assert_eq!(Election::of(&CLUB, &pages).certify(&[]).votes, "Ann Ash 16, Bo Elm 8");
 }
 
 #[test]
@@ -112,4 +114,19 @@ fn an_answer_that_heads_numbered_ballots_is_neither_a_ballot_nor_a_repeated_head
 fn a_rota_elects_nobody() {
     let table = ballots("Chair,Secretary", &[("Ann Ash,Cy Oak", 6), ("Ann Ash,Di Fir", 5), ("Bo Elm,Di Fir", 3)]);
     Election::of(&CLUB, &table.replace("Ballot", "Week")).asks(&[], "Which column");
+}
+
+#[test]
+fn votes_against_are_neither_spoilt_nor_a_motion_of_their_own() {
+    let election = Election::of(&QUESTION, &ballots("Vote", &[("Approved", 7), ("Rejected", 13)]));
+    assert_eq!(election.answered("a vote against", &["--same", "Rejected=No"]), "Approved 7, No 13");
+    let table = "Name,For,Against\nSue Reed,Yes,\nJo Hill,,Yes\nTom Moss,,Yes\nIda Page,Yes,\nAl Wood,,Yes\n";
+    for table in [table, &table.replace("Yes,", "for,").replace("Yes", "against")] {
+        assert_eq!(Election::of(&QUESTION, table).votes(&[]), "Against 3, For 2");
+    }
+}
+
+#[test]
+fn a_remark_beside_a_late_ballot_does_not_make_titles_of_the_others() {
+    Election::of(&QUESTION, "No\nNo\nYes\nNo\nNo\nNo\nYes,proxy\nYes\nYes\n").stops(&[], "a.csv:7");
 }

@@ -102,8 +102,8 @@ impl Uncounted<'_> {
             .collect();
         let figure = |cell: &str| whole_number(cell).or_else(|| is_marked(cell).map(u64::from));
         let of_column =
-            |(key, at): (&Option<&'t str>, usize)| Some(((*key)?, sum(rows.iter().filter_map(|row| figure(row[at])))));
-        let votes: BTreeMap<_, _> = choices[0].iter().zip(0..).filter_map(of_column).collect();
+            |(key, at): (Option<&'t str>, usize)| Some((key?, sum(rows.iter().filter_map(|row| figure(row[at])))));
+        let votes: BTreeMap<_, _> = choices[0].iter().copied().zip(0..).filter_map(of_column).collect();
         let first = choices[0].iter().position(Option::is_some)?;
         let are_marks = rows.iter().all(|row| is_marked(row[first]).is_some());
         (votes.len() > 1 && votes.values().any(|votes| *votes > 0)).then(|| Further {

@@ -3,27 +3,40 @@
 use std::collections::BTreeMap;
 
 use saylau_columns::words::Word;
+use saylau_cvr::boxes::is_slip;
 
 use super::strays::Row;
 use crate::Role;
-use crate::words::choices::{has_capitals, names_the_choice, role};
+use crate::words::choices::{is_full_name, names_the_choice, role};
 use crate::words::figures::follows;
 use crate::words::{Spoilt, answer, is_address, is_marked, whole_number};
 
 /// `Yes` and `For` are answers, while a longer word such as `Approve` may head them.
 const MAX_LETTERS_OF_YES: usize = 3;
 
-/// The index of the first ballot, if row `at` is one and no header. `is_known` tells the usual headers.
-pub(super) fn first_ballot(rows: &[&Row], at: usize, is_known: impl Fn(&str) -> bool) -> Option<usize> {
-    let is_ballot = |at: usize| TopRow::new(rows, at).is_ballot(&is_known);
-    if !is_ballot(at) {
-        return None;
-    }
+const MIN_ROWS_OF_PAGE: usize = 6;
+
+/// Whether row `at` is a ballot and no header. `is_known` tells the usual headers.
+pub(super) fn is_ballot(rows: &[&Row], at: usize, is_known: fn(&str) -> bool) -> bool {
+    TopRow::new(rows, at).is_ballot(is_known)
+}
+
+/// The first of the ballots that stand above row `at`, where titles would.
+pub(super) fn first_above(rows: &[&Row], at: usize, is_known: fn(&str) -> bool) -> Option<usize> {
     let ends_titles = |above: &usize| filled(rows[*above]).any(|(_, cell)| is_label(cell) || Word::Office.is(cell));
     let start = (0..at).rfind(ends_titles).map_or(0, |label| label + 1);
     // A name that nobody else chose is a ballot only below another, or below the documented header.
     let is_headed = start > 0 && rows[start - 1].concat() == Role::Choice.option();
-    (start..at).find(|above| is_headed || is_ballot(*above)).or(Some(at))
+    (start..at).find(|above| is_headed || is_ballot(rows, *above, is_known))
+}
+
+/// Whether a row has `For` beside `Against`, and the rows `below` fill only one of the two.
+pub(super) fn heads_sides(row: &Row, below: &[&Row]) -> bool {
+    let are_opposite = |pair: &[String]| answer(&pair[0]).is_some_and(|side| answer(&pair[1]) == Some(!side));
+    row.windows(2).rposition(are_opposite).is_some_and(|at| {
+        let fills_both = |other: &&&Row| other.get(at..=at + 1).is_some_and(|pair| !pair.contains(&String::new()));
+        is_slip(below.iter().filter(fills_both).count(), below.len())
+    })
 }
 
 /// A row that may be a ballot, beside what the others hold.
@@ -32,16 +45,17 @@ struct TopRow<'r> {
     below: &'r [&'r Row],
     is_single: bool,
     /// The columns in which a few names recur, each with how often it has them.
-    choices: BTreeMap<usize, BTreeMap<String, usize>>,
+    choices: BTreeMap<usize, BTreeMap<&'r str, usize>>,
 }
 
 impl<'r> TopRow<'r> {
     fn new(rows: &'r [&'r Row], at: usize) -> Self {
         let (row, below) = (rows[at], &rows[at + 1..]);
         let is_single = filled(row).count() == 1;
+        let are_answers = rows[at..].iter().take(3).all(|row| row.iter().all(|cell| side(cell).is_some()));
         // A header may come again on every page.
-        let others = rows[..at].iter().chain(below).filter(|other| is_single || **other != row);
-        let mut choices: BTreeMap<usize, BTreeMap<String, usize>> = BTreeMap::new();
+        let others = rows[..at].iter().chain(below).filter(|other| is_single || are_answers || **other != row);
+        let mut choices: BTreeMap<usize, BTreeMap<&str, usize>> = BTreeMap::new();
         for (at, cell) in others.flat_map(|row| filled(row)).filter(|(_, cell)| cell.contains(char::is_alphabetic)) {
             names(cell).for_each(|name| *choices.entry(at).or_default().entry(name).or_default() += 1);
         }
@@ -53,28 +67,44 @@ impl<'r> TopRow<'r> {
     }
 
     fn is_ballot(&self, is_known: impl Fn(&str) -> bool) -> bool {
-        let fits = |&(at, cell): &(usize, &str)| self.is_choice(at, cell) || self.is_numbered(at) || is_address(cell);
+        let fits = |&(at, cell): &(usize, &str)| {
+            (self.is_choice(at, cell) && !self.heads_pages(at, cell, &is_known))
+                || self.is_numbered(at)
+                || (!cell.contains(' ') && is_address(cell) && self.cells_below(at).all(is_address))
+        };
         let (own, others): (Vec<_>, Vec<_>) = filled(self.row).partition(fits);
         let has_answer = own.iter().any(|(_, cell)| side(cell).is_some());
-        let is_header = |&(at, cell): &(usize, &str)| {
-            if Word::Office.is(cell) {
-                return !has_answer;
-            }
+        let is_header = |&(at, cell): &(usize, &str)| match () {
+            () if is_label(cell) => true,
+            () if self.choices.contains_key(&at) && whole_number(cell).is_some() => true,
+            () if !is_full_name(cell) && self.cells_below(at).filter(|cell| is_full_name(cell)).count() > 1 => true,
+            () if side(cell).is_some() => self.cells_below(at).any(str::is_empty),
+            () if Word::Office.is(cell) => !has_answer,
             // `Member A` stands above `Member B`.
-            let is_of_series = || has_answer && cell.contains(' ') && self.cells_below(at).take(2).all(&is_known);
-            is_label(cell)
-                || (is_known(cell) && !is_of_series())
-                || (self.choices.contains_key(&at) && whole_number(cell).is_some())
+            () => is_known(cell) && !(has_answer && cell.contains(' ') && self.cells_below(at).all(&is_known)),
         };
-        !(self.choices.is_empty() || own.is_empty() || others.iter().any(is_header))
+        let has_empty_corner = self.row[0].is_empty() && !self.cells_below(0).any(str::is_empty);
+        !(self.choices.is_empty() || own.is_empty() || has_empty_corner || others.iter().any(is_header))
     }
 
+    /// Whether a usual header comes again too seldom to be a name such as `Ward`, and the others are no such words.
+    fn heads_pages(&self, at: usize, cell: &str, is_known: impl Fn(&str) -> bool) -> bool {
+        let again = self.below.iter().filter(|row| **row == self.row).count();
+        let names = self.choices.get(&at).into_iter().flat_map(BTreeMap::keys);
+        is_known(cell)
+            && side(cell).is_none()
+            && again > 0
+            && MIN_ROWS_OF_PAGE * again < self.below.len()
+            && names.filter(|name| is_known(name) && Spoilt::from_cell(name).is_none()).count() == 1
+    }
+
+    /// The next two cells of a column.
     fn cells_below(&self, at: usize) -> impl Iterator<Item = &str> {
-        self.below.iter().filter_map(move |row| row.get(at)).map(String::as_str)
+        self.below.iter().filter_map(move |row| row.get(at)).map(String::as_str).take(2)
     }
 
     fn is_numbered(&self, at: usize) -> bool {
-        let next: Vec<&str> = self.cells_below(at).take(2).collect();
+        let next: Vec<&str> = self.cells_below(at).collect();
         matches!(next[..], [second, third] if follows(&self.row[at], second) && follows(second, third))
     }
 
@@ -84,13 +114,13 @@ impl<'r> TopRow<'r> {
             return false;
         };
         let is_only = self.is_single || self.choices.len() == 1;
-        let shares_names = |other: &&BTreeMap<String, usize>| other.keys().any(|name| own.contains_key(name));
-        let recurs = |name: String| self.choices.values().filter(shares_names).any(|other| other.contains_key(&name));
+        let shares_names = |other: &&BTreeMap<&str, usize>| other.keys().any(|name| own.contains_key(name));
+        let recurs = |name: &str| self.choices.values().filter(shares_names).any(|other| other.contains_key(name));
         let has_side = |wanted| own.keys().any(|name| side(name) == Some(wanted));
         if names(cell).any(recurs) {
             // A candidate's own name may be the mark in their column.
-            (is_only || own.len() > 1)
-                && (names(cell).all(recurs) || (has_capitals(cell) && !cell.contains([':', '('])))
+            let has_lists = || self.below.iter().filter_map(|row| row.get(at)).any(|cell| names(cell).count() > 1);
+            (is_only || own.len() > 1) && (names(cell).count() == 1 || (has_lists() && !cell.contains([':', '('])))
         } else if let Some(is_yes) = side(cell) {
             is_only && has_side(!is_yes) && !has_side(is_yes) && (!is_yes || cell.chars().count() <= MAX_LETTERS_OF_YES)
         } else {
@@ -107,8 +137,8 @@ fn is_label(cell: &str) -> bool {
     names_the_choice(cell) || Word::Called.is(cell) || cell.ends_with(['?', ':'])
 }
 
-fn names(cell: &str) -> impl Iterator<Item = String> {
-    cell.split([',', ';', '|', '>']).map(|name| name.trim().to_lowercase()).filter(|name| !name.is_empty())
+fn names(cell: &str) -> impl Iterator<Item = &str> {
+    cell.split([',', ';', '|', '>']).map(str::trim).filter(|name| !name.is_empty())
 }
 
 /// Whether a cell says yes or no, also by its initial.

@@ -109,14 +109,16 @@ impl Head {
                 && below.peek().is_some()
                 && below.all(|cell| whole_number(cell).is_some())
         };
-        let first_ballot = headless::first_ballot(&cells, at, is_known);
+        let is_ballot = headless::is_ballot(&cells, at, is_known);
         let may_be_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
             < filled(first).min(REPEATED_CELLS_LIMIT)
             || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first);
-        let has_header = (may_be_header && first_ballot.is_none())
+        let has_header = (may_be_header && !is_ballot)
+            || headless::heads_sides(first, &cells[at + 1..])
             || first.iter().enumerate().filter(heads_figures).count() > 1
             || (filled(first) > 1 && heads_figures(&(0, &first[0])));
-        let first_ballot = first_ballot.filter(|_| !has_header);
+        let first_ballot =
+            (!has_header).then(|| headless::first_above(&cells, at, is_known).or(is_ballot.then_some(at))).flatten();
         let at = first_ballot.unwrap_or(at);
         let joined = has_header.then(|| join_header(first, &cells[at + 1..])).flatten();
         let (at, end, is_joined) = if joined.is_some() { (at + 1, &rows[at + 1].0, true) } else { (at, end, false) };

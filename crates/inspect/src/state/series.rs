@@ -70,6 +70,7 @@ pub(super) fn number_two_rows(table: &mut Table) {
     let Some(first) = table.columns.iter_mut().find(|column| column.filled > 0) else { return };
     let numbers: Vec<&str> = first.texts.iter().map(AsRef::as_ref).filter(|text| has_digit(text)).collect();
     first.numbering |= first.kind == Kind::Figure
+        && !has_digit(&first.name)
         && matches!(numbers[..], [one, two] if follows(one, two))
         && (["№", "#"].contains(&first.name.as_str())
             || is_all(&first.name, "row-number")

@@ -1,5 +1,6 @@
 //! Checks the loose ends of a ballot count: unused columns, possible copies of files, and options without effect.
 
+mod answers;
 pub(crate) mod apart;
 mod columns;
 pub(crate) mod constituencies;
@@ -63,6 +64,9 @@ impl LooseEnds<'_> {
             self.check_parties(table, ledger);
             self.check_joined_spellings(table, ledger);
             self.check_rivals(read, ledger);
+            if self.asking.choices.decides() {
+                self.check_rejections(read, ledger);
+            }
             self.check_repeated_headers(read, ledger);
             self.check_skipped_questions(read, ledger);
             if let (empty @ 1.., true) = (read.empty_rows(), self.asking.choices.decides()) {

@@ -450,7 +450,9 @@ impl NameResolver<'_> {
         let stays = self.asking.insists || self.all.iter().any(|read| read.files.paths.len() > 1);
         // Only the readers of forms and lists allow a separator after the last name.
         let ends_in_sign = |cell: &String| signs.iter().any(|sign| cell.ends_with(*sign));
-        let is_form = choices.kind == DraftKind::Custom && self.meanings.keys().any(ends_in_sign);
+        let is_form = choices.kind == DraftKind::Custom
+            && self.meanings.keys().any(ends_in_sign)
+            && self.all.iter().all(|read| read.files.voters.columns.is_empty() && read.files.voters.weight.is_none());
         if is_form || signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !stays) {
             return Err(Stop::NoBallots);
         }

@@ -145,9 +145,9 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
     }
     for (answer, spellings) in alike {
         let is_usual = |name: &str| name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase);
-        let known = spellings
-            .iter()
-            .filter(|(_, name, _)| answer.as_ref().ok().is_none_or(|is_yes| words::answer(name) == Some(*is_yes)));
+        let known = spellings.iter().filter(|(_, name, _)| {
+            answer.as_ref().ok().is_none_or(|is_yes| words::answer(name) == Some(*is_yes) && !is_all(name, "disagrees"))
+        });
         let usual = known.max_by_key(|(_, name, times)| (is_usual(name), *times)).map(|(_, name, _)| *name);
         let usual = usual.unwrap_or(if answer == Ok(true) { "Yes" } else { "No" });
         // A look-alike may be another candidate. The ballot paper says so, or the user, or else the names are checked.

@@ -134,6 +134,14 @@ impl<'s> Sample<'s> {
             sample.columns[at].kind = Kind::Is(Role::Beside);
         }
         sample.doubt_voters();
+        // In a roll call without a header, too, nobody may vote twice.
+        if header.rows == 0
+            && let Some(at) = sample.first(Kind::Voter(Voter::Unknown))
+            && rows.iter().all(|row| is_full_name(&row[at]))
+            && sample.columns.iter().any(Column::has_answers)
+        {
+            sample.columns[at].kind = Kind::Voter(Voter::Name);
+        }
         for ColumnOption { role, columns } in told {
             let kind = match role {
                 Role::Voter => Kind::Voter(Voter::Told),

@@ -25,7 +25,7 @@ use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::role;
 use crate::words::wording::{quoted_names, range};
-use crate::words::{counts, has, has_digit, is_all, suggested_role};
+use crate::words::{answer, counts, has, has_digit, is_all, suggested_role};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
@@ -68,7 +68,10 @@ impl FormGuess {
     /// Whether the scanner could group this form: one header row, and one ballot of names or marks per row.
     pub(super) fn is_plain(&self) -> bool {
         let is_plain = |question: &Question| {
-            !question.is_ranked() && question.holds != Holds::Scores && question.written_in.is_none()
+            // To the scanner, `Against` is never a mark.
+            let marks_by_no =
+                question.holds == Holds::Marks && question.same.keys().any(|cell| answer(cell) == Some(false));
+            !question.is_ranked() && question.holds != Holds::Scores && question.written_in.is_none() && !marks_by_no
         };
         self.form.header_rows < 2 && self.form.keep != Some(Keep::Together) && self.form.questions.iter().all(is_plain)
     }
@@ -159,6 +162,10 @@ impl FormEvidence {
             || (figures == 0 && ballots_of_marks(sample, questions, asked).is_some())
             || (figures == 0 && asked.may_be_list && self.own_places.is_empty() && is_more_than_list(sample, questions))
             || (asked.may_be_typed && self.own_places.is_empty() && typed::are_votes(sample, questions, asked))
+            || (asked.choices.decides()
+                && self.own_places.is_empty()
+                && sample.sides().is_some()
+                && self::figures(sample).all(|at| sample.counts_up(at)))
             || sample.header.is_survey
             || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)
             || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))

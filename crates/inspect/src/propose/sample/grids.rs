@@ -11,7 +11,7 @@ use saylau_sheets::form::{Holds, Position, Question, Weight};
 use super::columns::{Column, Sample};
 use super::header::Numbered;
 use crate::request::hints::Hints;
-use crate::words::{Spoilt, has, is_all, is_marked, is_unanswered};
+use crate::words::{Spoilt, answer, has, is_all, is_marked, is_unanswered};
 
 /// The highest number that is accepted as a rank or a score.
 const HIGHEST: u64 = 100;
@@ -62,6 +62,10 @@ impl Cell {
         }
         let is_nothing = ["unticked", "unranked", "abstains"].iter().any(|meaning| is_all(cell, meaning));
         match is_marked(cell) {
+            // `Against` is a mark in its own column.
+            _ if cell.len() == name.len() && cell.to_lowercase() == name.to_lowercase() && answer(cell).is_some() => {
+                Some(Self::Mark)
+            }
             Some(false) => Some(Self::Nothing),
             _ if is_nothing || is_unanswered(cell) || ["☐", "❌"].contains(&cell) => Some(Self::Nothing),
             is if is.is_some() || cell == name || is_all(cell, "ticked") || ["✅", "☑️"].contains(&cell) => {
@@ -268,6 +272,13 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
     for (column, cell) in cells() {
         let said = hints.same.iter().find(|(spelling, _)| spelling == cell).map_or(cell, |(_, meant)| meant);
         match Cell::parse(said, column.candidate()) {
+            // Where all columns are filled, `No` is no mark even below `No`.
+            Some(Cell::Mark)
+                if is_marked(said) == Some(false)
+                    && columns.iter().all(|column| 2 * column.filled > sample.rows.len()) =>
+            {
+                blank.extend([cell])
+            }
             _ if cell == "0" && said == cell => {}
             _ if spoilt.contains(cell) => invalid.extend([cell]),
             Some(Cell::Nothing) => blank.extend([cell]),

@@ -69,6 +69,7 @@ pub(super) fn find(
         finder.find_ballot_key(rank);
     }
     if finder.found.is_empty() {
+        finder.add_sides();
         finder.add_numbered_series();
         finder.add_grids()?;
         finder.pass_over_spoilt_marks();
@@ -158,6 +159,19 @@ impl QuestionFinder<'_, '_> {
                 Role::Choice | Role::Option => columns.iter().for_each(|at| self.add_alone(*at)),
                 _ => {}
             }
+        }
+    }
+
+    /// Adds the motion that has a column for each answer. Whoever abstains has a blank ballot.
+    fn add_sides(&mut self) {
+        let is_open =
+            |sides: &[usize; 2]| self.choices.decides() && sides.iter().all(|at| !self.sample.columns[*at].is_told);
+        let Some(sides) = self.sample.sides().filter(is_open) else { return };
+        self.add_candidates(String::new(), &sides, Holds::Marks);
+        for column in
+            self.sample.columns.iter_mut().filter(|column| !column.is_told && is_all(&column.heading.text, "abstains"))
+        {
+            column.kind = Kind::Is(Role::Beside);
         }
     }
 

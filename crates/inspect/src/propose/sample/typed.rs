@@ -3,15 +3,17 @@
 
 use std::collections::BTreeSet;
 
+use saylau_cvr::boxes::is_slip;
 use saylau_sheets::form::{Holds, Question};
 
 use super::cells::is_answer;
 use super::columns::{Column, Kind, Sample, Voter};
 use super::form::{FEW_ROWS, FormContext};
+use super::grids::Cell;
 use super::questions::{MOST_CODES, is_voted_on};
 use crate::Role;
 use crate::words::votes::{heads_motions, office};
-use crate::words::{Spoilt, counts, has, suggested_role};
+use crate::words::{Spoilt, answer, counts, has, has_digit, suggested_role};
 
 impl Sample<'_> {
     /// Takes running numbers in the first or last column for those of the ballots.
@@ -44,6 +46,25 @@ impl Sample<'_> {
         }
     }
 
+    /// The columns `For` and `Against`, if they are marked with answers: with their own word, or with `Yes`. Each would
+    /// pass for a motion.
+    pub(super) fn sides(&self) -> Option<[usize; 2]> {
+        let only = |side| {
+            let is_side =
+                |at: &usize| answer(&self.columns[*at].heading.text) == Some(side) && !self.columns[*at].has_figures();
+            let all: Vec<usize> = (0..self.columns.len()).filter(is_side).collect();
+            if let [at] = all[..] { Some(at) } else { None }
+        };
+        let (yes, no) = (only(true)?, only(false)?);
+        let sides = [yes.min(no), yes.max(no)];
+        let has_own_word = self.columns[no].values.keys().all(|cell| answer(cell) != Some(true));
+        let is_marked = |row: &[String], at: usize| {
+            Cell::parse(&row[at], if has_own_word { self.columns[at].candidate() } else { "" }) == Some(Cell::Mark)
+        };
+        let both = || self.rows.iter().filter(|row| sides.iter().all(|at| is_marked(row, *at))).count();
+        (sides.iter().all(|at| self.columns[*at].has_answers()) && is_slip(both(), self.rows.len())).then_some(sides)
+    }
+
     /// Takes a header such as `Motion 2` for a vote if answers stand below it, and no titles.
     pub(super) fn find_motions(&mut self) {
         for column in self.columns.iter_mut().filter(|column| !column.is_told) {
@@ -65,7 +86,7 @@ impl Column<'_> {
         numbers.len() == self.filled && span.is_some_and(|span| span < numbers.len() as u64)
     }
 
-    fn has_answers(&self) -> bool {
+    pub(super) fn has_answers(&self) -> bool {
         self.count_cells(is_answer) > 0 && self.mostly(|cell| is_answer(cell) || Spoilt::from_cell(cell).is_some())
     }
 }
@@ -75,7 +96,10 @@ pub(super) fn are_votes(sample: &Sample, questions: &[Question], asked: &FormCon
     let is_vote = |question: &Question| {
         let column = &sample.columns[question.columns[0].0];
         if asked.choices.answers() {
+            // `Checked` says yes in every row.
+            let header = &column.heading.text;
             column.has_answers()
+                && (column.values.len() > 1 || questions.len() == 1 || has_digit(header) || header.contains(' '))
         } else if question.separator.is_some() {
             asked.choices.votes_each > Some(1)
         } else if questions.len() > 1 {
