@@ -98,6 +98,7 @@ fn a_quorum_that_counts_members_without_an_answer_gets_a_warning() {
 fn the_only_no_and_the_first_member_are_no_header() {
     for table in [
         "No\nYes\nYes\nYes\n",
+        "yes\nNo\nYes\nYes\n",
         "1,No\n2,Yes\n3,Yes\n4,Yes\n",
         "Tom Hart,Yes\nSue Bell,No\nJoe King,Yes\nLiz Moor,Yes\n",
     ] {

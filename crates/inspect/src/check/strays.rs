@@ -68,11 +68,7 @@ impl LooseEnds<'_> {
         let is_named = |at: &Position| files.hints[at.0] == Some(Role::Voter);
         let is_confirmed =
             self.request.hints.invalid.iter().any(String::is_empty) || files.hints.contains(&Some(Role::Time));
-        if self.request.quorum.is_none()
-            || self.request.is_strict
-            || is_confirmed
-            || !files.voters.columns.iter().any(is_named)
-        {
+        if self.request.quorum.is_none() || is_confirmed || !files.voters.columns.iter().any(is_named) {
             return;
         }
         let votes: Vec<usize> = files.form.as_ref().map_or_else(

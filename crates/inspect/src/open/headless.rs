@@ -9,11 +9,12 @@ use super::strays::Row;
 use crate::Role;
 use crate::words::choices::{is_full_name, names_the_choice, role};
 use crate::words::figures::follows;
-use crate::words::{Spoilt, answer, is_address, is_marked, whole_number};
+use crate::words::{Spoilt, answer, has_digit, is_address, is_marked, whole_number};
 
 /// `Yes` and `For` are answers, while a longer word such as `Approve` may head them.
 const MAX_LETTERS_OF_YES: usize = 3;
 
+/// A header does not come again sooner than this.
 const MIN_ROWS_OF_PAGE: usize = 6;
 
 /// Whether row `at` is a ballot and no header. `is_known` tells the usual headers.
@@ -35,7 +36,11 @@ pub(super) fn heads_sides(row: &Row, below: &[&Row]) -> bool {
     let are_opposite = |pair: &[String]| answer(&pair[0]).is_some_and(|side| answer(&pair[1]) == Some(!side));
     row.windows(2).rposition(are_opposite).is_some_and(|at| {
         let fills_both = |other: &&&Row| other.get(at..=at + 1).is_some_and(|pair| !pair.contains(&String::new()));
-        is_slip(below.iter().filter(fills_both).count(), below.len())
+        let has_other_side = below
+            .iter()
+            .filter_map(|other| other.get(at))
+            .any(|cell| answer(cell).is_some_and(|side| Some(side) != answer(&row[at])));
+        !has_other_side && is_slip(below.iter().filter(fills_both).count(), below.len())
     })
 }
 
@@ -60,8 +65,8 @@ impl<'r> TopRow<'r> {
             names(cell).for_each(|name| *choices.entry(at).or_default().entry(name).or_default() += 1);
         }
         choices.retain(|_, own| {
-            own.values().sum::<usize>() > own.len()
-                && own.keys().any(|name| is_marked(name).is_none() || side(name).is_some())
+            let votes = own.iter().filter(|(name, _)| is_marked(name).is_none() || side(name).is_some());
+            votes.map(|(_, votes)| votes).sum::<usize>() > own.len()
         });
         Self { row, below, is_single, choices }
     }
@@ -78,7 +83,7 @@ impl<'r> TopRow<'r> {
             () if is_label(cell) => true,
             () if self.choices.contains_key(&at) && whole_number(cell).is_some() => true,
             () if !is_full_name(cell) && self.cells_below(at).filter(|cell| is_full_name(cell)).count() > 1 => true,
-            () if side(cell).is_some() => self.cells_below(at).any(str::is_empty),
+            () if side(cell).is_some() => self.cells_below(at).any(has_digit),
             () if Word::Office.is(cell) => !has_answer,
             // `Member A` stands above `Member B`.
             () => is_known(cell) && !(has_answer && cell.contains(' ') && self.cells_below(at).all(&is_known)),
@@ -118,9 +123,11 @@ impl<'r> TopRow<'r> {
         let recurs = |name: &str| self.choices.values().filter(shares_names).any(|other| other.contains_key(name));
         let has_side = |wanted| own.keys().any(|name| side(name) == Some(wanted));
         if names(cell).any(recurs) {
-            // A candidate's own name may be the mark in their column.
             let has_lists = || self.below.iter().filter_map(|row| row.get(at)).any(|cell| names(cell).count() > 1);
+            // A candidate's own name may be the mark in their column.
             (is_only || own.len() > 1) && (names(cell).count() == 1 || (has_lists() && !cell.contains([':', '('])))
+        } else if own.len() > 1 && own.keys().any(|name| name.to_lowercase() == cell) {
+            self.is_single || side(cell).is_some()
         } else if let Some(is_yes) = side(cell) {
             is_only && has_side(!is_yes) && !has_side(is_yes) && (!is_yes || cell.chars().count() <= MAX_LETTERS_OF_YES)
         } else {

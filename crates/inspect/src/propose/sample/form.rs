@@ -68,13 +68,18 @@ impl FormGuess {
     /// Whether the scanner could group this form: one header row, and one ballot of names or marks per row.
     pub(super) fn is_plain(&self) -> bool {
         let is_plain = |question: &Question| {
-            // To the scanner, `Against` is never a mark.
-            let marks_by_no =
-                question.holds == Holds::Marks && question.same.keys().any(|cell| answer(cell) == Some(false));
-            !question.is_ranked() && question.holds != Holds::Scores && question.written_in.is_none() && !marks_by_no
+            !question.is_ranked()
+                && question.holds != Holds::Scores
+                && question.written_in.is_none()
+                && !is_marked_by_no(question)
         };
         self.form.header_rows < 2 && self.form.keep != Some(Keep::Together) && self.form.questions.iter().all(is_plain)
     }
+}
+
+/// Whether a word such as `Against` is a mark. To the scanner it never is.
+fn is_marked_by_no(question: &Question) -> bool {
+    question.holds == Holds::Marks && question.same.keys().any(|cell| answer(cell) == Some(false))
 }
 
 /// The user's options and the file's name and delimiter: what is needed to interpret a form and to ask about it.
@@ -165,6 +170,7 @@ impl FormEvidence {
             || (asked.choices.decides()
                 && self.own_places.is_empty()
                 && sample.sides().is_some()
+                && (asked.may_be_list || sample.voter().is_some() || questions.iter().any(is_marked_by_no))
                 && self::figures(sample).all(|at| sample.counts_up(at)))
             || sample.header.is_survey
             || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)

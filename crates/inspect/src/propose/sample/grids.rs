@@ -277,7 +277,7 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
                 if is_marked(said) == Some(false)
                     && columns.iter().all(|column| 2 * column.filled > sample.rows.len()) =>
             {
-                blank.extend([cell])
+                blank.extend([cell]);
             }
             _ if cell == "0" && said == cell => {}
             _ if spoilt.contains(cell) => invalid.extend([cell]),

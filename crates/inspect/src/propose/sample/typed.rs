@@ -13,7 +13,7 @@ use super::grids::Cell;
 use super::questions::{MOST_CODES, is_voted_on};
 use crate::Role;
 use crate::words::votes::{heads_motions, office};
-use crate::words::{Spoilt, answer, counts, has, has_digit, suggested_role};
+use crate::words::{Spoilt, answer, counts, has, has_digit, is_all, suggested_role};
 
 impl Sample<'_> {
     /// Takes running numbers in the first or last column for those of the ballots.
@@ -62,7 +62,17 @@ impl Sample<'_> {
             Cell::parse(&row[at], if has_own_word { self.columns[at].candidate() } else { "" }) == Some(Cell::Mark)
         };
         let both = || self.rows.iter().filter(|row| sides.iter().all(|at| is_marked(row, *at))).count();
-        (sides.iter().all(|at| self.columns[*at].has_answers()) && is_slip(both(), self.rows.len())).then_some(sides)
+        // A further column may be a third answer, or say what each row votes on.
+        let fits = |(at, column): (usize, &Column)| match column.kind {
+            _ if sides.contains(&at) => column.has_answers() && column.values.keys().any(|cell| answer(cell).is_some()),
+            Kind::Is(Role::Contest) => true,
+            _ if heads_motions(&column.heading.text) => false,
+            _ if column.filled == 0 || is_all(&column.heading.text, "abstains") => true,
+            _ if Spoilt::from_cell(&column.heading.text).is_some() => column.heading.text.is_empty(),
+            Kind::Open | Kind::Word | Kind::Counted => self.counts_up(at),
+            _ => true,
+        };
+        (self.columns.iter().enumerate().all(fits) && is_slip(both(), self.rows.len())).then_some(sides)
     }
 
     /// Takes a header such as `Motion 2` for a vote if answers stand below it, and no titles.
