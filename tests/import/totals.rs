@@ -34,6 +34,7 @@ mod stacked;
 mod stated;
 mod strict;
 mod surroundings;
+mod tallies;
 mod tellers;
 mod twins;
 mod typed;

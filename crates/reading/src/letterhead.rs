@@ -25,7 +25,11 @@ impl Grid {
     pub fn letterhead(&self) -> usize {
         let rows = (0..self.rows().min(SEARCHED_ROWS)).map(|at| Row::of(self, at));
         let rows: Vec<Row> = rows.filter(|row| row.cells.len() > 1).collect();
-        let (fields, table) = rows.split_at(rows.iter().take_while(|row| row.may_be_field()).count());
+        // Above totals, `Seat no.` or `Total no.` says what they are.
+        let has_totals =
+            || rows.iter().filter(|row| row.cells[1..].iter().any(|cell| looks_like_number(cell))).count() > 2;
+        let is_field = |row: &&Row| row.may_be_field() || (row.gives_number() && !has_totals());
+        let (fields, table) = rows.split_at(rows.iter().take_while(is_field).count());
         let ([above @ .., last], [first, below @ ..]) = (fields, table) else { return 0 };
         let touches = last.line + 1 == first.line;
         let is_header = if first.is_line() {
@@ -39,6 +43,8 @@ impl Grid {
         {
             // The upper row of a header has cells that span several columns.
             touches && !first.columns.starts_with(&last.columns)
+        } else if !touches && fields.iter().all(Row::is_labelled) && first.known_words() > 0 && !first.has_digit() {
+            false
         } else if touches
             && first.is_numbered()
             && (last.known_words() > 0
@@ -107,6 +113,17 @@ impl<'g> Row<'g> {
         let is_mistyped =
             value.contains(char::is_numeric) && !looks_like_number(value) && !value.contains([':', ' ', '-', '/']);
         is_mistyped || words::is_nothing(value) || label.matches(char::is_uppercase).count() > 1
+    }
+
+    fn is_labelled(&self) -> bool {
+        self.cells[0].ends_with(':') || self.gives_number()
+    }
+
+    /// Whether it is like `Box no.,1`.
+    fn gives_number(&self) -> bool {
+        let [label, value] = self.cells[..] else { return false };
+        looks_like_number(value)
+            && [" №", " #", " no.", " No."].iter().any(|sign| label.trim_end_matches(':').ends_with(sign))
     }
 
     fn is_numbered(&self) -> bool {

@@ -287,7 +287,9 @@ fn doubt_counted<'s>(
 ) {
     let is_open =
         |stray: &&Stray| stray.kind != Kind::Confirmed && stray.column < headers.len() && !stray.label.is_empty();
-    let strays: Vec<_> = strays.filter(is_open).collect();
+    // The count objects to a row that is too long, and its first cell may be a candidate with votes.
+    let fits = |stray: &&Stray| stray.row.iter().skip(headers.len()).all(String::is_empty);
+    let strays: Vec<_> = strays.filter(is_open).filter(fits).collect();
     if strays.is_empty() {
         return;
     }

@@ -81,12 +81,12 @@ impl Head {
         let delimiter = if is_workbook(text.read_as.as_ref()) { wanted.delimiter } else { grid::delimiter(first) };
         let rows: Vec<(usize, Vec<String>)> = rows(first, delimiter).take(HEADER_SEARCH_ROWS).collect();
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
-        let most = rows.iter().map(|(_, row)| filled(row)).max().unwrap_or(0);
         let top = rows.last().filter(|_| rows.iter().map(|(_, row)| filled(row)).find(|cells| *cells > 1) == Some(2));
         let letterhead =
             top.and_then(|(end, _)| Grid::read(&first[..*end], Some(delimiter)).ok()).map_or(0, |top| top.letterhead());
         let cells: Vec<&Row> = rows.iter().map(|(_, row)| row).collect();
-        let letterhead = strays::above::header(&cells).unwrap_or(letterhead);
+        let most = strays::above::width(&cells);
+        let letterhead = strays::above::header(&cells).unwrap_or(if most > 1 { letterhead } else { 0 });
         let Some(at) = (letterhead..rows.len())
             .find(|at| is_in_table(&rows[*at].1, most) && !is_date_line(rows[*at].1.iter().map(String::as_str)))
         else {

@@ -1,14 +1,26 @@
 //! Finds the header of ballots below rows that are as wide as it is.
 
-use super::looks::{filled, is_key, is_numbered, is_spoilt};
+use super::looks::{filled, is_formal, is_key, is_numbered, is_spoilt};
 use super::{MIN_BALLOTS, Row};
 use crate::Role;
 use crate::words::choices::is_full_name;
-use crate::words::{has_digit, suggested_role};
+use crate::words::{has_digit, is_all, suggested_role, whole_number};
 
 /// The index of such a header among the first `rows` of a file.
 pub(crate) fn header(rows: &[&Row]) -> Option<usize> {
     below_title(rows).or_else(|| below_summary(rows))
+}
+
+/// The most cells that one of the first `rows` fills. Sums and signatures do not widen a single column of ballots.
+pub(crate) fn width(rows: &[&Row]) -> usize {
+    let cells = |row: &&Row| filled(row).count();
+    let (list, rest) = rows.split_at(rows.iter().take_while(|row| cells(row) < 2).count());
+    let recurs = |row: &&&Row| cells(row) == 1 && list.iter().filter(|other| other == row).count() > 1;
+    let is_remark = |row: &&Row| {
+        cells(row) < 2 || is_formal(row) || filled(row).nth(1).is_some_and(|(_, cell)| whole_number(cell).is_some())
+    };
+    let is_list = list.iter().filter(recurs).count() >= MIN_BALLOTS.max(rest.len()) && rest.iter().all(is_remark);
+    if is_list { 1 } else { rows.iter().map(cells).max().unwrap_or(0) }
 }
 
 /// In a single column, only its words tell the header from a title.
@@ -17,7 +29,9 @@ fn below_title(rows: &[&Row]) -> Option<usize> {
     let role = |row: &Row| {
         row.first().filter(|cell| !has_digit(cell) && !is_spoilt(cell)).and_then(|cell| suggested_role(cell))
     };
-    let is_header = |row: &&Row| matches!(role(row), Some(Role::Choice | Role::Ballot)) && !is_full_name(&row[0]);
+    let is_header = |row: &&Row| {
+        (matches!(role(row), Some(Role::Choice | Role::Ballot)) || is_all(&row[0], "ranking")) && !is_full_name(&row[0])
+    };
     let first = rows.iter().all(|row| row.len() == 1).then(|| rows.iter().position(is_ballot))??;
     rows[..first].iter().position(is_header)
 }

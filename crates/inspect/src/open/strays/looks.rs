@@ -45,6 +45,12 @@ pub(crate) fn signs(row: &[String]) -> bool {
     filled(row).next().is_some_and(|(_, label)| is_signature(label) || attests(label) || has_office(label))
 }
 
+/// Whether a row has only an office and its holder in one cell, as `Counted by: J. Smith`.
+pub(super) fn is_signed(row: &[String]) -> bool {
+    is_alone(row)
+        && filled(row).all(|(_, cell)| cell.split_once(": ").is_some_and(|(office, _)| signs(&[office.to_owned()])))
+}
+
 /// Whether a label is more than what a clerk writes for a missing number.
 pub(super) fn is_phrase(label: &str) -> bool {
     let is_note =

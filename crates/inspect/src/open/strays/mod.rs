@@ -1,21 +1,22 @@
 //! Finds the headings, sums, remarks and signatures that people put among ballots. Counted as ballots, they would add
 //! votes, or raise the majority that is needed.
 
-pub(super) mod above;
+pub(crate) mod above;
 pub(super) mod codes;
 pub(crate) mod looks;
 mod pattern;
 pub(crate) mod search;
+mod tally;
 mod unused;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sheets::alike::fold;
 use saylau_statement::{Role, says_total};
 
 use self::looks::{
-    filled, is_alone, is_empty, is_field, is_footer, is_formal, is_key, is_phrase, is_rule, is_spoilt, is_worded,
-    names_winner, punctuation, signs,
+    filled, is_alone, is_empty, is_field, is_footer, is_formal, is_key, is_phrase, is_rule, is_signed, is_spoilt,
+    is_worded, names_winner, punctuation, signs,
 };
 use self::pattern::Pattern;
 use crate::request::hints::Hints;
@@ -160,12 +161,22 @@ struct Sheet<'s> {
     evident: Vec<usize>,
     /// The rows that list those who were absent, with their headings.
     absentees: BTreeSet<usize>,
+    /// The rows of the tellers' own count.
+    tally: BTreeMap<usize, Kind>,
 }
 
 impl<'s> Sheet<'s> {
     fn new(headers: &'s [String], rows: &'s [Row], pattern: Pattern<'s>) -> Self {
-        let mut sheet =
-            Self { headers, rows, pattern, end: 0, gap: 0, evident: Vec::new(), absentees: BTreeSet::new() };
+        let mut sheet = Self {
+            headers,
+            rows,
+            pattern,
+            end: 0,
+            gap: 0,
+            evident: Vec::new(),
+            absentees: BTreeSet::new(),
+            tally: tally::rows(headers, rows),
+        };
         let is_ballot = |row: &Row| {
             let is_labelled =
                 || (signs(row) || names_winner(row) || is_field(row)) && !sheet.pattern.begins_like_others(row);
@@ -175,7 +186,9 @@ impl<'s> Sheet<'s> {
                 && sheet.pattern.has_vote(row)
                 && !sheet.is_total(row)
         };
-        let end = rows.iter().rposition(is_ballot).map_or(rows.len(), |last| last + 1);
+        let end = (0..rows.len())
+            .rfind(|at| !sheet.tally.contains_key(at) && is_ballot(&rows[*at]))
+            .map_or(rows.len(), |last| last + 1);
         (sheet.end, sheet.gap) = (end, end + rows[end..].iter().take_while(|row| !is_empty(row)).count());
         sheet.evident = (end..rows.len()).filter(|at| sheet.is_evident(*at)).collect();
         let heads_absentees = |row: &Row| {
@@ -208,6 +221,25 @@ impl<'s> Sheet<'s> {
             && (row.iter().zip(self.headers).all(is_same) || row.iter().all(|cell| cell.starts_with("---")))
     }
 
+    /// Whether a row is the first, and shows how to fill in the others.
+    fn is_example(&self, at: usize) -> bool {
+        // Among surnames or initials, `Sample` is one more.
+        let is_short = |cell: &String| !cell.contains(' ') && !is_key(cell);
+        let says_so = |(at, cell): (usize, &String)| {
+            !self.pattern.may_have_choices_in(at)
+                && is_all(cell, "example")
+                && (cell.contains(char::is_lowercase) || !cell.contains('.'))
+                && !self.rows[self.end - 1].get(at).is_some_and(is_short)
+        };
+        at == 0 && filled(&self.rows[0]).take(2).any(says_so)
+    }
+
+    /// Whether a row of a single column stands above an empty row, with no ballot before that.
+    fn may_be_title(&self, at: usize) -> bool {
+        let top = self.rows.iter().take(MIN_BALLOTS).take_while(|row| !self.pattern.has_vote(row));
+        self.headers.len() == 1 && at < MIN_BALLOTS && top.skip(at).any(|row| is_empty(row))
+    }
+
     /// Whether a row has nothing but a day, in a column where ballots have none.
     fn is_day(&self, row: &Row) -> bool {
         // Among addresses, `12 March Road` is one more.
@@ -234,6 +266,7 @@ impl<'s> Sheet<'s> {
         let (row, pattern) = (&self.rows[at], &self.pattern);
         (at > self.gap && pattern.sums(row) > 0)
             || pattern.adds_marks(row)
+            || self.tally.contains_key(&at)
             || (is_formal(row) && !pattern.has_vote(row) && !self.is_like_ballot(row))
     }
 
@@ -282,12 +315,17 @@ impl<'s> Sheet<'s> {
             || (!self.pattern.has_vote(row) && is_footer(row, &self.rows[..at]))
         {
             Some(Kind::Remark)
-        } else if (at < self.end && (self.is_day(row) || self.is_rule_beside_choices(row))) || self.is_like_header(row)
+        } else if let Some(kind) = self.tally.get(&at).filter(|_| at >= self.end) {
+            Some(*kind)
+        } else if (at < self.end && (self.is_day(row) || self.is_rule_beside_choices(row)))
+            || self.is_like_header(row)
+            || self.is_example(at)
         {
             Some(Kind::Unlikely)
         } else if self.absentees.contains(&at) {
             Some(Kind::Signature)
         } else if self.may_head_codes(row)
+            || self.may_be_title(at)
             || (at < self.end && self.headers.len() == 1 && is_rule(row))
             || (at >= self.end && filled(row).all(|(_, cell)| is_worded(cell, "row-count")))
         {
@@ -401,7 +439,12 @@ impl<'s> Sheet<'s> {
             // Whoever signs may be a candidate too.
             let is_remark = (signs(row) && is_out_of_place) || (names_winner(row) && (is_out_of_place || is_apart));
             let is_doubtful = is_suspect && (is_out_of_place || signs(row) || is_field(row));
-            return is_remark.then_some(Kind::Remark).or(is_doubtful.then_some(Kind::Doubtful));
+            let replaces_voter = !is_alone(row) && !self.pattern.may_have_choices_in(filled(row).next()?.0);
+            return match () {
+                () if is_remark => Some(Kind::Remark),
+                () if replaces_voter && is_all(label, "elected") => Some(Kind::Unlikely),
+                () => is_doubtful.then_some(Kind::Doubtful),
+            };
         }
         let (evident, above) = (self.evident.len(), self.evident.partition_point(|other| *other < at));
         // The officers of a small board may each have a candidate of their own, or none.
@@ -414,6 +457,8 @@ impl<'s> Sheet<'s> {
             || self.evident.first().is_some_and(|first| !self.rows[at..*first].iter().any(|row| is_empty(row)));
         match () {
             () if is_out_of_place && (signs(row) || is_all(label, "seal")) => Some(Kind::Signature),
+            () if is_apart && is_signed(row) && !is_signed(&self.rows[self.end - 1]) => Some(Kind::Signature),
+            () if !is_alone(row) && !is_apart && !is_out_of_place && is_all(label, "elected") => Some(Kind::Unlikely),
             () if is_alone(row) && is_spoilt(label) => None,
             () if above == 0 && self.is_like_ballot(row) => {
                 (is_suspect || is_formal(row) || (is_apart && evident > 0)).then_some(Kind::Doubtful)

@@ -3,9 +3,9 @@
 use rustc_hash::FxHashMap;
 use saylau_columns::words::is_signature;
 
-use super::Row;
 use super::codes::Codes;
 use super::looks::{filled, is_key, is_spoilt, punctuation};
+use super::{MIN_BALLOTS, Row};
 use crate::Role;
 use crate::words::choices::{is_personal_name, is_sentence};
 use crate::words::{heads_voters, is_marked, suggested_role, whole_number};
@@ -188,9 +188,11 @@ impl<'r> Pattern<'r> {
             if is_figure(cell) {
                 *holds == Holds::Figures && (whole_number(cell).is_some() || times.get(cell.as_str()) > Some(&1))
             } else {
+                // Where each ballot has its own name, `For` or `Present` is a label.
+                let has_voters = *holds == Holds::Other && at == 0 && times.len() > MIN_BALLOTS && self.has_choices();
                 ((*holds == Holds::Names || !self.has_choices()) && names(cell).any(|name| times.get(name) > Some(&1)))
-                    || is_mark(cell)
-                    || is_spoilt(cell)
+                    || (is_mark(cell) && !has_voters)
+                    || (is_spoilt(cell) && !(has_voters && row.get(1).is_some_and(|next| is_figure(next))))
             }
         })
     }

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use saylau_columns::words::norm;
 
 use crate::open::heads::{Head, is_in_table};
+use crate::open::strays::above::width;
 use crate::words::{has, is_all, phrase_index, repeated};
 
 /// The number of rows searched for the header.
@@ -43,7 +44,7 @@ impl Header {
     /// Finds the header among a table's first rows. A survey export's header is recognised even if the `head` has none.
     pub(super) fn find(all: &[Vec<String>], head @ &Head { letterhead, .. }: &Head) -> Option<Self> {
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
-        let most = all.iter().take(HEADER_SEARCH_ROWS).map(|row| filled(row)).max()?;
+        let most = width(&all.iter().take(HEADER_SEARCH_ROWS).collect::<Vec<_>>());
         let is_first = |row: &Vec<String>| is_in_table(row, most) || (filled(row) > 2 && is_survey_metadata(&row[0]));
         let skip = letterhead + all.iter().take(HEADER_SEARCH_ROWS).skip(letterhead).position(is_first)?;
         let (first, below) = all[skip..].split_first()?;
