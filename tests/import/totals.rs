@@ -27,6 +27,7 @@ mod offices;
 mod paper;
 mod proposed;
 mod protocols;
+mod rankings;
 mod roll_calls;
 mod sheets;
 mod side_questions;

@@ -230,8 +230,12 @@ impl FormEvidence {
             columns().all(|column| column.is_told)
                 || self::figures(sample).all(|at| sample.counts_up(at) || (at == 0 && are_serials(at)))
         };
-        (figures == 0 || (has_several_votes && are_no_totals()))
-            && is_voted
+        // A `Number` that does not count up may say how many ballots have the ranking.
+        let has_rankings = is_ranked
+            && asked.choices.counts_rounds()
+            && sample.all(Kind::Voter(Voter::Response)).all(|at| sample.counts_up(at));
+        (figures == 0 || ((has_several_votes || has_rankings) && are_no_totals()))
+            && (is_voted || has_rankings)
             && self.own_places.is_empty()
             && (is_ranked || has_several_votes || (self.places.is_empty() && (is_weighed || abstains || approves)))
     }
@@ -267,6 +271,9 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     }
     if asked.may_be_typed && asked.choices.answers() {
         sample.find_members();
+    }
+    if asked.choices.counts_rounds() {
+        sample.find_rankings();
     }
     let Some(questions) = find_questions(sample, &around, asked)? else { return Ok(None) };
     if !check_count_columns(sample, &questions, &around, asked)? {

@@ -46,7 +46,7 @@ use crate::open::heads::Head;
 use crate::open::strays::{self, Stray};
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
-use crate::words::{is_address, is_marked, suggested_role};
+use crate::words::{is_address, is_all, is_marked, suggested_role};
 
 /// For plain ballots, further files are sampled until there are this many rows.
 const PLAIN_SAMPLE_ROWS: usize = 2000;
@@ -342,22 +342,27 @@ fn is_exported(records: &Result<Option<Described>, Error>, sample: &Sample) -> b
     }
 }
 
-/// Whether reading a table as this ES&S `export` would lose a place, a round, a status or the ballot numbers. Any table with ranks
-/// beside them looks like ES&S, whose reader knows only that vendor's headers.
+/// Whether reading a table as this ES&S `export` would lose a place, a round, a status, the ballot numbers or a
+/// count of blank ballots. Any table with ranks beside them looks like ES&S, whose reader knows only that vendor's headers.
 fn would_lose_columns(export: &Described, sample: &Sample) -> bool {
     let is_headed = |column: &Column, header: &str| column.heading.text.eq_ignore_ascii_case(header);
     let is_ranked_by_hand = export.contests.iter().any(|contest| contest.ranked)
         && !sample.columns.iter().any(|column| is_headed(column, "cast vote record"));
-    sample.columns.iter().filter(|column| !is_headed(column, "precinct")).any(|column| {
-        let header = &column.heading.text;
-        let role = match column.kind {
-            Kind::Is(role) if column.is_told || role == Role::Ballot => Some(role),
-            _ => documented(header),
-        };
-        role.is_some_and(|role| {
-            role.is_place() || matches!(role, Role::Round | Role::Ballot) || (role == Role::Status && is_ranked_by_hand)
-        }) && (is_ranked_by_hand || export.contests.iter().any(|contest| contest.name == *header))
-    })
+    let has_counts = sample.columns.iter().any(|column| is_all(&column.heading.text, "alike"));
+    let is_blank = |row: &Vec<String>| row.iter().filter(|cell| !cell.is_empty()).count() == 1;
+    (is_ranked_by_hand && has_counts && sample.rows.iter().any(is_blank))
+        || sample.columns.iter().filter(|column| !is_headed(column, "precinct")).any(|column| {
+            let header = &column.heading.text;
+            let role = match column.kind {
+                Kind::Is(role) if column.is_told || role == Role::Ballot => Some(role),
+                _ => documented(header),
+            };
+            role.is_some_and(|role| {
+                role.is_place()
+                    || matches!(role, Role::Round | Role::Ballot)
+                    || (role == Role::Status && is_ranked_by_hand)
+            }) && (is_ranked_by_hand || export.contests.iter().any(|contest| contest.name == *header))
+        })
 }
 
 /// Resolves one `--column` option to column indices. An error may only mean that it refers to other files.

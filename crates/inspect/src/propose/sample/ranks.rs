@@ -35,6 +35,24 @@ pub(super) fn rank_in(cell: &str) -> Option<u64> {
 }
 
 impl Sample<'_> {
+    /// Takes a header such as `Order` for the vote if lists of names stand below it.
+    pub(super) fn find_rankings(&mut self) {
+        // Beside other choices, it is the order in which they were shown.
+        if self.all(Kind::Open).any(|at| self.columns[at].filled > 0 && !self.columns[at].has_figures())
+            || self.all(Kind::Open).count() > 1
+        {
+            return;
+        }
+        let is_list = |cell: &str| cell.contains(['>', ';', ',']) && cell.contains(char::is_alphabetic);
+        for column in
+            self.columns.iter_mut().filter(|column| !column.is_told && is_all(&column.heading.text, "ranking"))
+        {
+            if 2 * column.count_cells(is_list) > column.filled {
+                column.kind = Kind::Open;
+            }
+        }
+    }
+
     /// Finds the column that ranks the name in each row. In a ranked count (`counts_rounds`) any header will do, if the
     /// numbers count up through the rows of each ballot.
     pub(super) fn rank_column(&self, counts_rounds: bool) -> Option<usize> {
