@@ -117,3 +117,38 @@ fn repeated_ballots_of_an_export_are_found_however_many() {
     });
     Election::of(&CLUB, &format!("{header}\n{ballots}")).stops(&[], "B1+12");
 }
+
+#[test]
+fn a_column_of_a_typed_list_is_left_out_by_its_position() {
+    let sheet = "Your house,Chair\n".to_owned() + &"Red,Ann Ash\nBlue,Bo Elm\nBlue,Ann Ash\nGreen,Ann Ash\n".repeat(6);
+    let election = Election::of(&CLUB, &sheet);
+    election.ends_in(&["--column=none=1"], "is elected", "Ann Ash 18, Bo Elm 6");
+    election.stops(&["--column=station=1"], "--column choice=N");
+    election.ends_in(&["--column=station=1", "--column=choice=2"], "is elected", "Ann Ash 18, Bo Elm 6");
+}
+
+#[test]
+fn naming_one_column_of_invalid_ballots_keeps_the_other() {
+    let table = "Station,Ash,Elm,Torn,Void for uncertainty\n1,252,168,12,11\n2,241,157,10,14\n";
+    Election::of(&CLUB, table).ends_in(&["--invalid=Torn"], "Spoilt 47", "Ash 493, Elm 325");
+}
+
+#[test]
+fn small_figures_below_numbers_can_be_stated_as_totals() {
+    let election = Election::of(&CLUB, "Name,1,2,3\nAnn Ash,3,4,9\nBo Elm,5,1,0\nCy Oak,2,2,7\n");
+    election.finds(&[], "--column choice=1-1 --column votes=2-4");
+    assert_eq!(election.votes(&["--column=choice=1-1", "--column=votes=2-4"]), "Ann Ash 16, Bo Elm 6, Cy Oak 11");
+}
+
+#[test]
+fn a_pair_of_names_wins_no_seat_before_the_votes_of_a_voter_are_stated() {
+    let sheet = super::names::ballots("Отмеченные кандидаты", &[("\"Ash, Elm\"", 9), ("\"Ash, Oak\"", 4), ("Elm", 2)]);
+    let election = Election::of(&["--rule=plurality", "--seats=2", "--date=2025-05-01"], &sheet.replace("Ballot", "№"));
+    assert_eq!(election.answered("several names?", &["--votes-each", "2"]), "Ash 13, Elm 11, Oak 4");
+}
+
+#[test]
+fn the_total_of_a_ward_casts_no_doubt_on_the_station_above_it() {
+    let table = "Ward,Station,Ash,Elm\nEast,Hall,648,416\nEast,School,710,466\nEast total,,1358,882\nWest,Library,587,406\nWest,Hut,694,472\nWest total,,1281,878\n";
+    assert_eq!(Election::of(&CLUB, table).votes(&[]), "Ash 2639, Elm 1760");
+}

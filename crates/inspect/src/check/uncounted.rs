@@ -13,7 +13,7 @@ use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::words::choices::is_personal_name;
 use crate::words::figures::station_number;
-use crate::words::votes::{is_remote_voting, is_way_of_voting};
+use crate::words::votes::{is_remote_voting, is_unnamed, is_way_of_voting, names_place};
 use crate::words::{choice_key, has, header_role, is_marked, whole_number};
 
 /// A table that is not counted.
@@ -25,6 +25,7 @@ pub(super) struct Uncounted<'t> {
     /// The header, which may be a row like the others, and the rows below it. All are equally long.
     pub rows: Vec<Vec<&'t str>>,
     pub is_whole: bool,
+    pub lacks_header: bool,
 }
 
 /// What is counted for one ballot paper.
@@ -47,7 +48,13 @@ struct Further<'t> {
 /// The key of the choice in each cell.
 type Choices<'t> = [Vec<Option<&'t str>>];
 
-impl Uncounted<'_> {
+impl<'h> Uncounted<'h> {
+    /// Reads it under the `headers` of a counted table that is as wide. A further page often has none of its own.
+    pub(super) fn borrow_header(&mut self, headers: &'h [String]) {
+        self.rows[0].iter_mut().zip(headers).for_each(|(own, header)| *own = header);
+        self.lacks_header = true;
+    }
+
     /// Warns if it has votes for the choices of the `tallies`. It is a question if the table
     /// is named as a further part of the vote and would change an outcome. `is_counted` knows the names of the others.
     pub(super) fn check(&self, tallies: &[Tally], is_counted: impl Fn(&str) -> bool, ledger: &mut Ledger) {
@@ -57,7 +64,8 @@ impl Uncounted<'_> {
         let choices: Vec<Vec<_>> = self.rows.iter().map(|row| row.iter().map(key).collect()).collect();
         let label = self.sheet.unwrap_or_else(|| self.file.rsplit_once('.').map_or(self.file, |(stem, _)| stem));
         let place = station_number(label).map(|number| number.to_string());
-        let is_part = (is_remote_voting(label) || place.is_some())
+        let is_next_page = self.lacks_header && (is_unnamed(label) || names_place(label));
+        let is_part = (is_remote_voting(label) || place.is_some() || is_next_page)
             && !is_counted(label)
             && !place.is_some_and(|place| is_counted(&place));
         let mut found = Vec::from_iter(self.below_names(&choices));

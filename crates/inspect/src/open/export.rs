@@ -247,14 +247,21 @@ impl Export {
         let mut picked = Vec::new();
         let sheet: Vec<[&str; 2]> = self.parts[0].sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
         for told in choices.told() {
-            let name = told.columns.trim();
-            let is_contest = self.contests.iter().any(|contest| contest.name == name);
+            let headers = told.find(&sheet).into_iter().flatten().map(|at| sheet[at][0]);
+            let is_contest = |name: &&str| self.contests.iter().any(|contest| contest.name == *name);
+            let contests: Vec<&str> = headers.chain([told.columns.trim()]).filter(is_contest).collect();
             // The user's positions refer to the file's columns, as displayed.
             let member = |at: &usize| self.parts[0].sums.members.iter().position(|member| member == at);
             let in_file = told.find(&sheet).ok().and_then(|columns| columns.iter().map(member).collect());
             match (told.role, in_file.map_or_else(|| told.find(&names), Ok)) {
-                (Role::Choice, _) if is_contest => picked.push(name),
-                (Role::Beside, _) if is_contest => self.contests.retain(|contest| contest.name != name),
+                (Role::Choice, _) if !contests.is_empty() => picked.extend(contests),
+                (Role::Beside, _) if !contests.is_empty() => {
+                    self.contests.retain(|contest| !contests.contains(&contest.name.as_str()));
+                }
+                (role, _) if self.system == System::List && role.is_place() && !contests.is_empty() => {
+                    return Err(told
+                        .refused(say!("this column is taken for a vote; name the real ones with --column choice=N")));
+                }
                 // A status column may stand among the contest columns.
                 (Role::Beside | Role::Status, Err(_)) if told.find(&sheet).is_ok() => {}
                 (_, columns) => assign_role(&mut roles, told, &columns?)?,

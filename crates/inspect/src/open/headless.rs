@@ -31,7 +31,7 @@ pub(super) fn first_above(rows: &[&Row], at: usize, is_known: fn(&str) -> bool) 
     (start..at).find(|above| is_headed || is_ballot(rows, *above, is_known))
 }
 
-/// Whether a row has `For` beside `Against`, and the rows `below` fill only one of the two.
+/// Whether a row has `For` beside `Against`, and either begins like `Name`, or the rows `below` fill only one of the two.
 pub(super) fn heads_sides(row: &Row, below: &[&Row]) -> bool {
     let are_opposite = |pair: &[String]| answer(&pair[0]).is_some_and(|side| answer(&pair[1]) == Some(!side));
     row.windows(2).rposition(are_opposite).is_some_and(|at| {
@@ -40,7 +40,8 @@ pub(super) fn heads_sides(row: &Row, below: &[&Row]) -> bool {
             .iter()
             .filter_map(|other| other.get(at))
             .any(|cell| answer(cell).is_some_and(|side| Some(side) != answer(&row[at])));
-        !has_other_side && is_slip(below.iter().filter(fills_both).count(), below.len())
+        let is_headed = Word::Called.is(&row[0]) || ["№", "#"].contains(&row[0].as_str());
+        is_headed || (!has_other_side && is_slip(below.iter().filter(fills_both).count(), below.len()))
     })
 }
 

@@ -10,7 +10,7 @@ use saylau_tally::count::Account;
 use super::roles::{Layout, Roles, Why};
 use super::stations::station;
 use crate::Role;
-use crate::words::header_role;
+use crate::words::{has_digit, header_role};
 
 /// The layout of a register of stations. Column indices are zero-based.
 #[derive(Clone)]
@@ -34,7 +34,12 @@ impl Register {
             Some(Role::Account(Account::OnList) | Role::RowNumber | Role::Beside | Role::Time) => true,
             said => column.kind != Kind::Figure || said.is_some_and(|role| role.is_place() || role == Role::Contest),
         };
-        if !says.contains(&Some(Role::Station)) || !table.columns.iter().all(fits) {
+        let has_voters = says.contains(&Some(Role::Account(Account::OnList)));
+        // `Station 7` heads votes.
+        let has_stations = |column: &Column| {
+            says[column.at] == Some(Role::Station) && (column.at == 0 || has_voters || !has_digit(&column.name))
+        };
+        if !table.columns.iter().any(has_stations) || !table.columns.iter().all(fits) {
             return None;
         }
         let first = |wanted: Role| says.iter().position(|said| *said == Some(wanted));

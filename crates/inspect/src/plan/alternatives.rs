@@ -6,6 +6,7 @@ use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Account, Header, is_name};
+use saylau_statement::DraftRule;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
@@ -244,4 +245,11 @@ fn none(unused: &[usize]) -> Option<Argument> {
 /// The indices of the columns that fit.
 fn those(open: &OpenTable, fits: impl Fn(&&Column) -> bool) -> Vec<usize> {
     open.table.columns.iter().filter(fits).map(|column| column.at).collect()
+}
+
+/// The answer that gives a voter as many votes as there are seats, if that is still open.
+pub(super) fn vote_for_each_seat(choices: &DraftChoices) -> Option<Answer> {
+    let is_open = choices.rule == Some(DraftRule::Plurality) && choices.votes_each.is_none();
+    let seats = choices.seats.filter(|seats| is_open && *seats > 1)?;
+    Some(Answer::new([Argument::new("votes-each", seats)], say!("if a voter has a vote for each seat")))
 }

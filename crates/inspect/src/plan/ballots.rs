@@ -34,6 +34,7 @@ use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
+use crate::state::OpenTable;
 use crate::words::choices::heads_status;
 
 /// Larger files are not sampled a second time.
@@ -96,10 +97,11 @@ pub(super) fn plan_typed(request: &Request, is_left: impl Fn(&Head) -> bool) -> 
 }
 
 /// Drafts and counts an election from voting system exports, with the registers and protocols in `others`. `--column`
-/// applies to the first export only.
+/// applies to the first export only. The `unread` tables are checked for votes.
 pub(crate) fn plan_exports(
     exports: &[Export],
     others: &[Source],
+    unread: &[&OpenTable],
     assumed: &[Assumed],
     request: &Request,
 ) -> Result<Plan, TallyError> {
@@ -115,7 +117,11 @@ pub(crate) fn plan_exports(
             others: others.to_vec(),
             assumed: assumed.to_vec(),
             skips: Vec::new(),
-            unread: Vec::new(),
+            unread: unread
+                .iter()
+                .flat_map(|open| &open.files)
+                .filter_map(|file| Head::open(&file.path, &file.wanted).ok()?)
+                .collect(),
             ledger: Ledger::default(),
         })
     };

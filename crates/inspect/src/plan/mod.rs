@@ -73,9 +73,24 @@ fn planned(request: &Request) -> Result<Plan, TallyError> {
     let commission = &(law_toml(request.edition, request.quorum) + request.commission);
     let mut fitted = Request { commission, ..request.clone() };
     fitted.fit_to_law()?;
-    let mut plan = blocks::plan(&fitted)?;
+    let mut plan = blocks::plan(&fitted).map_err(|error| offering_several_votes(error, &fitted))?;
     plan.reading.lines.extend(fitted.other_law_note());
     Ok(plan)
+}
+
+/// Adds `--votes-each` to a question about the reading or a name, if the files raise none with it.
+fn offering_several_votes(error: TallyError, request: &Request) -> TallyError {
+    let offers = |error: &TallyError, option| matches!(error, TallyError::Draft(error) if error.offers(option));
+    let is_unclear = |error: &TallyError| offers(error, "reading") || offers(error, "same");
+    let settles = |_: &Answer| {
+        let mut answered = request.clone();
+        answered.choices.votes_each = request.choices.seats;
+        is_unclear(&error)
+            && !offers(&error, "votes-each")
+            && !blocks::plan(&answered).is_err_and(|next| is_unclear(&next))
+    };
+    let answer = alternatives::vote_for_each_seat(&request.choices).filter(settles);
+    error.offering(answer.as_slice())
 }
 
 /// Applies the request's amendments to the election stored in `folder`, and counts it. Nothing is written: the returned

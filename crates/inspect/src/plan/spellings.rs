@@ -14,6 +14,7 @@ use crate::check::names::Rows;
 use crate::check::totals::papers::{Paper, PlaceResult};
 use crate::open::lists::facts::Withdrawal;
 use crate::open::lists::{Candidate, List};
+use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::headers::sole_candidate;
@@ -37,6 +38,20 @@ pub(super) fn propose(
         Some(path) => by_list(path, papers, request, ledger).map(|(all, listed)| (all, Some(listed)))?,
         None => (look_alikes(papers, request).into_iter().chain(spoilt(papers, request)).collect(), None),
     })
+}
+
+/// The names that an earlier one of several tables has in another case.
+pub(super) fn in_other_case(results: &[TableReading], request: &Request) -> Spellings {
+    let (mut firsts, mut all) = (BTreeMap::new(), Spellings::new());
+    for (at, taken) in results.iter().enumerate().filter(|_| results.len() > 1 && request.choices.decides()) {
+        for (_, name, _) in taken.contests().flat_map(|contest| &contest.options) {
+            let (table, first) = *firsts.entry(name.to_lowercase()).or_insert((at, name));
+            if table != at && first != name && !request.hints.explains(name) {
+                all.insert(name.clone(), first.clone());
+            }
+        }
+    }
+    all
 }
 
 /// The words for spoilt ballots among the names of ballots that only the reader of tables could read.

@@ -11,7 +11,7 @@ use saylau_reading::verdict::Checked;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::Caveats;
-use saylau_statement::{Assumed, DraftRule, Open, Vote};
+use saylau_statement::{Assumed, Open, Vote};
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 
@@ -23,7 +23,7 @@ use super::{alternatives, ballot_sheets, ballots, cut, spellings};
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Remark};
 use crate::check;
 use crate::check::law::Law;
 use crate::check::totals::places::without_vote;
@@ -234,7 +234,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     }
     let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
     if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
-        let plan = ballots::plan_exports(lists, &[], &[], request);
+        let plan = ballots::plan_exports(lists, &[], &[], &[], request);
         if let Err(TallyError::Draft(DraftError::Asked(_) | DraftError::Unmet { .. })) = plan {
             return plan;
         }
@@ -371,7 +371,10 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     refuse_unusable(request.hints)?;
     let (law, mut ledger) = (Law::new(request, request.choices.vote() == Vote::Lists, false), Ledger::default());
     let papers = check::totals::papers(&sorted.results, together, &law);
-    let (spellings, listed) = spellings::propose(&papers, request, &mut ledger)?;
+    let (mut spellings, listed) = spellings::propose(&papers, request, &mut ledger)?;
+    if together && spellings.is_empty() {
+        spellings = spellings::in_other_case(&sorted.results, request);
+    }
     if !spellings.is_empty() {
         let hints = with_spellings(request.hints, &spellings);
         let lines = spellings.iter().map(|(written, name)| sanitized(&say!("“{written}” is counted as “{name}”.")));
@@ -391,6 +394,9 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     drop(papers);
     if sorted.warning.is_none() || request.choices.kind != DraftKind::Custom {
         check::totals::sheets::check(&sorted.results, request, &mut ledger);
+    }
+    if !together {
+        check::totals::sheets::check_files(&sorted.results, &request.choices, &mut ledger);
     }
     if let Some(warning) = sorted.warning.take() {
         ledger.remark(warning);
@@ -427,11 +433,9 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
 /// Names the option that may reconcile the votes with the ballots, where several seats are filled.
 fn offer_several_votes(plan: &Plan, choices: &DraftChoices, ledger: &mut Ledger) {
     let mut findings = plan.count.iter().flat_map(|loaded| &loaded.findings);
-    let is_open = choices.rule == Some(DraftRule::Plurality) && choices.votes_each.is_none();
-    if let Some(seats) = choices.seats.filter(|seats| is_open && *seats > 1)
+    if let Some(option) = alternatives::vote_for_each_seat(choices)
         && findings.any(|finding| finding.code == Code::BoxesNotAccounted)
     {
-        let option = Answer::new([Argument::new("votes-each", seats)], say!("if a voter has a vote for each seat"));
         ledger.tell(Remark::new(&say!("{option}"), option.arguments));
     }
 }
@@ -443,6 +447,7 @@ fn count_classified(
     caveats: &Caveats,
     request: &Request,
 ) -> Result<Plan, TallyError> {
+    let unread = if exports.iter().all(|export| export.system == System::List) { sorted.unread() } else { Vec::new() };
     let ClassifiedTables { results, registers, left_out, .. } = sorted;
     let choices = &request.choices;
     let mut beside: Vec<Source> =
@@ -465,7 +470,7 @@ fn count_classified(
     };
     if !exports.is_empty() {
         beside.extend(check_sources(&results, choices)?);
-        let mut plan = ballots::plan_exports(exports, &beside, &assumed(&left_out, true), request)?;
+        let mut plan = ballots::plan_exports(exports, &beside, &unread, &assumed(&left_out, true), request)?;
         for taken in &results {
             plan.reading.append(explain_table(taken, None, choices));
         }

@@ -22,6 +22,7 @@ use crate::request::hints::Hints;
 use crate::state::headers::sole_candidate;
 use crate::words::answer;
 use crate::words::choices::{AGAINST_ALL, counts_invalid, is_no_vote};
+use crate::words::has;
 use crate::words::wording::{sanitized, value_counts};
 
 /// The most line numbers listed for the rows that a filter leaves out.
@@ -157,7 +158,17 @@ impl<'s> RowOptions<'s> {
         let free = || table.columns.iter().filter(is_free);
         if free().any(is_named) {
             let role = Role::Account(Account::Invalid);
-            let is_invalid = |column: &&Column| is_named(column) || counts_invalid(&column.name);
+            let is_invalid = |column: &&Column| {
+                // A reason may follow, as in `Void for uncertainty`.
+                let reason = column.name.split_once(' ').filter(|(word, _)| counts_invalid(word));
+                is_named(column)
+                    || counts_invalid(&column.name)
+                    || reason.is_some_and(|(_, reason)| {
+                        reason.contains(' ')
+                            && !has(reason, "void")
+                            && reason.chars().all(|sign| sign.is_lowercase() || sign == ' ')
+                    })
+            };
             let columns = free().filter(is_invalid).map(|column| column.at).chain(columns::columns(given, role));
             given.push(AssignedRole::new(role, columns.collect()));
         }

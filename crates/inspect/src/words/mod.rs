@@ -229,6 +229,11 @@ pub(crate) fn counts(header: &str) -> bool {
         || words::ends_in_votes(header)
 }
 
+/// Whether `header` is a word for a ballot without a vote.
+pub(crate) fn heads_blank(header: &str) -> bool {
+    header.contains(char::is_alphabetic) && Spoilt::from_cell(header) == Some(Spoilt::Blank)
+}
+
 /// Whether `header` may stand above the names of voters.
 pub(crate) fn heads_voters(header: &str) -> bool {
     ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning))

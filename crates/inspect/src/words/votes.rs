@@ -158,10 +158,15 @@ pub(crate) fn office(text: &str) -> Option<String> {
     (0..words.len()).find_map(elected).or_else(|| is_bare.then(|| norm(text)))
 }
 
+/// Whether a sheet still has a name such as `Sheet2`.
+pub(crate) fn is_unnamed(sheet: &str) -> bool {
+    is_all(sheet.trim_end_matches(char::is_numeric), "page")
+}
+
 /// Whether tables are named like `In person` and `Postal`. Beside any other name, `Proxies` may be a motion.
 pub(crate) fn are_in_person_and_remote(names: &[String]) -> bool {
     let others: Vec<&String> = names.iter().filter(|name| !is_remote_voting(name)).collect();
-    names.len() > 1 && matches!(others[..], [only] if has(only, "in-person"))
+    names.len() > 1 && matches!(others[..], [only] if has(only, "in-person") || is_all(only, "room"))
 }
 
 #[cfg(test)]

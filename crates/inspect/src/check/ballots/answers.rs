@@ -10,6 +10,27 @@ use crate::propose::ballots::BallotSet;
 use crate::words::{Spoilt, answer, is_all};
 
 impl LooseEnds<'_> {
+    /// Asks about two votes that are titled `For` and `Against`.
+    pub(super) fn check_sides(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let titled = |side| {
+            let motions = self
+                .election
+                .contests
+                .iter()
+                .filter(|contest| contest.meanings.keys().any(|cell| answer(cell).is_some()));
+            motions
+                .map(|contest| &contest.name)
+                .find(|name| answer(name) == Some(side) && files.headers.contains(name))
+                .map(|name| visible(name))
+        };
+        if let (Some(yes), Some(no)) = (titled(true), titled(false)) {
+            let advice =
+                say!("If so, mark each ballot with x in one of them. If not, head each column with its motion.");
+            let question = say!("Are the columns “{yes}” and “{no}” the answers to one motion?");
+            ledger.ask(&files.display_name, question, [Answer::advice(advice)]);
+        }
+    }
+
     /// Asks about `Rejected` where it is the only opposite of `Approved`. Elsewhere it marks a spoilt ballot.
     pub(super) fn check_rejections(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
         let hints = self.request.hints;

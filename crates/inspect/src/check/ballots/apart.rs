@@ -23,7 +23,7 @@ use crate::propose::sample::questions::UNTITLED;
 use crate::request::Request;
 use crate::words::votes::{are_in_person_and_remote, is_way_of_voting};
 use crate::words::wording::quoted_names;
-use crate::words::{answer, choice_key, header_role, whole_number};
+use crate::words::{answer, choice_key, header_role, is_marked, whole_number};
 
 fn choices(contest: &Contest) -> BTreeSet<String> {
     contest.papers.iter().flat_map(|paper| &paper.options).map(|option| choice_key(&option.name)).collect()
@@ -105,7 +105,7 @@ pub(crate) fn check_unread(
             continue;
         }
         let file = head.path.file_name().unwrap_or_default().to_string_lossy();
-        let table = Uncounted {
+        let mut table = Uncounted {
             called: head.path.display().to_string(),
             file: &file,
             sheet: head.dialect.sheet.as_deref().filter(|_| is_sheet),
@@ -115,7 +115,15 @@ pub(crate) fn check_unread(
                 .map(|row| row.iter().map(String::as_str).collect())
                 .collect(),
             is_whole,
+            lacks_header: false,
         };
+        let is_headless = head
+            .headers
+            .iter()
+            .all(|cell| !cell.contains(char::is_alphabetic) || is_marked(cell).is_some() && answer(cell).is_none());
+        if let Some(read) = all.iter().find(|read| is_headless && read.files.headers.len() == head.headers.len()) {
+            table.borrow_header(&read.files.headers);
+        }
         let cells = || all.iter().flat_map(|read| &read.table.columns).flat_map(|column| &column.values);
         table.check(&tallies, |name| cells().any(|cell| fold(cell) == fold(name)), ledger);
     }

@@ -8,6 +8,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 use saylau_tally::rules::ranked::{End, Path};
 
+use crate::Role;
 use crate::ask::common::each_sheet_alone;
 use crate::ask::{Answer, Argument};
 use crate::compile::Draft;
@@ -146,5 +147,10 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
         && !asking.choices.told().any(|told| told.names_files());
     let apart =
         may_be_votes.then(|| Answer { meaning: say!("each file or sheet is a vote of its own"), ..each_sheet_alone() });
-    Err(BallotContext { file, ..asking.clone() }.ask(question, ways.into_iter().chain(joined).chain(apart)))
+    let is_numbered = |read: &&BallotSet| {
+        let files = &read.files;
+        matches!(files.voters.columns[..], [only] if files.hints[only.0] == Some(Role::RowNumber))
+    };
+    let anew = all.iter().filter(is_numbered).find_map(|read| read.restart_option(all));
+    Err(BallotContext { file, ..asking.clone() }.ask(question, anew.into_iter().chain(ways).chain(joined).chain(apart)))
 }

@@ -9,6 +9,7 @@ pub(crate) mod counted;
 pub(crate) mod dittos;
 pub(crate) mod names;
 mod namesakes;
+mod points;
 pub(crate) mod roll;
 mod rows;
 mod rulings;
@@ -66,6 +67,9 @@ impl LooseEnds<'_> {
             self.check_rivals(read, ledger);
             if self.asking.choices.decides() {
                 self.check_rejections(read, ledger);
+                self.check_sides(read, ledger);
+                self.check_abstentions(read, ledger);
+                read.check_numbered_points(ledger);
             }
             self.check_repeated_headers(read, ledger);
             self.check_skipped_questions(read, ledger);

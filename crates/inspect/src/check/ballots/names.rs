@@ -12,6 +12,7 @@ use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::{Law, sum};
+use crate::check::names::several::{ask_if_several, parts};
 use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Vote};
@@ -25,9 +26,6 @@ use crate::words::choices::{is_personal_name, role};
 use crate::words::near::meant_by;
 use crate::words::wording::{range, sanitized};
 use crate::words::{answer, has, is_all};
-
-/// What people put between names, and what occurs within a name too.
-const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
 
 /// Cells that look like several names are asked about if they have more than one in this many votes.
 const LISTS_ONE_IN: u64 = 10;
@@ -199,16 +197,12 @@ impl ContestBallots<'_> {
                 && !asking.hints.explains(name)
                 && (has_people(name) || halves(name).any(|parts| parts.into_iter().all(is_name)))
         };
-        let (lists, votes): (Vec<&String>, Vec<u64>) = ballots.iter().filter(|(name, _)| is_list(name)).unzip();
+        let (lists, votes): (Vec<&str>, Vec<u64>) =
+            ballots.iter().filter(|(name, _)| is_list(name)).map(|(name, votes)| (name.as_str(), votes)).unzip();
         if (lists.len() > 1 || lists.len() == ballots.len())
             && sum(votes) > sum(ballots.values().copied()) / LISTS_ONE_IN
         {
-            let ways = [
-                Answer::advice(say!("If so, put | between them in the file.")),
-                Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),
-            ];
-            let question = sanitized(&say!("Is “{}” several names?", lists[0]));
-            ledger.ask_about_name(lists[0], asking.file.clone(), question, ways);
+            ask_if_several(&lists, &asking.file, ledger);
         }
     }
 
@@ -325,11 +319,4 @@ fn cells_of_form<'f>(files: &'f FileSet, contest: &str, name: &'f str) -> Option
         }
         _ => Some(found),
     }
-}
-
-/// The names that `cell` would list if every joiner in it separated two.
-fn parts(cell: &str) -> Vec<&str> {
-    let split =
-        JOINERS.iter().fold(vec![cell], |parts, joiner| parts.iter().flat_map(|part| part.split(joiner)).collect());
-    split.into_iter().map(str::trim).filter(|part| !part.is_empty()).collect()
 }

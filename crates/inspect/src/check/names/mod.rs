@@ -3,6 +3,7 @@
 
 mod alike;
 mod odd;
+pub(crate) mod several;
 mod short;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -53,6 +54,7 @@ pub(crate) struct Figures<'n> {
 }
 
 /// The names of a contest with their votes.
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub(crate) struct Names<'n> {
     file: String,
     papers: Vec<Figures<'n>>,
@@ -73,6 +75,8 @@ pub(crate) struct Names<'n> {
     pub are_cells: bool,
     /// Whether lines of a protocol stand among the names.
     pub is_protocol: bool,
+    /// Whether they stand on ballots, even if those were read as a table.
+    pub are_ballots: bool,
 }
 
 /// Why a name is suspect, and which may be meant.
@@ -112,11 +116,15 @@ impl<'n> Names<'n> {
             is_about_one: false,
             are_cells: true,
             is_protocol: false,
+            are_ballots: origin != Origin::Totals,
         }
     }
 
     /// Checks names that were taken as found.
     pub(crate) fn check(&self, ledger: &mut Ledger) {
+        if let lists @ [_, ..] = &self.combinations()[..] {
+            return several::ask_if_several(lists, &self.file, ledger);
+        }
         let near = near_names(self.votes.keys().copied());
         let open = near.iter().filter(|(name, _)| {
             !self.is_confirmed(name) && (self.origin != Origin::Form || role(name) != Some("write-in"))

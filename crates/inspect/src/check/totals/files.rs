@@ -116,13 +116,18 @@ fn check_votes(
 ) {
     let header = table.columns.iter().map(|column| column.name.as_str()).collect();
     let rows = (0..table.rows().min(MAX_ROWS)).map(|row| table.columns.iter().map(|column| column.text(row)).collect());
-    let uncounted = Uncounted {
+    let mut uncounted = Uncounted {
         called: open.called(),
         file: &files[0].path.file_name().unwrap_or_default().to_string_lossy(),
         sheet: files[0].sheet().filter(|_| results.iter().any(|taken| taken.open.files[0].path == files[0].path)),
         rows: [header].into_iter().chain(rows).collect(),
         is_whole: table.rows() <= MAX_ROWS,
+        lacks_header: false,
     };
+    let own = |table: &Table| table.columns.len() - usize::from(table.file_column().is_some());
+    if let Some(taken) = results.iter().find(|taken| table.head.is_empty() && own(taken.table) == own(table)) {
+        uncounted.borrow_header(&taken.open.headers);
+    }
     let tallies = papers.iter().map(|paper| Tally {
         names: paper.names.clone(),
         votes: paper.votes.clone(),
@@ -191,7 +196,12 @@ fn report_no_rows(file: &File, ledger: &mut Ledger) {
         ledger.warn(sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
     } else {
         let way = Answer::advice(say!("If so, get the whole file. If not, count without it."));
-        ledger.ask(&file.path.display().to_string(), say!("The file has a header and no rows. Are they lost?"), [way]);
+        let skip = leave_out("file", &file.path.file_stem().unwrap_or_default().to_string_lossy());
+        ledger.ask(
+            &file.path.display().to_string(),
+            say!("The file has a header and no rows. Are they lost?"),
+            [way, skip],
+        );
     }
 }
 

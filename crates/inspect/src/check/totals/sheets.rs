@@ -21,11 +21,10 @@ use crate::propose::totals::sheets::{self, may_be_parts, papers};
 use crate::propose::totals::stations::Copied;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use crate::words::choices::{is_personal_name, role};
 use crate::words::rounds::round_named;
-use crate::words::votes::{are_in_person_and_remote, is_remote_voting, may_name_vote, names_place};
+use crate::words::votes::{are_in_person_and_remote, is_remote_voting, is_unnamed, may_name_vote, names_place};
 use crate::words::wording::quoted_names;
-use crate::words::{choice_key, has, has_digit, header_role, is_named, repeated};
+use crate::words::{choice_key, has_digit, header_role, is_named, repeated};
 
 /// A summary has half of the votes in all tables, and with a slip still more than this.
 const SUMMARY_PERCENT: u128 = 45;
@@ -50,10 +49,32 @@ pub(crate) fn check(results: &[TableReading], Request { choices, .. }: &Request,
     }
 }
 
+/// Asks about the files of stations that each get a result because some lack a candidate.
+pub(crate) fn check_files(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
+    if choices.kind == DraftKind::Custom
+        && choices.decides()
+        && !sheets::are_sheets(results)
+        && sheets::fit_one_paper(results)
+        && results.iter().all(|taken| taken.contests().count() == 1)
+        && sheets::are_numbered_boxes(results)
+    {
+        let labels: Vec<String> = results.iter().map(label).collect();
+        let ways = [
+            say!("If so, list every candidate in each, with 0 for those without votes."),
+            say!("If not, count each by itself."),
+        ];
+        let question = are_parts(&quoted_names(labels.iter().map(String::as_str)));
+        ledger.ask(&results[0].open.called(), question, ways.map(Answer::advice));
+    }
+}
+
 /// The title and the choices of a sheet's first contest; `None` if its name may say what else it is about.
 fn subject(taken: &TableReading, choices: &DraftChoices) -> Option<(String, BTreeSet<String>)> {
     let (contest, sheet) = (taken.contests().next()?, label(taken));
-    let is_page = choices.answers() && has_digit(&sheet) && !may_name_vote(&sheet);
+    // A name may be that of a ward or a town, with a result of its own.
+    let is_part = if choices.answers() { has_digit(&sheet) } else { is_unnamed(&sheet) };
+    // The ballots of several votes may be numbered through.
+    let is_page = is_part && !may_name_vote(&sheet) && !taken.reading.facts.ballots;
     let names = contest.options.iter().map(|(_, name, _)| choice_key(name));
     (is_page || !contest.title.is_empty()).then(|| (choice_key(&contest.title), names.collect()))
 }
@@ -153,9 +174,7 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
     for set in sets.iter().filter(|set| set.len() > 1) {
         let (first, labels): (_, Vec<_>) = (&results[set[0]], set.iter().map(|at| label(&results[*at])).collect());
         let names = quoted_names(labels.iter().map(String::as_str));
-        let mut options = first.contests().flat_map(|contest| &contest.options);
-        let are_people =
-            options.all(|(_, name, _)| role(name).is_some() || (is_personal_name(name) && !has(name, "party")));
+        let are_people = sheets::has_people(first);
         let all: Vec<String> = set.iter().flat_map(|at| sheets::candidates(&results[*at], 1)).collect();
         let shared = repeated(all.iter().map(String::as_str));
         let has_station = set.iter().any(|at| sheets::is_station(&results[*at]));
@@ -198,12 +217,16 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
     let may_be_apart = choices.answers() || 2 * contests >= sheets.len();
     let have_one_title =
         titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
+    let remote = sheets.iter().filter(|sheet| is_remote_voting(sheet)).count();
     let are_ways = are_in_person_and_remote(&sheets)
-        || (sheets::have_several_motions(results) && sheets.iter().any(|sheet| is_remote_voting(sheet)));
+        || (sheets::have_several_motions(results) && remote > 0)
+        || (!choices.answers() && contests == 0 && 2 * remote >= sheets.len());
+    let stations: BTreeSet<_> = results.iter().filter_map(sheets::named_station).collect();
+    let are_stations = contests == 0 && stations.len() == sheets.len();
     // The question of a referendum has one result, wherever it is put.
     let are_regions =
         choices.kind == DraftKind::Referendum && !sheets.iter().any(|sheet| sheets::may_be_occasion(sheet));
-    if are_ways || are_regions {
+    if are_ways || are_stations || are_regions {
         let question = are_parts(&quoted_names(sheets.iter().map(String::as_str)));
         ledger.ask(&results[0].open.called(), question, ways_to_count(results, choices));
     } else if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {

@@ -144,7 +144,8 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
     else {
         return;
     };
-    let mut labels = taken.total_rows().map(|row| place.text(row));
+    let is_unlabelled = |row: &usize| !table.columns[..place.at].iter().any(|area| says_total(area.text(*row)));
+    let mut labels = taken.total_rows().filter(is_unlabelled).map(|row| place.text(row));
     let is_name = |label: &&str| !label.is_empty() && !says_total(label) && is_name(label);
     if let Some(label) = labels.find(is_name).filter(|_| !place.texts.iter().any(|label| has_digit(label))) {
         let option = Argument::same(label, label);

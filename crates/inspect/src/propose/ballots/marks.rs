@@ -97,6 +97,32 @@ pub(super) fn add_choice_columns(
     Ok(added)
 }
 
+impl BallotContext<'_> {
+    /// Whether a mark below this header, such as `Abstain`, uses up a voter's only vote.
+    pub(crate) fn heads_abstentions(&self, header: &str) -> bool {
+        self.choices.has_one_vote()
+            && words::heads_blank(header)
+            && !self.paper.has(header)
+            && self.hints.renamed(header).is_none()
+    }
+}
+
+/// The column `Abstain` with its marks, if a ballot has one beside a mark for a `choice`. The count sees only the
+/// columns of the choices, and would take that ballot for a vote.
+pub(super) fn abstentions_beside_votes(
+    table: &Table,
+    choice: usize,
+    asking: &BallotContext,
+) -> Option<(usize, Vec<bool>)> {
+    let ColumnSource::Marks(columns) = &table.columns[choice].at else { return None };
+    let is_mark = |value: &String| words::is_marked(value) == Some(true);
+    let has = |at: usize, group| is_mark(&table.columns[at].values[table.columns[at].code(group)]);
+    let is_open = |at: &usize| columns.contains(at) || !table.columns[*at].is_told;
+    let at = (0..table.file()).filter(is_open).find(|at| asking.heads_abstentions(&table.columns[*at].header))?;
+    let has_both = |group| has(at, group) && columns.iter().any(|other| *other != at && has(*other, group));
+    table.groups().any(has_both).then(|| (at, table.columns[at].values.iter().map(is_mark).collect()))
+}
+
 /// The indices of the columns of marks: those the user named, or else those that hold almost only marks, if there are
 /// at least two, or one beside the empty columns of its rivals.
 fn mark_columns(table: &Table, asking: &BallotContext) -> Vec<usize> {

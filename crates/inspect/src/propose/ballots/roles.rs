@@ -102,6 +102,9 @@ impl Roles {
         free.retain(|at| roles.names.values().all(|named| named != at));
         roles.add_uncontested(table, &mut free, asking);
         roles.find_status(table, &mut free);
+        if let ([choice], None) = (&roles.choices[..], &roles.status) {
+            roles.status = marks::abstentions_beside_votes(table, *choice, asking);
+        }
         roles.find_round(table, &mut free, asking)?;
         roles.find_paper(table, &free, asking)?;
         if roles.is_something_else(table, &free, asking) {

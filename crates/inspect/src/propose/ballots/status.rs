@@ -5,7 +5,7 @@ use saylau_columns::words::norm;
 use super::table::Column;
 use crate::Role;
 use crate::words::choices::{heads_invalid, heads_status};
-use crate::words::{Spoilt, has, is_all, is_marked};
+use crate::words::{Spoilt, has, heads_blank, is_all, is_marked};
 
 impl Column {
     /// For each value, whether it rules a ballot invalid; `None` if none does.
@@ -17,7 +17,7 @@ impl Column {
         // Yes under `Spoilt` means the same as no under `Valid` or `Not spoilt`.
         let yes_is_bad = match header.split(' ').collect::<Vec<_>>()[..] {
             [first, second, ..] if is_all(first, "negation") => !has(second, "spoilt"),
-            _ => has(&header, "spoilt") || heads_invalid(&self.header),
+            _ => has(&header, "spoilt") || heads_blank(&header) || heads_invalid(&self.header),
         };
         let is_invalid = |(value, spoilt): (&String, &Option<Spoilt>)| match is_marked(value) {
             _ if value.is_empty() => *spoilt == Some(Spoilt::Invalid),

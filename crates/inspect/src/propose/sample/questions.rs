@@ -20,7 +20,7 @@ use crate::open::blocks::REPEATS_ONE_IN;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
-use crate::words::{Spoilt, counts, has, is_all, is_marked, is_unanswered, suggested_role};
+use crate::words::{Spoilt, counts, has, heads_blank, is_all, is_marked, is_unanswered, suggested_role};
 
 /// The title used for a contest that has no heading.
 pub(crate) const UNTITLED: &str = "contest";
@@ -372,15 +372,19 @@ impl QuestionFinder<'_, '_> {
         )
     }
 
-    /// Leaves aside a column such as `Abstain` that is marked only where no choice is. Those ballots are blank anyway.
+    /// Leaves aside the column `Abstain`, or one such as `Spoilt` that is marked only where no choice is.
     fn pass_over_spoilt_marks(&mut self) {
         let [question @ Question { holds: Holds::Marks, .. }] = &self.found[..] else { return };
         let is_unmarked = |row: &[String], at: usize| is_marked(&row[at]) == Some(false);
         for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
             let (column, rows) = (&self.sample.columns[at], self.sample.rows);
+            let abstains = self.choices.has_one_vote() && heads_blank(&column.heading.text);
             if Spoilt::from_cell(&column.heading.text).is_some()
                 && column.values.keys().all(|cell| is_marked(cell).is_some())
-                && rows.iter().all(|row| is_unmarked(row, at) || question.positions().all(|at| is_unmarked(row, at)))
+                && (abstains
+                    || rows
+                        .iter()
+                        .all(|row| is_unmarked(row, at) || question.positions().all(|at| is_unmarked(row, at))))
             {
                 self.sample.columns[at].kind = Kind::Is(Role::Beside);
             }

@@ -241,7 +241,16 @@ impl<'t> TableReading<'t> {
         aside.into_iter().collect()
     }
 
-    /// Whether both tables state their stations, or else their constituencies, and have none in common.
+    /// The numbers in the first column, if the rows are ballots and each has its own.
+    fn ballot_numbers(&self) -> Option<BTreeSet<u64>> {
+        let (first, facts) = (&self.table.columns[0], &self.reading.facts);
+        let rows = (facts.ballots && first.kind == Kind::Figure).then_some(&facts.list)?;
+        let numbers: BTreeSet<u64> = rows.iter().map(|fact| first.number(fact.row as usize)).collect();
+        (numbers.len() == rows.len()).then_some(numbers)
+    }
+
+    /// Whether both tables state their stations, or else their constituencies or the numbers of their ballots, and have
+    /// none in common.
     pub(crate) fn is_apart_from(&self, other: &TableReading) -> bool {
         let labels = |taken: &TableReading, role: Role| {
             let column = &taken.table.columns[taken.open.statement.as_ref()?.columns(role).pop()?];
@@ -249,11 +258,14 @@ impl<'t> TableReading<'t> {
             let labels: BTreeSet<String> = rows.collect::<BTreeSet<_>>().into_iter().map(fold).collect();
             Some(labels).filter(|labels| role != Role::Station || labels.iter().any(|label| has_digit(label)))
         };
-        [Role::Station, Role::Constituency, Role::Region].into_iter().any(|role| {
-            let has_stations = |taken: &TableReading| labels(taken, Role::Station).is_some();
-            has_stations(self) == has_stations(other)
-                && labels(self, role).zip(labels(other, role)).is_some_and(|(own, others)| own.is_disjoint(&others))
-        })
+        let are_other_ballots =
+            self.ballot_numbers().zip(other.ballot_numbers()).is_some_and(|(own, others)| own.is_disjoint(&others));
+        are_other_ballots
+            || [Role::Station, Role::Constituency, Role::Region].into_iter().any(|role| {
+                let has_stations = |taken: &TableReading| labels(taken, Role::Station).is_some();
+                has_stations(self) == has_stations(other)
+                    && labels(self, role).zip(labels(other, role)).is_some_and(|(own, others)| own.is_disjoint(&others))
+            })
     }
 
     /// The accounts of one contest. Of several side by side, each has the invalid ballots under its own heading, and

@@ -20,7 +20,7 @@ use crate::words::figures::{first_number, station_number};
 use crate::words::has_digit;
 use crate::words::near::may_be_same_name;
 use crate::words::rounds::round_named;
-use crate::words::votes::{bare_constituency, number_of};
+use crate::words::votes::{bare_constituency, may_name_vote, number_of};
 use crate::words::wording::sanitized;
 use crate::words::{choice_key, has, header_role, is_named};
 
@@ -92,12 +92,24 @@ pub(crate) fn are_sheets(results: &[TableReading]) -> bool {
 /// offices: the sheets are numbered as groups are, or their votes differ too much in number.
 pub(crate) fn have_own_voters(results: &[TableReading]) -> bool {
     let sums = || results.iter().map(|taken| votes(taken).into_values().map(u128::from).sum::<u128>());
-    let options = results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options);
-    let mut names = options.map(|(_, name, _)| name).filter(|name| role(name).is_none());
-    names.all(|name| is_personal_name(name) && !has(name, "party"))
+    results.iter().all(has_people)
         && !results.iter().any(|taken| may_be_occasion(&label(taken)))
         && (results.iter().all(|taken| has_digit(&label(taken)))
             || sums().min().zip(sums().max()).is_some_and(|(least, most)| 100 * least < SAME_VOTERS_PERCENT * most))
+}
+
+/// Whether all candidates have the names of people.
+pub(crate) fn has_people(taken: &TableReading) -> bool {
+    let mut names = taken.contests().flat_map(|contest| &contest.options).map(|(_, name, _)| name);
+    names.all(|name| role(name).is_some() || (is_personal_name(name) && !has(name, "party")))
+}
+
+/// The station in a line such as `Polling station: Library` above a table.
+pub(crate) fn named_station(taken: &TableReading) -> Option<String> {
+    titles_above(taken, 0).iter().find_map(|title| {
+        let (label, name) = title.split_once([':', ','])?;
+        (header_role(label) == Some(Role::Station)).then(|| key(name))
+    })
 }
 
 /// Whether the number of a sheet may be that of a year, a day, a seat or a repeated vote. `Grade 7` is a group of voters.
@@ -333,8 +345,23 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     } else {
         (is_one_contest(choices) || is_referendum || are_stations)
             && results.iter().all(is_place)
-            && (papers.iter().all(is_alike) || have_one_paper())
+            && (papers.iter().all(is_alike) || have_one_paper() || are_ballot_boxes(results))
     }
+}
+
+/// Whether the sheets have the ballots of numbered boxes or stations. A small one may have no vote for some candidates.
+fn are_ballot_boxes(results: &[TableReading]) -> bool {
+    results.iter().all(|taken| taken.reading.facts.ballots) && are_numbered_boxes(results) && fit_one_paper(results)
+}
+
+/// Whether tables are named as boxes or stations, and only their numbers tell their names and titles apart.
+pub(crate) fn are_numbered_boxes(results: &[TableReading]) -> bool {
+    let words = |taken: &TableReading| (label(taken) + &titles_above(taken, 0).concat()).replace(char::is_numeric, "");
+    let first = label(&results[0]);
+    (has(&first, "batch") || has(&first, "station"))
+        && !(may_name_vote(&first) || may_be_occasion(&first))
+        && results.iter().all(|taken| words(taken) == words(&results[0]))
+        && have_own_numbers(results)
 }
 
 /// Whether a column of each sheet says which of several offices or questions its votes are for.
@@ -426,11 +453,21 @@ pub(crate) fn papers(results: &[TableReading]) -> BTreeSet<BTreeSet<String>> {
     results.iter().flat_map(TableReading::contests).map(paper).collect()
 }
 
-/// Whether two tables may be parts of one contest: they have the same title, or none, and share two choices.
+/// Whether one of the tables has the choices of all others.
+pub(crate) fn fit_one_paper(results: &[TableReading]) -> bool {
+    let papers = papers(results);
+    papers.iter().any(|whole| papers.iter().all(|paper| paper.is_subset(whole)))
+}
+
+/// Whether two tables may be parts of one contest: they have the same title, or none, and share two choices, or
+/// the only one that either has.
 pub(crate) fn may_be_parts(results: &[TableReading]) -> bool {
     let share = |one: &TableReading, other: &TableReading| {
         let choices: BTreeSet<(&str, String)> = one.contests().flat_map(titled_choices).collect();
-        other.contests().any(|contest| titled_choices(contest).filter(|choice| choices.contains(choice)).count() > 1)
+        other.contests().any(|contest| {
+            let shared = titled_choices(contest).filter(|choice| choices.contains(choice)).count();
+            shared >= choices.len().min(contest.options.len()).clamp(1, 2)
+        })
     };
     results.iter().enumerate().any(|(at, one)| results[..at].iter().any(|other| share(one, other)))
 }
