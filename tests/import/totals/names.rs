@@ -241,3 +241,10 @@ fn figures_beside_the_choices_of_each_place_are_offered_as_votes() {
     let votes = Election::of(&CLUB, table).answered("Which column", &["--column", "choice=2", "--column", "votes=3"]);
     assert_eq!(votes, "Ann Ash 21, Bo Elm 66, Cy Oak 103");
 }
+
+#[test]
+fn a_pair_of_names_wins_no_seat() {
+    let sheet = ballots("Vote", &[("Ash and Elm", 9), ("Ash and Oak", 4), ("Elm and Oak", 2)]);
+    Election::of(&super::TWO_VOTES, &sheet).asks(&[], "put | between them");
+    assert_eq!(Election::of(&super::TWO_VOTES, &sheet.replace(" and ", "|")).votes(&[]), "Ash 13, Elm 11, Oak 6");
+}

@@ -141,10 +141,13 @@ fn small_figures_below_numbers_can_be_stated_as_totals() {
 }
 
 #[test]
-fn a_pair_of_names_wins_no_seat_before_the_votes_of_a_voter_are_stated() {
-    let sheet = super::names::ballots("Отмеченные кандидаты", &[("\"Ash, Elm\"", 9), ("\"Ash, Oak\"", 4), ("Elm", 2)]);
+fn a_question_about_the_reading_offers_a_vote_for_each_seat() {
+    let sheet = super::names::ballots(
+        "Отмеченные кандидаты",
+        &[("\"Ash, Elm\"", 9), ("\"Ash, Oak\"", 4), ("Elm", 2), ("Ash", 1), ("Oak", 1)],
+    );
     let election = Election::of(&["--rule=plurality", "--seats=2", "--date=2025-05-01"], &sheet.replace("Ballot", "№"));
-    assert_eq!(election.answered("several names?", &["--votes-each", "2"]), "Ash 13, Elm 11, Oak 4");
+    assert_eq!(election.answered("--reading", &["--votes-each", "2"]), "Ash 14, Elm 11, Oak 5");
 }
 
 #[test]

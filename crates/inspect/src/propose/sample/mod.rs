@@ -327,9 +327,15 @@ fn needs_groups(
             && !(are_stations && guess.needs_reader() && told.role == Role::Station)
             && told.columns.iter().any(|at| *at >= sample.columns.len())
     };
+    // Beside marks, the scanner does not take a few members for voters.
+    let would_lose_voters = || {
+        sample.voter().is_some_and(|(voter, _)| voter >= Voter::Name)
+            && sample.personal_columns().is_empty()
+            && guess.form.questions.iter().all(|question| question.holds.is_by_candidate())
+    };
     kind != DraftKind::Custom
         || [Role::Constituency, Role::Round, Role::Place, Role::Party].into_iter().any(has_role)
-        || (has_role(Role::Status) && !guess.has_slots())
+        || (has_role(Role::Status) && !guess.has_slots() && !would_lose_voters())
         || told.iter().any(names_files)
 }
 
