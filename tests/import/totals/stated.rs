@@ -152,6 +152,6 @@ fn a_question_about_the_reading_offers_a_vote_for_each_seat() {
 
 #[test]
 fn the_total_of_a_ward_casts_no_doubt_on_the_station_above_it() {
-    let table = "Ward,Station,Ash,Elm\nEast,Hall,648,416\nEast,School,710,466\nEast total,,1358,882\nWest,Library,587,406\nWest,Hut,694,472\nWest total,,1281,878\n";
+    let table = "Ward,Station,Ash,Elm\nEast,Hall,648,416\nEast,School,710,466\nEast total,,1358,882\nWest,Library,587,406\nWest,Hut,694,472\nWest total,,1281,878\nGrand total,,2639,1760\n";
     assert_eq!(Election::of(&CLUB, table).votes(&[]), "Ash 2639, Elm 1760");
 }
