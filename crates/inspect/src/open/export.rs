@@ -247,12 +247,13 @@ impl Export {
         let mut picked = Vec::new();
         let sheet: Vec<[&str; 2]> = self.parts[0].sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
         for told in choices.told() {
-            let headers = told.find(&sheet).into_iter().flatten().map(|at| sheet[at][0]);
+            let positions = told.find(&sheet).ok();
+            let headers = positions.iter().flatten().map(|at| sheet[*at][0]);
             let is_contest = |name: &&str| self.contests.iter().any(|contest| contest.name == *name);
             let contests: Vec<&str> = headers.chain([told.columns.trim()]).filter(is_contest).collect();
             // The user's positions refer to the file's columns, as displayed.
             let member = |at: &usize| self.parts[0].sums.members.iter().position(|member| member == at);
-            let in_file = told.find(&sheet).ok().and_then(|columns| columns.iter().map(member).collect());
+            let in_file = positions.as_ref().and_then(|columns| columns.iter().map(member).collect());
             match (told.role, in_file.map_or_else(|| told.find(&names), Ok)) {
                 (Role::Choice, _) if !contests.is_empty() => picked.extend(contests),
                 (Role::Beside, _) if !contests.is_empty() => {
@@ -263,7 +264,7 @@ impl Export {
                         .refused(say!("this column is taken for a vote; name the real ones with --column choice=N")));
                 }
                 // A status column may stand among the contest columns.
-                (Role::Beside | Role::Status, Err(_)) if told.find(&sheet).is_ok() => {}
+                (Role::Beside | Role::Status, Err(_)) if positions.is_some() => {}
                 (_, columns) => assign_role(&mut roles, told, &columns?)?,
             }
         }
