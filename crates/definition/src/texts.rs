@@ -682,7 +682,7 @@ saylau_tally::message::texts! {
     "this table needs `ballots`, `invalid` or `stations`"
         "бұл кестеге `ballots`, `invalid` не `stations` керек"
         "в этой таблице нужен ключ `ballots`, `invalid` или `stations`"
-    "this release knows the revisions 1 to 3"
-        "бұл шығарылым 1–3 редакцияларды біледі"
-        "этот выпуск знает редакции с 1 по 3"
+    "this release knows the revisions 1 to 4"
+        "бұл шығарылым 1–4 редакцияларды біледі"
+        "этот выпуск знает редакции с 1 по 4"
 }

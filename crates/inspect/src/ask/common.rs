@@ -126,3 +126,16 @@ pub(crate) fn lack_contest(header: &str) -> Message {
         visible(header)
     )
 }
+
+/// The warning about the unused numbers in the column at this 1-based `position`.
+pub(crate) fn may_be_weights(name: &str, position: usize) -> Remark {
+    let text =
+        say!("the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}", position);
+    Remark::new(&text, [Argument::column("weight", position)])
+}
+
+/// The warning that a `cell` such as `Absent` counts among the ballots, with the `option` that leaves it out.
+pub(crate) fn counted_as_blank(cell: &str, option: Argument) -> Remark {
+    let text = say!("“{cell}” counts as a blank ballot; if no ballot was cast, add {option}", cell = visible(cell));
+    Remark::new(&text, [option])
+}

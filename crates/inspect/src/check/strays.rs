@@ -19,13 +19,14 @@ use crate::ask::{Answer, Argument, Remark};
 use crate::open::heads::Head;
 use crate::open::strays::{Division, Kind, Stated, Stray};
 use crate::propose::ballots::BallotSet;
+use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::questions::heads_vote;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option, leaves_out};
 use crate::words::choices::is_personal_name;
-use crate::words::is_marked;
 use crate::words::wording::range;
+use crate::words::{Spoilt, answer, has, is_marked, suggested_role};
 use crate::{Role, open};
 
 /// Whether an outcome depends on these rows.
@@ -33,6 +34,7 @@ type Decides<'d> = &'d dyn Fn(&[&Stray]) -> bool;
 
 impl LooseEnds<'_> {
     pub(super) fn check_strays(&self, read: &BallotSet, ledger: &mut Ledger) {
+        self.check_first_answers(read, ledger);
         if !read.is_export() {
             self.check_ballots(read, ledger);
             self.check_first_line(read, ledger);
@@ -42,7 +44,32 @@ impl LooseEnds<'_> {
         }
     }
 
-    /// Doubts a person's name at the top of a bare list. Nobody else chose it, so it was taken for a header or a title.
+    /// Warns where answers in the first row may be a ballot as well as a header.
+    fn check_first_answers(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let heads_itself = |header: &&String| {
+            let mut contests = self.election.contests.iter();
+            answer(header).is_some()
+                && contests.any(|contest| contest.name == **header && contest.meanings.contains_key(*header))
+        };
+        let is_numbered = files.serial.number.is_some() || files.hints.contains(&Some(Role::RowNumber));
+        if let Some(header) = files.headers.iter().find(heads_itself).filter(|_| !is_numbered) {
+            ledger.remark(taken_for_heading(header));
+        }
+        let Some(first) = files.rows.first().filter(|_| files.headers.iter().all(String::is_empty)) else { return };
+        let are_sides = |at: &usize| {
+            let says_yes_twice = |row: &Vec<String>| row[at - 1..=*at].iter().all(|cell| answer(cell) == Some(true));
+            answer(&first[at - 1]).is_some_and(|side| answer(&first[*at]) == Some(!side))
+                && !files.rows.iter().any(says_yes_twice)
+        };
+        if let Some(at) = (1..first.len()).find(are_sides) {
+            ledger.remark(say!(
+                "the first row is counted as a ballot on several motions; if “{}” and “{}” head the answers to one, mark each ballot with x below one of them",
+                visible(&first[at - 1]), visible(&first[at])
+            ));
+        }
+    }
+
+    /// Doubts a name at the top of a bare list. Nobody else chose it, so it was taken for a header or a title.
     fn check_first_line(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
         let tops: Vec<&String> = match &files.headers[..] {
             all if all.iter().all(String::is_empty) => files.titles.iter().filter_map(|titles| titles.last()).collect(),
@@ -50,13 +77,25 @@ impl LooseEnds<'_> {
             _ => return,
         };
         let has_people = || files.rows.iter().flatten().any(|cell| is_personal_name(cell));
+        let is_surname = |text: &str| {
+            text.starts_with(char::is_uppercase)
+                && text.chars().all(char::is_alphabetic)
+                && !(heads_vote(text)
+                    || has(text, "person")
+                    || suggested_role(text).is_some()
+                    || Spoilt::from_cell(text).is_some())
+        };
         for top in tops {
             let is_listed = self.asking.paper.has(top);
             let doubt = taken_for_heading(top);
+            let decides = || self.depends_on_rows(&files.headers, &[std::slice::from_ref(top)], u64::saturating_add);
             if is_listed || (is_personal_name(top) && !heads_vote(top) && has_people()) {
-                let decides = is_listed
-                    && self.depends_on_rows(&files.headers, &[std::slice::from_ref(top)], u64::saturating_add);
-                ledger.doubt(&files.display_name, doubt, decides, []);
+                ledger.doubt(&files.display_name, doubt, is_listed && decides(), []);
+            } else if is_surname(top)
+                && (!files.headers.contains(top) || decides())
+                && files.rows.iter().flatten().any(|cell| is_surname(cell) && !is_answer(cell))
+            {
+                ledger.remark(doubt);
             } else if !files.headers.contains(top) {
                 ledger.tell(doubt);
             }

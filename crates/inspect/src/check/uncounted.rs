@@ -84,8 +84,13 @@ impl<'h> Uncounted<'h> {
         }
         // Only a whole summary of a single vote can be told from further votes by its figures.
         found.retain(|further| further.header.is_some() || is_part || (self.is_whole && tallies.len() == 1));
-        let Some(first) = found.first() else { return };
         let name = self.sheet.unwrap_or(self.file);
+        let Some(first) = found.first() else {
+            if self.lacks_header && is_part && names_place(label) {
+                ledger.remark(say!("“{}” is named like a part of this vote, and is not counted", visible(name)));
+            }
+            return;
+        };
         let skip = leave_out(if self.sheet.is_some() { "sheet" } else { "file" }, name);
         let name = visible(name);
         let decides = |further: &Further| !further.is_doubtful && tallies.iter().any(|tally| further.changes(tally));
@@ -161,7 +166,10 @@ impl<'h> Uncounted<'h> {
         named.for_each(|key| *votes.entry(key).or_default() += 1);
         let is_list = votes.len() == ballots
             && (has(header, "candidates")
-                || (at == 0 && (all <= ballots || has(label, "candidates")) && !is_way_of_voting(label)));
+                || (at == 0
+                    && (all <= ballots || has(label, "candidates"))
+                    && !is_way_of_voting(label)
+                    && !names_place(label.trim_end_matches(char::is_numeric))));
         let is_doubtful = votes.len() == ballots
             || (has(label, "proxy") && votes.len() == 1)
             || self.rows[1..].iter().all(|row| is_marked(row[at]).is_some());

@@ -13,6 +13,7 @@ use saylau_tally::message::say;
 use crate::Role;
 use crate::ask::common::count_only;
 use crate::ask::{Answer, Argument};
+use crate::check::totals::weights::WeightedVoters;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 use crate::state::columns::column_word;
@@ -33,7 +34,8 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     } else if open.table.turned {
         return each_place_alone(open);
     }
-    let mut answers = candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered));
+    let mut answers = Vec::from_iter(WeightedVoters::find(open, choices).map(|voters| voters.answer(choices)));
+    answers.extend(candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered)));
     answers.extend(without_odd_choice(open, &offered, choices));
     answers.extend(choices_in_rows(open, &offered));
     answers.extend(with_named_place(open, &offered));

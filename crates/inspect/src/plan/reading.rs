@@ -17,6 +17,7 @@ use crate::ask::{self, Answer, Argument};
 use crate::check::totals::further_tables::{second_table_question, side_by_side_question};
 use crate::check::totals::joined::skip_duplicates_advice;
 use crate::check::totals::rows::unclosed_quote_question;
+use crate::check::totals::weights::voters_question;
 use crate::explain::{self, explain_offer, unread_columns};
 use crate::open::register::Register;
 use crate::propose::totals::accounts::{adds_up, find_accounts};
@@ -104,7 +105,9 @@ pub(crate) fn choose_reading<'t>(
     };
     ensure_obeyed(&open.given, &open.table, &reading)?;
     let taken = TableReading { has_doubtful_leader, ..TableReading::new(open, reading, choices.reading.is_some()) };
-    unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
+    unclosed_quote_question(&taken)
+        .or_else(|| second_table_question(&taken).or_else(|| voters_question(&taken, choices)).map(Into::into))
+        .map_or(Ok(taken), Err)
 }
 
 fn counts_votes_for(open: &OpenTable, reading: &Reading) -> bool {

@@ -41,6 +41,10 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
         let said = (name.len() <= LONGEST_LINE).then(|| words::norm(name)).filter(|said| {
             said.contains(' ') && said.split(' ').any(|word| Word::Yes.has(word) || Word::No.has(word))
         })?;
+        // `Не` alone is a no in Bulgarian, but `Не голосовали` counts those who did not vote.
+        if is_all(name, "absent") {
+            return None;
+        }
         // `Votes in favour of NO`.
         if let Some((_, last)) =
             said.rsplit_once(" of ").filter(|(_, last)| ["yes", "no"].contains(last) && may_count_votes(name))

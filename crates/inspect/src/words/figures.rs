@@ -1,12 +1,21 @@
 //! Figures as a protocol writes them: after their label in one cell, or followed by the same in words.
 
+use std::collections::BTreeSet;
+
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::{Word, norm};
+use saylau_sheets::form::{Position, Weight};
 use saylau_tally::text::Language;
 use saylau_words::number_words::in_words;
 
 use super::{has, has_digit, is, is_all, whole_number};
 use crate::words::near::in_brackets;
+
+/// A weight of 1 in thousandths.
+pub(crate) const ONE_VOTE: u64 = 1000;
+
+/// More different numbers than this are taken for codes. To sum the ballots by each would keep every row in memory.
+const MAX_WEIGHTS: usize = 10_000;
 
 /// The most words in the name of a station or its commission, up to and with its number.
 const TITLE_WORDS: usize = 5;
@@ -115,4 +124,24 @@ pub(crate) fn follows(previous: &str, next: &str) -> bool {
         Some((series, cell[series.len()..].parse::<u64>().ok()?))
     });
     previous.is_some() && previous == next.and_then(|(series, number)| Some((series, number.checked_sub(1)?)))
+}
+
+/// The number in a cell in thousandths, with a point or a comma before its decimals. An empty cell weighs nothing.
+pub(crate) fn weight_in(cell: &str) -> Option<u64> {
+    let of = |decimals| {
+        [false, true]
+            .into_iter()
+            .find_map(|decimal_comma| Weight { column: Position(0), decimals, decimal_comma }.of(cell))
+    };
+    cell.is_empty().then_some(0).or_else(|| of(3)).or_else(|| Some(of(6)? / ONE_VOTE))
+}
+
+/// Whether the `cells` below a `header` are numbers that could weigh voters. Their ages and running numbers cannot.
+pub(crate) fn could_weigh(header: &str, cells: &[&str]) -> bool {
+    let filled = cells.iter().filter(|cell| !cell.is_empty()).count();
+    2 * filled > cells.len()
+        && cells.iter().all(|cell| weight_in(cell).is_some())
+        && 2 * cells.windows(2).filter(|pair| follows(pair[0], pair[1])).count() < filled
+        && BTreeSet::from_iter(cells).len() <= MAX_WEIGHTS
+        && !["of-person", "serial", "other-day"].iter().any(|meaning| super::has(header, meaning))
 }

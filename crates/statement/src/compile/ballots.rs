@@ -50,6 +50,8 @@ pub struct Reader {
     pub lacks_numbers: bool,
     /// Whether a question that a voter left empty is a blank ballot.
     pub has_all_contests: bool,
+    /// Whether a choice such as `Abstain` uses up a voter's only vote.
+    pub has_abstentions: bool,
 }
 
 /// Where the values of a column come from.
@@ -135,6 +137,8 @@ impl Toml {
         source.contest.iter().for_each(|contest| self.key("contest", &text(contest)));
         if source.layout() == "choice" {
             self.line("trim = true");
+        } else if source.reader.as_ref().is_some_and(|reader| reader.has_abstentions) {
+            self.line("revision = 4");
         } else if source.layout() == "cvr" {
             self.line("revision = 3");
         } else if form.is_some_and(|form| form.keep.is_some()) {

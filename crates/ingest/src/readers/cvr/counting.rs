@@ -244,7 +244,8 @@ impl<'a> CvrCounter<'a> {
         let name = |at: usize| {
             known.options[at].is_none().then(|| if of_file[at].write_in { WRITE_IN } else { &of_file[at].name })
         };
-        let cleared = without_void(marks, rules, name);
+        let ours = &scope.settings.election.contests[contest];
+        let cleared = without_void(marks, rules, ours.votes_each == 1, name);
         let (marks, located) = (cleared.as_ref().unwrap_or(marks), &self.tallies[tally].located);
         let place_of = |choice: usize| {
             let Some(option) = known.options[choice] else {
@@ -257,7 +258,6 @@ impl<'a> CvrCounter<'a> {
                 reason.text("constituency", located.constituency.as_str())
             })
         };
-        let ours = &scope.settings.election.contests[contest];
         let (mark, piled) = match ours.ranked_reading() {
             Some(reading) => {
                 let read = || ranking(marks, (reading, scope.ballot(contest, located.ballot)), place_of);

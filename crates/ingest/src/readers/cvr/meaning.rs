@@ -42,10 +42,11 @@ pub(super) fn meaning(
 }
 
 /// Removes marks for choices that the source declares blank or invalid; `None` if there are no such marks. `name`
-/// returns the name of a choice that is not an option.
+/// returns the name of a choice that is not an option. From revision 4, a blank mark uses up a voter's only vote.
 pub(super) fn without_void<'n>(
     marks: &Marks,
     rules: &BallotRules,
+    has_one_vote: bool,
     name: impl Fn(usize) -> Option<&'n str>,
 ) -> Option<Marks> {
     let is_in =
@@ -55,6 +56,12 @@ pub(super) fn without_void<'n>(
     cleared.votes.retain(|vote| !is_void(vote));
     if marks.votes.iter().any(|vote| vote.rank == 1 && is_in(&rules.invalid, vote)) {
         (cleared.votes, cleared.verdict) = (Vec::new(), Some(Verdict::Invalid));
+    } else if has_one_vote
+        && rules.revision > Some(3)
+        && !cleared.votes.is_empty()
+        && marks.votes.iter().all(|vote| vote.rank == 1)
+    {
+        (cleared.votes, cleared.verdict) = (Vec::new(), Some(Verdict::Overvoted));
     }
     Some(cleared)
 }
@@ -75,6 +82,19 @@ mod tests {
         assert_eq!(said(&[(3, 1)], 2, None), Ok(Mark::from_votes(&[3])));
         assert_eq!(said(&[(3, 1), (0, 1)], 2, None), Ok(Mark::from_votes(&[3, 0])));
         assert_eq!(said(&[(3, 1), (0, 1), (1, 1)], 2, None), Ok(Mark::Overvoted));
+    }
+
+    #[test]
+    fn an_abstention_spoils_a_single_vote_from_revision_four() {
+        let marks =
+            Marks { votes: [0, 1].map(|choice| Vote { choice, rank: 1, number: 1 }).into(), ..Marks::default() };
+        let counted = |revision, votes_each| {
+            let mut rules = BallotRules::default();
+            (rules.blank, rules.revision) = (vec!["Abstain".to_owned()], Some(revision));
+            let cleared = without_void(&marks, &rules, votes_each == 1, |choice| (choice == 1).then_some("Abstain"));
+            meaning(&cleared.unwrap(), votes_each, Ok).unwrap()
+        };
+        assert_eq!([counted(3, 1), counted(4, 1), counted(4, 2)], [Mark::Vote(0), Mark::Overvoted, Mark::Vote(0)]);
     }
 
     #[test]

@@ -10,9 +10,9 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::Answer;
 use crate::ask::common::{add_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Remark};
 use crate::check::totals::sheets::kept_apart;
 use crate::check::uncounted::{Tally, Uncounted};
 use crate::open::heads::Head;
@@ -36,6 +36,7 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
         return;
     }
     let files = |contest: &Contest| &all[contest.parts[0].table].files;
+    check_headless(election, all, ledger);
     let is_untitled =
         |contest: &Contest| contest.name.is_empty() || contest.name == UNTITLED || Word::Called.is(&contest.name);
     let is_open = |contest: &&Contest| {
@@ -65,6 +66,20 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
             ledger.remark(kept_apart(&names));
         } else {
             return ledger.ask(&asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
+        }
+    }
+}
+
+/// Warns of a vote whose table alone has no header. Names recur in a rota too.
+fn check_headless(election: &Election, all: &[BallotSet], ledger: &mut Ledger) {
+    let lacks_header = |read: &BallotSet| read.files.headers.iter().all(String::is_empty);
+    let has_headers = !all.iter().all(lacks_header);
+    for (at, read) in all.iter().enumerate().filter(|(_, read)| has_headers && lacks_header(read)) {
+        let is_own = |contest: &Contest| contest.parts.iter().all(|part| part.table == at);
+        let skip = read.files.without(0).and_then(|mut answer| answer.arguments.pop());
+        if let Some(skip) = skip.filter(|_| !read.files.is_second && election.contests.iter().any(is_own)) {
+            let text = say!("a table without a header is counted as a vote of its own; {skip} leaves it out");
+            ledger.remark(Remark::new(&text, [skip]));
         }
     }
 }

@@ -1,23 +1,23 @@
-//! Checks the columns besides the choices: they may hold weights, or say which ballots count.
+//! Checks the columns besides the choices: they may say which ballots count.
 
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
+use saylau_columns::words::Word;
 use saylau_sheets::form::{Holds, Position};
 use saylau_statement::documented;
 use saylau_tally::message::say;
 
 use super::LooseEnds;
+use super::weights::ask_about_weights;
 use crate::Role;
-use crate::ask::common::are_weights;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
 use crate::check::column::LooseColumn;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Contest;
 use crate::propose::ballots::names::Meaning;
 use crate::propose::ballots::table::Column;
-use crate::propose::sample::grids::may_have_thousands_separator;
+use crate::words::wording::value_counts;
 use crate::words::{self, Spoilt};
 
 /// A column with fewer distinct values than this cannot identify voters, so its values may be shown.
@@ -49,6 +49,7 @@ impl LooseEnds<'_> {
         {
             return;
         }
+        self.check_stages(table, at, ledger);
         self.check_nameless(table, column, ledger);
         let used: Vec<Role> =
             read.roles_of(at, table, self.election, &self.within[table]).into_iter().map(|(role, _)| role).collect();
@@ -117,11 +118,7 @@ impl LooseEnds<'_> {
         let mut without_choice = read.without_choice(column);
         let says_why = !column.header.is_empty() && Spoilt::from_cell(&column.header).is_some();
         without_choice.retain(|value| !says_why && values.iter().any(|(other, _)| other == value));
-        if column.hint.is_none() && !is_export && read.looks_weighted(at, &values) {
-            ledger.warn(may_be_weights(&column.display_name(), at + 1));
-        } else if used.is_empty() && self.decides_as_weights(table, column) {
-            ledger.remark(may_be_weights(&column.display_name(), at + 1));
-        }
+        self.check_numbers(table, at, &values, used.is_empty(), ledger);
         let loose =
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
         let decides = |value: &str| self.changes_outcome(table, &|group| column.values[column.code(group)] == value);
@@ -129,6 +126,20 @@ impl LooseEnds<'_> {
             self.check_unused(table, at, ledger);
         }
         ledger.column(&loose, &decides, self.request);
+    }
+
+    /// Warns if the numbers of ballots begin anew at each stage of one contest, as they would in a further round.
+    fn check_stages(&self, table: usize, at: usize, ledger: &mut Ledger) {
+        let column = &self.all[table].table.columns[at];
+        if self.within[table].contains(&at)
+            && self.election.contests.len() == 1
+            && Word::Stage.is(&column.header)
+            && column.varies()
+        {
+            let values: Vec<_> = column.values.iter().map(String::as_str).zip(column.ballots.iter().copied()).collect();
+            let (header, values) = (column.display_name(), value_counts(&values));
+            ledger.remark(say!("all rows are counted, although “{header}” has {values}"));
+        }
     }
 
     fn check_unused(&self, table: usize, at: usize, ledger: &mut Ledger) {
@@ -140,41 +151,6 @@ impl LooseEnds<'_> {
         self.check_namesakes(table, at, ledger);
     }
 
-    /// Whether the unexplained numbers beside named voters would give another outcome as their weights.
-    fn decides_as_weights(&self, table: usize, column: &Column) -> bool {
-        let voters = &self.all[table].files.voters;
-        if column.hint.is_some() || !column.varies() || voters.columns.is_empty() || voters.weight.is_some() {
-            return false;
-        }
-        let weights: Option<Vec<u64>> = column.values.iter().map(|value| words::whole_number(value)).collect();
-        weights.filter(|_| self.asking.choices.decides()).is_some_and(|weights| {
-            self.differs_with(&|own, group| {
-                let weight = if own == table { weights[column.code(group)] } else { 1 };
-                self.all[own].table.votes[group].saturating_mul(weight)
-            })
-        })
-    }
-
-    /// Doubts weights that are only headed as an area or a share: owners may have one vote each all the same. It is a
-    /// question if a title says so, and else a warning if the outcome depends on it.
-    fn check_portions(&self, table: usize, at: usize, ledger: &mut Ledger) {
-        let read @ BallotSet { files, .. } = &self.all[table];
-        let column = &read.table.columns[at];
-        let is_portion = words::has(&column.header, "portion") && !words::has(&column.header, "weight");
-        if !self.asking.choices.decides() || !is_portion {
-            return;
-        }
-        if files.titles.iter().flatten().any(|title| words::has(title, "one-vote") && !words::has(title, "portion")) {
-            ask_about_weights(read, at, ledger);
-        } else if self.differs_with(&|own, group| self.all[own].table.ballots[group]) {
-            let (name, unused) = (column.display_name(), Argument::column("none", at + 1));
-            let text = say!(
-                "the ballots are weighted by “{name}”, and the outcome depends on it; if each ballot is one vote, add {unused}"
-            );
-            ledger.remark(Remark::new(&text, [unused]));
-        }
-    }
-
     /// Whether the outcome of any contest would change without the groups that are `left_out`.
     pub(super) fn changes_outcome(&self, table: usize, left_out: &dyn Fn(usize) -> bool) -> bool {
         self.differs_with(&|own, group| {
@@ -183,7 +159,7 @@ impl LooseEnds<'_> {
     }
 
     /// Whether any contest would have another outcome if each group of each table had these `other` votes.
-    fn differs_with(&self, other: &dyn Fn(usize, usize) -> u64) -> bool {
+    pub(super) fn differs_with(&self, other: &dyn Fn(usize, usize) -> u64) -> bool {
         self.election.contests.iter().any(|contest| {
             let law = contest.law(self.request, self.asking);
             self.votes(contest, other).into_values().any(|mut votes| {
@@ -227,34 +203,6 @@ impl LooseEnds<'_> {
 }
 
 impl BallotSet {
-    /// Whether column `at` may hold weights: its header mentions votes, and it has whole numbers other than 0 and 1.
-    fn may_weigh(&self, at: usize) -> bool {
-        let header = &self.files.headers[at];
-        let cells = || self.files.rows.iter().map(|row| words::whole(&row[at])).filter(|cell| !cell.is_empty());
-        let is_headed =
-            words::has(header, "of-votes") && self.table.columns[at].hint.is_none_or(|role| role == Role::Choice);
-        is_headed
-            && self.files.voters.weight.is_none()
-            && cells().all(|cell| cell.parse::<u32>().is_ok())
-            && cells().any(|cell| !["0", "1"].contains(&cell))
-    }
-
-    /// Whether column `at` looks like weights: 1 is clearly the commonest of its `values` (station numbers would be
-    /// about equally common), or it has decimals.
-    fn looks_weighted(&self, at: usize, values: &[(&str, u64)]) -> bool {
-        let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
-        let is_rarer = |ones: u64| {
-            values.iter().all(|(value, rows)| *value == "1" || (value.parse::<u8>().is_ok() && 2 * ones > 3 * rows))
-        };
-        let has_decimals = |row: &Vec<String>| {
-            words::whole(&row[at])
-                .split_once(['.', ','])
-                .is_some_and(|(one, other)| one.parse::<u32>().and(other.parse::<u64>()).is_ok())
-        };
-        let is_left_out = self.survey.is_none() && self.files.serial.left_out.contains(&at);
-        ones.is_some_and(is_rarer) || (is_left_out && self.files.rows.first().is_some_and(has_decimals))
-    }
-
     /// The values of `column` that occur only in rows with an empty choice.
     fn without_choice<'c>(&self, column: &'c Column) -> Vec<&'c str> {
         let mut has_choice = vec![false; column.values.len()];
@@ -279,37 +227,4 @@ impl BallotSet {
             .map(|(value, _)| value.as_str())
             .collect()
     }
-
-    /// Checks weights such as `1.200`, whose point may be a thousands separator or a decimal one. Read as decimals beside
-    /// weights of another form, they are a warning; read as thousands, a guess.
-    pub(super) fn check_thousands_in_weights(&self, ledger: &mut Ledger) {
-        let Some(weight) = self.files.voters.weight else { return };
-        let (point, thousands) = if weight.decimal_comma { (',', '.') } else { ('.', ',') };
-        let cells = || self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
-        let is_ambiguous = |cell: &&str, sign: char| cell.contains(sign) && may_have_thousands_separator(cell);
-        let (pointed, whole): (Vec<&str>, Vec<&str>) = cells().partition(|cell| cell.contains(point));
-        let has_hundreds = whole.iter().any(|cell| cell.len() > 2);
-        let all_ambiguous = pointed.iter().all(|cell| is_ambiguous(cell, point));
-        if let Some(cell) = pointed.iter().find(|cell| is_ambiguous(cell, point))
-            && (has_hundreds || (all_ambiguous && !whole.is_empty()))
-        {
-            let plain = cell.replace(['.', ','], "");
-            ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));
-        } else if let Some(cell) = cells().find(|cell| is_ambiguous(cell, thousands)).filter(|_| pointed.is_empty()) {
-            let plain = cell.replace(['.', ','], "");
-            ledger.guess(Answer::advice(say!("Write the weight {cell} as {plain}, unless it is a decimal number.")));
-        }
-    }
-}
-
-fn ask_about_weights(read: &BallotSet, at: usize, ledger: &mut Ledger) {
-    let (question, ways) = are_weights(&read.table.columns[at].display_name(), at + 1);
-    ledger.ask(&read.files.display_name, question, ways);
-}
-
-/// The warning about the unused numbers in the column at this 1-based `position`.
-fn may_be_weights(name: &str, position: usize) -> Remark {
-    let text =
-        say!("the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}", position);
-    Remark::new(&text, [Argument::column("weight", position)])
 }

@@ -15,6 +15,7 @@ mod rows;
 mod rulings;
 mod total_rows;
 pub(crate) mod votes;
+mod weights;
 
 use saylau_statement::compile::visible;
 use saylau_statement::{Assumed, DraftRule};
@@ -68,7 +69,6 @@ impl LooseEnds<'_> {
             if self.asking.choices.decides() {
                 self.check_rejections(read, ledger);
                 self.check_sides(read, ledger);
-                self.check_abstentions(read, ledger);
                 read.check_numbered_points(ledger);
             }
             self.check_repeated_headers(read, ledger);

@@ -1,4 +1,4 @@
-//! Hands the names on ballots to their checks, and looks at cells that may hold more than a name.
+//! Hands the names on ballots to their checks.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,11 +8,11 @@ use saylau_sheets::form::Question;
 use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
+use crate::ask::common::counted_as_blank;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
-use crate::check::law::{Law, sum};
-use crate::check::names::several::{ask_if_several, parts};
+use crate::ask::{Answer, Argument};
+use crate::check::law::Law;
 use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Vote};
@@ -20,18 +20,11 @@ use crate::propose::ballots::names::{Meaning, never_meet};
 use crate::propose::sample::FileSet;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
-use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
-use crate::words::choices::{is_personal_name, role};
+use crate::words::choices::role;
 use crate::words::near::meant_by;
 use crate::words::wording::{range, sanitized};
-use crate::words::{answer, has, is_all};
-
-/// Cells that look like several names are asked about if they have more than one in this many votes.
-const LISTS_ONE_IN: u64 = 10;
-
-/// A cell is split at no more of its spaces, since it may be a long comment.
-const MAX_SPACES: usize = 12;
+use crate::words::{answer, is_all};
 
 /// The ballots of one contest.
 pub(crate) struct ContestBallots<'c> {
@@ -82,7 +75,10 @@ impl ContestBallots<'_> {
             ledger.ask_about_name(header, asking.file.clone(), sanitized(&question), ways);
             return Ok(());
         }
-        self.ask_about_lists_of_names(&ballots, &allowed, ledger);
+        names.are_typed = contest.parts.iter().any(|part| !self.all[part.table].is_from_system());
+        if contest.is_closed && !allowed.is_empty() {
+            names.ask_about_lists(&allowed, ledger);
+        }
         for (name, votes) in &ballots {
             let why = match () {
                 () if origin == Origin::Form
@@ -103,7 +99,6 @@ impl ContestBallots<'_> {
                 contest.in_file.as_ref().filter(|contest| contest.ranked).map(|_| self.with_first_preferences());
             names.coded = found.coded.iter().map(String::as_str).collect();
             names.check(ledger);
-            self.warn_of_joined_names(&ballots, ledger);
         }
         self.warn_of_absentees(ledger);
         self.check_stray_quotes(ledger)?;
@@ -120,8 +115,7 @@ impl ContestBallots<'_> {
             for (cell, _) in contest.meanings.iter().filter(|(_, meaning)| matches!(meaning, Meaning::Spoilt(_))) {
                 if is_all(cell, "absent") && !asking.hints.invalid.contains(cell) && choice.values.contains(cell) {
                     let option = filter_option(headers, at, cell, RowFilter::skip);
-                    let text = say!("“{cell}” counts as a blank ballot; if no ballot was cast, add {option}");
-                    ledger.remark(Remark::new(&sanitized(&text), [option]));
+                    ledger.remark(counted_as_blank(cell, option));
                 }
             }
         }
@@ -166,84 +160,6 @@ impl ContestBallots<'_> {
         };
         cells.filter_map(name).collect()
     }
-
-    /// Asks if many cells are other names with a space between them, which is what a line break in a cell becomes.
-    fn ask_about_lists_of_names(&self, ballots: &BTreeMap<&String, u64>, allowed: &[&str], ledger: &mut Ledger) {
-        let Self { contest, all, asking, .. } = *self;
-        let are_printed = contest.is_closed && allowed.is_empty();
-        if are_printed || asking.choices.answers() || contest.parts.iter().all(|part| all[part.table].is_from_system())
-        {
-            return;
-        }
-        let mut ends: BTreeMap<&str, usize> = BTreeMap::new();
-        ballots.keys().flat_map(|name| halves(name).flatten()).for_each(|end| *ends.entry(end).or_default() += 1);
-        let stands = |part: &str| ballots.contains_key(&part.to_owned()) || allowed.contains(&part);
-        let are_initials =
-            |part: &str| part.contains('.') && part.split(['.', ' ']).all(|word| word.chars().count() < 2);
-        let recurs = |part: &str| ends[part] > 1 && !are_initials(part);
-        // Rivals may share a given name or a surname, but the same word is seldom both.
-        let pairs: Option<Vec<_>> = ballots.keys().map(|name| name.split_once(' ')).collect();
-        let (firsts, others): (BTreeSet<_>, BTreeSet<_>) = pairs.into_iter().flatten().unzip();
-        let are_surnames = asking.choices.votes_each > Some(1) && !firsts.is_disjoint(&others);
-        let is_name = |part: &str| stands(part) || (recurs(part) && (are_surnames || is_personal_name(part)));
-        // A cell is split at its commas only if each name also stands alone on some ballot.
-        let has_spare_votes = asking.choices.votes_each > Some(1) && contest.in_file.is_none() && allowed.is_empty();
-        let has_people = |name: &str| {
-            has_spare_votes
-                && parts(name).iter().filter(|part| is_personal_name(part) && !has(part, "party")).count() > 1
-        };
-        let is_list = |name: &str| {
-            !allowed.contains(&name)
-                && !asking.hints.explains(name)
-                && (has_people(name) || halves(name).any(|parts| parts.into_iter().all(is_name)))
-        };
-        let (lists, votes): (Vec<&str>, Vec<u64>) =
-            ballots.iter().filter(|(name, _)| is_list(name)).map(|(name, votes)| (name.as_str(), votes)).unzip();
-        if (lists.len() > 1 || lists.len() == ballots.len())
-            && sum(votes) > sum(ballots.values().copied()) / LISTS_ONE_IN
-        {
-            ask_if_several(&lists, &asking.file, ledger);
-        }
-    }
-
-    /// Warns if a part that several names share has at least as many ballots as the leading name. A shared surname
-    /// (`Hill, Ann` and `Hill, Bo`) is no sign where the leader's name has that form too and surnames always come first.
-    fn warn_of_joined_names(&self, ballots: &BTreeMap<&String, u64>, ledger: &mut Ledger) {
-        let votes = |name: &String| ballots[name];
-        if self.asking.choices.kind != DraftKind::Custom || self.asking.elects_lists() || self.asking.choices.answers()
-        {
-            return;
-        }
-        let Some(leader) = ballots.keys().copied().max_by_key(|name| votes(name)) else { return };
-        let mut sharing: BTreeMap<&str, Vec<&String>> = BTreeMap::new();
-        let (mut firsts, mut others) = (BTreeSet::new(), BTreeSet::new());
-        for name in ballots.keys().copied().filter(|name| self.asking.hints.same.iter().all(|(_, said)| said != *name))
-        {
-            let parts = parts(name);
-            firsts.extend(parts.first().copied());
-            others.extend(parts.iter().skip(1).copied());
-            for part in parts {
-                sharing.entry(part).or_default().push(name);
-            }
-        }
-        if parts(leader).len() > 1 && firsts.is_disjoint(&others) {
-            return;
-        }
-        let could_lead = |names: &&Vec<&String>| {
-            names.len() > 1 && names.iter().fold(0_u64, |sum, name| sum.saturating_add(votes(name))) >= votes(leader)
-        };
-        let mut suspects = sharing.iter().filter(|(part, names)| *part != leader && could_lead(names));
-        if let Some(name) = suspects.find_map(|(_, names)| names.iter().find(|name| parts(name).len() > 1)) {
-            ledger.warn(say!(
-                "“{name}” is counted as one name, and the outcome may depend on it; if it is several, put | between them in the file"
-            ));
-        }
-    }
-}
-
-/// The two sides of each space in a name.
-fn halves(name: &str) -> impl Iterator<Item = [&str; 2]> {
-    name.match_indices(' ').take(MAX_SPACES).map(|(at, _)| [&name[..at], &name[at + 1..]])
 }
 
 impl Rows for ContestBallots<'_> {

@@ -1,12 +1,9 @@
 //! Finds ballots that count for somebody although a remark or their status calls them invalid.
 
 use saylau_columns::words::Word;
-use saylau_sheets::form::Holds;
-use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
 use super::LooseEnds;
-use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::BallotSet;
@@ -16,50 +13,6 @@ use crate::words::choices::heads_status;
 use crate::words::{self, Spoilt};
 
 impl LooseEnds<'_> {
-    /// Asks about ballots that would count as a vote, although `Abstain` is marked too.
-    pub(super) fn check_abstentions(&self, BallotSet { table, roles, files, .. }: &BallotSet, ledger: &mut Ledger) {
-        let marks: Vec<usize> = match (files.form.as_ref().map(|guess| &guess.form.questions[..]), &roles.choices[..]) {
-            (Some([only]), _) if only.holds == Holds::Marks => only.positions().collect(),
-            (None, [only]) => match &table.columns[*only].at {
-                ColumnSource::Marks(all) => {
-                    all.iter().copied().filter(|at| !self.asking.heads_abstentions(&files.headers[*at])).collect()
-                }
-                _ => return,
-            },
-            _ => return,
-        };
-        let status = roles.status.as_ref().map(|(at, _)| *at);
-        let is_open = |at: &usize| {
-            self.asking.heads_abstentions(&files.headers[*at])
-                && files.told[*at] != Some(Role::Beside)
-                && status != Some(*at)
-                && !marks.contains(at)
-        };
-        let Some(at) = (0..files.headers.len()).find(is_open) else { return };
-        let column = &table.columns[at];
-        let has_both = |row: &&Vec<String>| {
-            let is_marked = |at: &&usize| words::is_marked(&row[**at]) == Some(true);
-            let is_ruled_out = roles.status.iter().any(|(at, invalid)| {
-                table.columns[*at].values.iter().zip(invalid).any(|(cell, is)| *is && *cell == row[*at])
-            });
-            is_marked(&&at) && marks.iter().filter(is_marked).count() == 1 && !is_ruled_out
-        };
-        if let rows @ 1.. = files.rows.iter().filter(has_both).count() {
-            let question = say!(
-                "Some ballots ({rows}) have a choice, and a mark under “{}” too. Are they invalid?",
-                column.display_name()
-            );
-            let invalid =
-                if status.is_none() && !files.headers.iter().any(|header| heads_status(header)) && !column.is_told {
-                    Answer::new([Argument::column("status", column.option())], say!("yes"))
-                } else {
-                    Answer::advice(say!("If so, delete the mark for their choice."))
-                };
-            let valid = Answer::new([Argument::column("none", column.option())], say!("count all rows"));
-            ledger.ask(&files.display_name, question, [invalid, valid]);
-        }
-    }
-
     pub(super) fn check_remarks(&self, table: usize, position: usize, ledger: &mut Ledger) {
         let read @ BallotSet { roles, .. } = &self.all[table];
         let column = &read.table.columns[position];

@@ -3,7 +3,7 @@
 
 mod alike;
 mod odd;
-pub(crate) mod several;
+mod several;
 mod short;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,8 +75,8 @@ pub(crate) struct Names<'n> {
     pub are_cells: bool,
     /// Whether lines of a protocol stand among the names.
     pub is_protocol: bool,
-    /// Whether they stand on ballots, even if those were read as a table.
-    pub are_ballots: bool,
+    /// Whether people typed them on ballots, even if those were read as a table.
+    pub are_typed: bool,
 }
 
 /// Why a name is suspect, and which may be meant.
@@ -116,15 +116,16 @@ impl<'n> Names<'n> {
             is_about_one: false,
             are_cells: true,
             is_protocol: false,
-            are_ballots: origin != Origin::Totals,
+            are_typed: origin != Origin::Totals,
         }
     }
 
     /// Checks names that were taken as found.
     pub(crate) fn check(&self, ledger: &mut Ledger) {
-        if let lists @ [_, ..] = &self.combinations()[..] {
-            return several::ask_if_several(lists, &self.file, ledger);
+        if self.ask_about_lists(&[], ledger) {
+            return;
         }
+        self.warn_of_joined_names(ledger);
         let near = near_names(self.votes.keys().copied());
         let open = near.iter().filter(|(name, _)| {
             !self.is_confirmed(name) && (self.origin != Origin::Form || role(name) != Some("write-in"))

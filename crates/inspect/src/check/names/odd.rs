@@ -55,6 +55,11 @@ fn speaks_of_turnout(label: &str) -> bool {
         || words::header_role(label).is_some_and(|role| role.account().is_some())
 }
 
+/// Whether a label says only who was absent, or sent a proxy.
+fn counts_absentees(label: &str) -> bool {
+    words::is_all(label, "absent") || words::is_all(label, "proxy")
+}
+
 impl Names<'_> {
     pub(super) fn usual(&self) -> Usual {
         Usual {
@@ -107,7 +112,7 @@ impl Names<'_> {
             {
                 (say!("programs write it for an empty cell"), is_lenient || !choices.decides())
             }
-            None if in_totals && is_account_name(name) => {
+            None if in_totals && (is_account_name(name) || (choices.decides() && counts_absentees(name))) => {
                 // Beside a second capital, an abbreviation may be a party's.
                 let is_spoilt = abbreviates(name, "spoilt")
                     && (name.matches(char::is_uppercase).count() < 2

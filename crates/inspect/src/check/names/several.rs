@@ -1,25 +1,118 @@
 //! Finds cells with several names that are counted as one candidate.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_statement::DraftRule;
+use saylau_statement::{DraftRule, Vote};
 use saylau_tally::message::say;
 
-use super::Names;
+use super::{Names, Origin};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::words::repeated;
+use crate::check::law::sum;
+use crate::request::choices::DraftKind;
+use crate::words::choices::is_personal_name;
 use crate::words::wording::sanitized;
+use crate::words::{has, repeated};
 
 /// What people put between names, and what occurs within a name too.
 const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
 
+/// Cells that look like several names are asked about if they have more than one in this many votes.
+const LISTS_ONE_IN: u64 = 10;
+
+/// A cell is split at no more of its spaces, since it may be a long comment.
+const MAX_SPACES: usize = 12;
+
 impl Names<'_> {
+    /// Asks about typed cells that seem to have several names, unless they are `allowed`. Returns whether any do.
+    pub(crate) fn ask_about_lists(&self, allowed: &[&str], ledger: &mut Ledger) -> bool {
+        if !self.are_typed || self.choices().answers() {
+            return false;
+        }
+        let mut lists = self.lists_of_known_names(allowed);
+        if lists.is_empty() && allowed.is_empty() {
+            lists = self.combinations();
+        }
+        let Some(first) = lists.first() else { return false };
+        let ways = [
+            Answer::advice(say!("If so, put | between them in the file.")),
+            Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),
+        ];
+        ledger.ask_about_name(first, self.file.clone(), sanitized(&say!("Is “{}” several names?", first)), ways);
+        true
+    }
+
+    /// The cells that are other names with a space between them, as a line break becomes, if they have many votes.
+    fn lists_of_known_names(&self, allowed: &[&str]) -> Vec<&str> {
+        let (names, has_several_votes) = (|| self.votes.keys().copied(), self.choices().votes_each > Some(1));
+        let ends = repeated(names().flat_map(|name| halves(name).flatten()));
+        let stands = |part: &str| self.votes.contains_key(part) || allowed.contains(&part);
+        let are_initials =
+            |part: &str| part.contains('.') && part.split(['.', ' ']).all(|word| word.chars().count() < 2);
+        let recurs = |part: &str| ends.contains(part) && !are_initials(part);
+        // Rivals may share a given name or a surname, but the same word is seldom both.
+        let pairs: Option<Vec<_>> = names().map(|name| name.split_once(' ')).collect();
+        let (firsts, others): (BTreeSet<_>, BTreeSet<_>) = pairs.into_iter().flatten().unzip();
+        let are_surnames = has_several_votes && !firsts.is_disjoint(&others);
+        let is_name = |part: &str| stands(part) || (recurs(part) && (are_surnames || is_personal_name(part)));
+        // A cell is split at its commas only if each name also stands alone on some ballot.
+        let has_people = |name: &str| {
+            (has_several_votes && self.origin != Origin::Form && allowed.is_empty())
+                && parts(name).iter().filter(|part| is_personal_name(part) && !has(part, "party")).count() > 1
+        };
+        let is_list = |name: &&str| {
+            !(allowed.contains(name) || self.is_confirmed(name))
+                && (has_people(name) || halves(name).any(|parts| parts.into_iter().all(is_name)))
+        };
+        let lists: Vec<&str> = names().filter(is_list).collect();
+        let are_many = (lists.len() > 1 || lists.len() == self.votes.len())
+            && sum(lists.iter().map(|name| self.total(name)))
+                > sum(names().map(|name| self.total(name))) / LISTS_ONE_IN;
+        if are_many { lists } else { Vec::new() }
+    }
+
+    /// Warns if a part that several names share has at least as many ballots as the leading name. A shared surname
+    /// (`Hill, Ann` and `Hill, Bo`) is no sign where the leader's name has that form too and surnames always come first.
+    pub(super) fn warn_of_joined_names(&self, ledger: &mut Ledger) {
+        if self.origin == Origin::Totals
+            || self.choices().kind != DraftKind::Custom
+            || self.choices().vote() == Vote::Lists
+            || self.choices().answers()
+        {
+            return;
+        }
+        let Some(leader) = self.votes.keys().copied().max_by_key(|name| self.total(name)) else { return };
+        let mut sharing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        let (mut firsts, mut others) = (BTreeSet::new(), BTreeSet::new());
+        for name in
+            self.votes.keys().copied().filter(|name| self.law.request.hints.same.iter().all(|(_, said)| said != *name))
+        {
+            let parts = parts(name);
+            firsts.extend(parts.first().copied());
+            others.extend(parts.iter().skip(1).copied());
+            for part in parts {
+                sharing.entry(part).or_default().push(name);
+            }
+        }
+        if parts(leader).len() > 1 && firsts.is_disjoint(&others) {
+            return;
+        }
+        let could_lead = |names: &&Vec<&str>| {
+            names.len() > 1 && sum(names.iter().map(|name| self.total(name))) >= self.total(leader)
+        };
+        let mut suspects = sharing.iter().filter(|(part, names)| **part != leader && could_lead(names));
+        if let Some(name) = suspects.find_map(|(_, names)| names.iter().find(|name| parts(name).len() > 1)) {
+            ledger.warn(say!(
+                "“{name}” is counted as one name, and the outcome may depend on it; if it is several, put | between them in the file"
+            ));
+        }
+    }
+
     /// The names on ballots for several seats that combine the same few parts. Unlike a surname, one of those stands
     /// first in one name and later in another.
-    pub(super) fn combinations(&self) -> Vec<&str> {
+    fn combinations(&self) -> Vec<&str> {
         let choices = self.choices();
-        if !(self.are_ballots && choices.rule == Some(DraftRule::Plurality) && choices.seats > Some(1)) {
+        if !(choices.rule == Some(DraftRule::Plurality) && choices.seats > Some(1)) {
             return Vec::new();
         }
         let has_joiners = self.people.iter().any(|name| parts(name).len() > 1);
@@ -43,18 +136,14 @@ impl Names<'_> {
     }
 }
 
-pub(crate) fn ask_if_several(lists: &[&str], file: &str, ledger: &mut Ledger) {
-    let ways = [
-        Answer::advice(say!("If so, put | between them in the file.")),
-        Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),
-    ];
-    let question = sanitized(&say!("Is “{}” several names?", lists[0]));
-    ledger.ask_about_name(lists[0], file.to_owned(), question, ways);
-}
-
 /// The names that `cell` would list if every joiner in it separated two.
-pub(crate) fn parts(cell: &str) -> Vec<&str> {
+fn parts(cell: &str) -> Vec<&str> {
     let split =
         JOINERS.iter().fold(vec![cell], |parts, joiner| parts.iter().flat_map(|part| part.split(joiner)).collect());
     split.into_iter().map(str::trim).filter(|part| !part.is_empty()).collect()
+}
+
+/// The two sides of each space in a name.
+fn halves(name: &str) -> impl Iterator<Item = [&str; 2]> {
+    name.match_indices(' ').take(MAX_SPACES).map(|(at, _)| [&name[..at], &name[at + 1..]])
 }

@@ -24,6 +24,7 @@ use crate::state::headers::is_flag;
 use crate::state::rows::values;
 use crate::state::series::Series;
 use crate::words::header_role;
+use crate::words::rounds::round_named;
 use crate::words::wording::{range, sanitized};
 use crate::words::{has, has_digit, is_address, is_all};
 
@@ -90,6 +91,9 @@ fn check_role(
     if stated.is_none() && !matches!(role, Role::Votes | Role::Option) {
         check_series(taken, column, request, ledger);
     }
+    if role == Role::Beside && !(request.choices.describe_votes() || taken.is_chosen) {
+        check_later_count(taken, column, ledger);
+    }
     if role == Role::Votes {
         slips::check_header(taken, column, ledger);
         if stated.is_none() && !taken.is_chosen {
@@ -133,6 +137,25 @@ fn check_series(taken: &TableReading, column: &Column, request: &Request, ledger
         let (name, option) = (&column.name, Argument::column(role, range(&all)));
         let text = say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
         ledger.remark(Remark::new(&text, [option]));
+    }
+}
+
+/// Warns of unused figures that are headed as a recount or a runoff, and differ from the votes.
+fn check_later_count(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
+    let (table, name) = (taken.table, &column.name);
+    let [votes] = table.at(&taken.reading.roles.votes)[..] else { return };
+    let is_later = |header: &str| Word::Late.is_in(header) || round_named(header) == Some(true);
+    let differs = |row: usize| ![0, votes.number(row)].contains(&column.number(row));
+    if column.kind == Kind::Figure
+        && 2 * column.whole() > votes.whole()
+        && is_later(name)
+        && !is_later(&votes.name)
+        && (0..table.rows()).any(differs)
+    {
+        let option = Argument::column("votes", column_word(taken.open, column.at));
+        let text =
+            say!("“{name}” may be a later count or round, and is not counted; to count it instead, add {option}");
+        ledger.remark(Remark::new(&sanitized(&text), [option]));
     }
 }
 

@@ -1,4 +1,4 @@
-//! Checks that the lines which are added up as invalid ballots do not include each other.
+//! Checks that the lines which are added up as invalid ballots are ballots, and do not include each other.
 
 use std::collections::BTreeSet;
 
@@ -6,11 +6,15 @@ use saylau_reading::words::norm;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
+use super::papers::Paper;
+use crate::ask::common::counted_as_blank;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
+use crate::words::is_all;
 use crate::words::wording::sanitized;
 
 /// A row or a column of invalid or blank ballots, with the option that leaves it out.
@@ -48,6 +52,17 @@ pub(super) fn check_overlap(taken: &TableReading, ledger: &mut Ledger) {
     }
 }
 
+/// Warns of absent members among the invalid ballots. They could make up a quorum or raise a majority.
+pub(super) fn check_absentees(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let is_open =
+        |line: &Line| is_all(line.label, "absent") && !request.hints.invalid.iter().any(|word| word == line.label);
+    if !taken.has_boxes() && Paper::of_table(papers, taken).any(|paper| paper.invalid() > 0) {
+        for Line { label, option, .. } in lines(taken).into_iter().filter(is_open) {
+            ledger.remark(counted_as_blank(label, option));
+        }
+    }
+}
+
 /// Those with ballots whose role no option states.
 fn lines<'t>(taken: &'t TableReading) -> Vec<Line<'t>> {
     let TableReading { open, table, reading, .. } = taken;
@@ -59,7 +74,7 @@ fn lines<'t>(taken: &'t TableReading) -> Vec<Line<'t>> {
     };
     let mut lines: Vec<Line> = columns.filter(|at| role_of(&open.given, **at).is_none()).map(of_column).collect();
     let rows = || taken.account_rows.iter().filter(|(_, account)| matches!(account, Account::Invalid | Account::Blank));
-    if let (&[names], 2..) = (&reading.roles.choices[..], rows().count()) {
+    if let [names] = reading.roles.choices[..] {
         for (label, _) in rows() {
             let facts =
                 reading.facts.list.iter().filter(|fact| reading.facts.choices[fact.choice as usize].text == *label);

@@ -22,6 +22,7 @@ mod slips;
 pub(crate) mod sums;
 mod titles;
 mod ways;
+pub(crate) mod weights;
 
 use saylau_tally::message::say;
 
@@ -73,8 +74,10 @@ pub(crate) fn check(
         if request.choices.decides() {
             further_tables::check_side_by_side(taken, ledger);
             owners::check(taken, &request.choices, ledger);
+            weights::check_unused(taken, papers, ledger);
             ways::check(taken, ledger);
             invalid::check_overlap(taken, ledger);
+            invalid::check_absentees(taken, papers, request, ledger);
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, papers, request, ledger);

@@ -56,7 +56,7 @@ impl Paper<'_> {
             (Names::new(self.file(), vec![figures], Origin::Totals, self, self.law), self.places[0].taken);
         names.is_about_one = first.is_wide() && sole_candidate(first.table).is_some();
         names.is_protocol = self.is_protocol();
-        names.are_ballots = first.reading.facts.ballots && !first.is_wide();
+        names.are_typed = first.reading.facts.ballots && !first.is_wide();
         names.are_cells = self.has_plain_names();
         names
     }

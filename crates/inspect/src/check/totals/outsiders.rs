@@ -36,7 +36,7 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
     let (name, Some(option)) = (paper.names[at], exclude_option(paper, at)) else { return };
     let is_open = request.choices.decides() && request.hints.candidates.is_none() && role(name).is_none();
     // In a single place that is just half of the votes, and a total would stand last.
-    if is_stated && is_sum(paper, at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
+    if (is_stated || is_open) && is_sum(paper, at) && (paper.places.len() > 1 || at + 1 == paper.names.len()) {
         let text = say!(
             "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
         );
@@ -70,7 +70,7 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
         [0, paper.names.len() - 1].contains(&at)
             && !is_reconciled
             && paper.votes.iter().any(|votes| *votes > paper.votes[at])
-            && (is_outside(paper, at, is_full_name) || stands_apart(paper, at))
+            && (is_outside(paper, at, is_full_name) || is_outside(paper, at, has_capitals) || stands_apart(paper, at))
             && role(paper.names[at]).is_none()
             && paper.depends_on(|_, figure| figure.name == at)
     };

@@ -128,7 +128,7 @@ fn check_names_above(taken @ TableReading { open, table, reading, .. }: &TableRe
 }
 
 /// The answer that states the proposed columns.
-fn as_read(taken: &TableReading) -> Answer {
+pub(super) fn as_read(taken: &TableReading) -> Answer {
     let roles = &taken.reading.roles;
     let names = Argument::column(if taken.is_wide() { "option" } else { "choice" }, range(&roles.choices));
     let votes = (!taken.is_wide()).then(|| Argument::column("votes", range(&roles.votes)));

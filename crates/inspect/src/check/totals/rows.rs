@@ -4,7 +4,6 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
-use saylau_reading::Reading;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::words;
@@ -15,7 +14,6 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::Paper;
-use crate::ask::common::are_weights;
 use crate::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -25,7 +23,6 @@ use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
 use crate::words::figures::is_figure;
-use crate::words::heads_weight;
 use crate::words::wording::sanitized;
 use crate::words::{Spoilt, has, is_address};
 
@@ -48,23 +45,6 @@ pub(crate) fn formulas_question(open: &OpenTable) -> Option<DraftError> {
             )),
         ],
     ))
-}
-
-/// The question to ask if a table of ballots has a column that may be weights, as in votes of shareholders or owners.
-pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<DraftError> {
-    let is_weight = |column: &&Column| {
-        column.kind != Kind::Text
-            && column.distinct > 1
-            && (heads_weight(&column.name)
-                || (column.account == Some(words::Account::Total) && !column.numbering)
-                || (column.header.is_none() && !column.coded() && words::ends_in_votes(&column.name)))
-    };
-    let column = open.table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;
-    let (question, mut ways) = are_weights(&visible(&column.name), column.at + 1);
-    for way in &mut ways {
-        way.arguments.insert(0, Argument::column("choice", reading.roles.choices[0] + 1));
-    }
-    Some(DraftError::ask(open.called(), question, ways))
 }
 
 /// The error for a row with an unclosed quotation mark. Such a row looks like a note, but may hide the votes of a

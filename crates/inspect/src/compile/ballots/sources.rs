@@ -15,7 +15,7 @@ use crate::propose::ballots::names::Meaning;
 use crate::propose::ballots::places::Spellings;
 use crate::propose::sample::FileSet;
 use crate::propose::sample::questions::UNTITLED;
-use crate::words::{Spoilt, is_marked};
+use crate::words::{Spoilt, heads_blank, is_marked};
 
 /// Settings shared by all ballot sources of an election.
 pub(crate) struct SourceSettings<'s> {
@@ -36,7 +36,7 @@ pub(crate) fn from_surveys(election: &Election, all: &[BallotSet], shared: &Sour
             form: read.files.form.as_ref().map(|guess| guess.form.clone()),
             lacks_numbers: read.files.lacks_numbers,
             has_all_contests: shared.has_all_contests && !read.is_from_system(),
-            contests: Vec::new(),
+            ..Reader::default()
         };
         let mut whole: Option<BallotSource> = None;
         for (contest, part) in parts.filter(|(_, part)| part.table == at) {
@@ -56,6 +56,8 @@ pub(crate) fn from_surveys(election: &Election, all: &[BallotSet], shared: &Sour
         }
         let mut source = whole?;
         source.marks.values_mut().for_each(|cells| _ = cells.remove(""));
+        let mut blank = source.marks.get(Spoilt::Blank.key()).into_iter().flatten();
+        reader.has_abstentions = !read.is_from_system() && blank.any(|choice| heads_blank(choice));
         // A voter's rows are merged before ballots are filtered, so the form itself must drop the filtered rows.
         if let Some(form) = reader.form.as_mut().filter(|form| form.keep == Some(Keep::Together)) {
             let cells =
@@ -213,13 +215,16 @@ impl BallotSet {
         self.files.serial.number.is_some_and(|at| self.files.voters.columns.contains(&Position(at)))
     }
 
-    /// Whether these ballots need the form reader. The scanner only compares bytes: it applies no weights, and cannot
-    /// choose among a voter's ballots.
+    /// Whether these ballots need the form reader. The scanner only compares bytes: it applies no weights, sees no
+    /// mark but those of the choices, and cannot choose among a voter's ballots.
     pub(super) fn needs_form(&self, within: &[usize], scans_voters: bool) -> bool {
         let FileSet { voters, serial, is_whole, .. } = &self.files;
         let is_scanned =
             self.numbers_voters() && voters.keep.is_none() && scans_voters && (!is_whole || !within.is_empty());
-        voters.weight.is_some() || serial.keeps_numbers || !(voters.columns.is_empty() || is_scanned)
+        voters.weight.is_some()
+            || self.roles.abstentions.is_some()
+            || serial.keeps_numbers
+            || !(voters.columns.is_empty() || is_scanned)
     }
 
     /// Converts `source` into a form with one question, because only the form reader supports voters and weights.
@@ -237,7 +242,11 @@ impl BallotSet {
             separator: source.separator.take().map(String::from),
             ..Question::default()
         };
-        for (id, at) in std::mem::take(&mut source.options) {
+        let abstentions = self.roles.abstentions.filter(|_| !source.options.is_empty());
+        let abstentions = abstentions.map(|at| (self.files.headers[at].clone(), at));
+        let has_abstentions = abstentions.is_some();
+        source.marks.extend(abstentions.iter().map(|(header, _)| (Spoilt::Blank.key(), [header.clone()].into())));
+        for (id, at) in std::mem::take(&mut source.options).into_iter().chain(abstentions) {
             question.holds = Holds::Marks;
             question.candidates.push(id);
             question.columns.push(Position(at));
@@ -266,7 +275,7 @@ impl BallotSet {
             questions: vec![question],
             ..Form::default()
         };
-        BallotSource { reader: Some(Reader { form: Some(form), ..Reader::default() }), ..source }
+        BallotSource { reader: Some(Reader { form: Some(form), has_abstentions, ..Reader::default() }), ..source }
     }
 
     /// Merges the sources of all contests into one, if a column holds each row's contest id. With thousands of

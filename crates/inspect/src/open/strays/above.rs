@@ -4,11 +4,11 @@ use super::looks::{filled, is_formal, is_key, is_numbered, is_spoilt};
 use super::{MIN_BALLOTS, Row};
 use crate::Role;
 use crate::words::choices::is_full_name;
-use crate::words::{has_digit, is_all, suggested_role, whole_number};
+use crate::words::{has_digit, is, is_all, suggested_role, whole_number};
 
 /// The index of such a header among the first `rows` of a file.
 pub(crate) fn header(rows: &[&Row]) -> Option<usize> {
-    below_title(rows).or_else(|| below_summary(rows))
+    below_title(rows).or_else(|| below_summary(rows)).or_else(|| below_result(rows))
 }
 
 /// The most cells that one of the first `rows` fills. Sums and signatures do not widen a single column of ballots.
@@ -33,7 +33,16 @@ fn below_title(rows: &[&Row]) -> Option<usize> {
         (matches!(role(row), Some(Role::Choice | Role::Ballot)) || is_all(&row[0], "ranking")) && !is_full_name(&row[0])
     };
     let first = rows.iter().all(|row| row.len() == 1).then(|| rows.iter().position(is_ballot))??;
-    rows[..first].iter().position(is_header)
+    let is_label = |row: &&Row| is(&row[0], "chosen") && !row[0].contains(' ');
+    rows[..first].iter().rposition(is_label).or_else(|| rows[..first].iter().position(is_header))
+}
+
+/// The tellers may have put the winner above the header, as in `Elected,Ann Lee`.
+fn below_result(rows: &[&Row]) -> Option<usize> {
+    let at = rows.iter().position(|row| filled(row).count() > 1)?;
+    let [(_, label), (_, winner)] = filled(rows[at]).collect::<Vec<_>>()[..] else { return None };
+    let is_chosen = rows[at + 1..].iter().filter(|row| row.contains(winner) && !row.contains(label)).count() > 1;
+    (is_all(label, "elected") && is_chosen).then_some(at + 1)
 }
 
 /// Numbered ballots may stand below figures or a list of the candidates, in which no name recurs.

@@ -20,7 +20,7 @@ use self::looks::{
 };
 use self::pattern::Pattern;
 use crate::request::hints::Hints;
-use crate::words::choices::{has_capitals, is_personal_name, is_sentence};
+use crate::words::choices::{has_capitals, is_personal_name, is_sentence, role};
 use crate::words::rounds::round_named;
 use crate::words::times::names_day;
 use crate::words::votes::{may_name_vote, names_place, number_of, office};
@@ -234,10 +234,22 @@ impl<'s> Sheet<'s> {
         at == 0 && filled(&self.rows[0]).take(2).any(says_so)
     }
 
-    /// Whether a row of a single column stands above an empty row, with no ballot before that.
+    /// Whether a row of a single column stands above all evident ballots, and is unlike them or an empty row follows.
     fn may_be_title(&self, at: usize) -> bool {
         let top = self.rows.iter().take(MIN_BALLOTS).take_while(|row| !self.pattern.has_vote(row));
-        self.headers.len() == 1 && at < MIN_BALLOTS && top.skip(at).any(|row| is_empty(row))
+        let is_title = |(_, cell): (usize, &String)| {
+            names_day(cell)
+                || is_all(cell, "person")
+                || (cell.contains(' ')
+                    && !(has_capitals(cell)
+                        || is_spoilt(cell)
+                        || role(cell).is_some()
+                        || self.pattern.is_like_choices(0, cell)))
+        };
+        let may_lack_header = || header_role(&self.headers[0]).is_none() && self.headers[0].contains(' ');
+        self.headers.len() == 1
+            && at < MIN_BALLOTS
+            && top.skip(at).any(|row| is_empty(row) || (may_lack_header() && filled(row).all(is_title)))
     }
 
     /// Whether a row has nothing but a day, in a column where ballots have none.
@@ -289,6 +301,9 @@ impl<'s> Sheet<'s> {
     /// The kind of a row, where what is `stated` overrules a guess. A candidate's sum is no vote even so.
     fn stated_kind(&self, at: usize, stated: Stated) -> Option<Kind> {
         let (kind, row) = (self.kind(at).or_else(|| self.divides(at).map(|_| Kind::Doubtful))?, &self.rows[at]);
+        if self.may_be_title(at) && filled(row).all(|(_, cell)| stated.listed.contains(&fold(cell))) {
+            return None;
+        }
         let is_sum = self.pattern.sums(row) > 0 && !is_alone(row);
         let is_confirmed = |(_, cell): (usize, &String)| stated.confirms(cell) && !self.is_chosen(cell);
         let is_vote = |(at, cell): (usize, &String)| self.pattern.may_have_choices_in(at) && stated.is_choice(cell);

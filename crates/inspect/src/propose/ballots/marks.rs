@@ -30,6 +30,7 @@ pub(super) fn add_choice_columns(
     if columns.is_empty() {
         return Ok(Vec::new());
     }
+    columns.extend(abstentions_beside_votes(table, &columns, asking).filter(|at| !two_votes && !columns.contains(at)));
     let marked =
         |at: &usize| table.columns[*at].values.iter().map(|value| words::is_marked(value) == Some(true)).collect();
     let marked: Vec<Vec<bool>> =
@@ -44,6 +45,7 @@ pub(super) fn add_choice_columns(
         let column = &table.columns[at];
         let beside = |group| has(table, at, group) && all.iter().any(|other| *other != at && has(table, *other, group));
         column.is_told
+            || words::heads_blank(&column.header)
             || column.hint.is_none_or(|hint| matches!(hint, Role::Party | Role::Choice))
             || 2 * ballots(table, &beside) < ballots(table, &|group| has(table, at, group))
     });
@@ -97,30 +99,19 @@ pub(super) fn add_choice_columns(
     Ok(added)
 }
 
-impl BallotContext<'_> {
-    /// Whether a mark below this header, such as `Abstain`, uses up a voter's only vote.
-    pub(crate) fn heads_abstentions(&self, header: &str) -> bool {
-        self.choices.has_one_vote()
-            && words::heads_blank(header)
-            && !self.paper.has(header)
-            && self.hints.renamed(header).is_none()
-    }
-}
-
-/// The column `Abstain` with its marks, if a ballot has one beside a mark for a `choice`. The count sees only the
-/// columns of the choices, and would take that ballot for a vote.
-pub(super) fn abstentions_beside_votes(
-    table: &Table,
-    choice: usize,
-    asking: &BallotContext,
-) -> Option<(usize, Vec<bool>)> {
-    let ColumnSource::Marks(columns) = &table.columns[choice].at else { return None };
-    let is_mark = |value: &String| words::is_marked(value) == Some(true);
-    let has = |at: usize, group| is_mark(&table.columns[at].values[table.columns[at].code(group)]);
-    let is_open = |at: &usize| columns.contains(at) || !table.columns[*at].is_told;
-    let at = (0..table.file()).filter(is_open).find(|at| asking.heads_abstentions(&table.columns[*at].header))?;
+/// The column `Abstain`, if a ballot marks it beside another of these `columns` although the voter has one vote.
+pub(super) fn abstentions_beside_votes(table: &Table, columns: &[usize], asking: &BallotContext) -> Option<usize> {
+    let has =
+        |at: usize, group| words::is_marked(&table.columns[at].values[table.columns[at].code(group)]) == Some(true);
+    let at = (0..table.file()).find(|at| {
+        let Column { header, is_told, values, .. } = &table.columns[*at];
+        words::heads_blank(header)
+            && (columns.contains(at) || !(*is_told || values.is_empty()))
+            && !asking.paper.has(header)
+            && asking.hints.renamed(header).is_none()
+    })?;
     let has_both = |group| has(at, group) && columns.iter().any(|other| *other != at && has(*other, group));
-    table.groups().any(has_both).then(|| (at, table.columns[at].values.iter().map(is_mark).collect()))
+    (asking.choices.has_one_vote() && table.groups().any(has_both)).then_some(at)
 }
 
 /// The indices of the columns of marks: those the user named, or else those that hold almost only marks, if there are

@@ -328,6 +328,10 @@ impl NameResolver<'_> {
             self.contest.in_file.is_none()
                 && ((is_abstention(name) && !has_answers) || (!self.asking.insists && is_hidden(name)))
         };
+        let is_single_vote_in_form = self.asking.choices.decides()
+            && self.asking.choices.has_one_vote()
+            && self.contest.in_file.as_ref().is_some_and(|contest| !contest.ranked)
+            && !self.is_exported();
         for ((value, _), found) in self.values {
             let same = hints.renamed(&visible(value)).map(visible);
             let beside = found.name.filter(|_| listed(value).is_none()).map(|name| self.name_for_code(value, name));
@@ -347,6 +351,9 @@ impl NameResolver<'_> {
                     Meaning::Spoilt(Spoilt::Invalid)
                 }
                 _ if same.is_none() && self.asking.choices.answers() && words::is_all(&name, "abstains") => {
+                    Meaning::Spoilt(Spoilt::Blank)
+                }
+                _ if same.is_none() && is_single_vote_in_form && words::heads_blank(&name) => {
                     Meaning::Spoilt(Spoilt::Blank)
                 }
                 _ if name.is_empty() || (same.is_none() && is_nobody(&name)) => Meaning::Spoilt(Spoilt::Blank),

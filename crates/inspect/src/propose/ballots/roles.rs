@@ -57,6 +57,8 @@ pub(crate) struct Roles {
     pub names: BTreeMap<usize, usize>,
     /// The status column, and for each of its values whether it marks the ballot as spoilt.
     pub status: Option<(usize, Vec<bool>)>,
+    /// The column `Abstain`, if a ballot marks it beside a choice.
+    pub abstentions: Option<usize>,
 }
 
 impl Roles {
@@ -102,8 +104,10 @@ impl Roles {
         free.retain(|at| roles.names.values().all(|named| named != at));
         roles.add_uncontested(table, &mut free, asking);
         roles.find_status(table, &mut free);
-        if let ([choice], None) = (&roles.choices[..], &roles.status) {
-            roles.status = marks::abstentions_beside_votes(table, *choice, asking);
+        if let [choice] = roles.choices[..]
+            && let ColumnSource::Marks(columns) = &table.columns[choice].at
+        {
+            roles.abstentions = marks::abstentions_beside_votes(table, columns, asking);
         }
         roles.find_round(table, &mut free, asking)?;
         roles.find_paper(table, &free, asking)?;

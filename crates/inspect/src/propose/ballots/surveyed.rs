@@ -26,6 +26,7 @@ use crate::propose::sample::{FileSet, cells};
 use crate::request::Request;
 use crate::request::choices::DraftChoices;
 use crate::request::filters::leaves_out;
+use crate::words::figures::could_weigh;
 use crate::words::{self, Spoilt};
 
 /// The summary that the reader made of a form or an export.
@@ -64,8 +65,16 @@ impl BallotSet {
         let Some(mut guess) = files.form.take() else { return Err(DraftError::NothingToCount.into()) };
         let filters = files.filters(request.filters);
         let role = |at: usize| files.told[at].or(files.hints[at]);
+        let may_weigh = |at: usize| {
+            role(at).is_none()
+                && request.choices.decides()
+                && guess.form.weight.is_none()
+                && could_weigh(&files.headers[at], &files.rows.iter().map(|row| row[at].as_str()).collect::<Vec<_>>())
+        };
         let is_wanted = |at: usize| {
-            filters.contains_key(&at) || role(at).is_some_and(|role| role.is_place() || role == Role::Status)
+            filters.contains_key(&at)
+                || may_weigh(at)
+                || role(at).is_some_and(|role| role.is_place() || role == Role::Status)
         };
         let is_asked =
             |at: usize| guess.form.questions.iter().any(|question| question.positions().any(|own| own == at));

@@ -177,6 +177,11 @@ impl<'s> Sample<'s> {
         }
     }
 
+    /// Whether a large sample has all rows. Empty ones leave that of a longer file somewhat short of its limit.
+    pub(super) fn is_whole(&self) -> bool {
+        2 * self.rows.len() <= super::LARGE_SAMPLE_ROWS
+    }
+
     /// The indices of the columns of this `kind`.
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = usize> {
         (0..self.columns.len()).filter(move |at| self.columns[*at].kind == kind)

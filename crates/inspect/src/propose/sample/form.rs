@@ -25,7 +25,7 @@ use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::role;
 use crate::words::wording::{quoted_names, range};
-use crate::words::{answer, counts, has, has_digit, is_all, suggested_role};
+use crate::words::{answer, counts, has, has_digit, heads_blank, is_all, suggested_role};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
@@ -157,6 +157,7 @@ impl FormEvidence {
                 && !question.title.is_empty()
                 && question.title != UNTITLED
         });
+        let motions = titled.clone().filter(|question| question.candidates.iter().all(|name| is_answer(name)));
         let repeats_names = |question: &Question| {
             let mut columns = question.positions().map(|at| &sample.columns[at]);
             question.holds == Holds::Marks
@@ -171,6 +172,10 @@ impl FormEvidence {
                 && self.own_places.is_empty()
                 && sample.sides().is_some()
                 && (asked.may_be_list || sample.voter().is_some() || questions.iter().any(is_marked_by_no))
+                && self::figures(sample).all(|at| sample.counts_up(at)))
+            || (asked.choices.answers()
+                && motions.count() == questions.len().max(2)
+                && self.own_places.is_empty()
                 && self::figures(sample).all(|at| sample.counts_up(at)))
             || sample.header.is_survey
             || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)
@@ -268,6 +273,8 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     if asked.may_be_typed || (asked.may_be_list && around.named.is_none()) {
         sample.find_running_numbers();
         sample.find_motions();
+    } else if asked.choices.decides() && (around.is_form || sample.weight().is_some()) {
+        sample.find_motions();
     }
     if asked.may_be_typed && asked.choices.answers() {
         sample.find_members();
@@ -341,7 +348,10 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
         let name = visible(&sample.columns[at].heading.text);
         say!("the numbers in each row add up to its “{name}”, so they are weighted already; if not, say --column weight={}", at + 1)
     }));
-    for at in figures.into_iter().filter(|at| sample.columns[*at].values.len() > 1 && guess.form.weight.is_none()) {
+    for at in figures
+        .into_iter()
+        .filter(|at| sample.columns[*at].values.len() > 1 && !sample.counts_up(*at) && guess.form.weight.is_none())
+    {
         let name = visible(&sample.columns[at].heading.text);
         guess.assumed.push(say!(
             "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
@@ -598,6 +608,13 @@ fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
         Holds::Names if columns.len() > 1 && question.separator.is_none() => Some(columns.len() as u64),
         Holds::Marks if sample.has_rivals || (!sample.header.is_survey && question.same.keys().all(is_typed)) => {
             Some(1)
+        }
+        // A tick under `Abstain` is no sign of a second vote.
+        Holds::Marks => {
+            let (blank, choices): (Vec<usize>, Vec<usize>) =
+                columns.iter().partition(|at| heads_blank(sample.columns[**at].candidate()));
+            let has_one = |row: &Vec<String>| choices.iter().filter(|at| sample.is_marked(row, **at)).count() < 2;
+            (!blank.is_empty() && sample.rows.iter().all(has_one)).then_some(1)
         }
         _ => None,
     }

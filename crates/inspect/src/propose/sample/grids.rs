@@ -96,6 +96,12 @@ impl Cell {
     }
 }
 
+impl Sample<'_> {
+    pub(super) fn is_marked(&self, row: &[String], at: usize) -> bool {
+        Cell::parse(&row[at], self.columns[at].candidate()).is_some_and(|cell| cell.number() > 0)
+    }
+}
+
 impl Column<'_> {
     /// The candidate's name in the header, assuming that this is a candidate's column.
     pub(super) fn candidate(&self) -> &str {

@@ -4,10 +4,12 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words::norm;
+use saylau_cvr::boxes::is_slip;
 
+use super::cells::is_answer;
 use crate::open::heads::{Head, is_in_table};
 use crate::open::strays::above::width;
-use crate::words::{has, is_all, phrase_index, repeated};
+use crate::words::{answer, has, is_all, is_marked, phrase_index, repeated};
 
 /// The number of rows searched for the header.
 const HEADER_SEARCH_ROWS: usize = 40;
@@ -47,6 +49,7 @@ impl Header {
         let most = width(&all.iter().take(HEADER_SEARCH_ROWS).collect::<Vec<_>>());
         let is_first = |row: &Vec<String>| is_in_table(row, most) || (filled(row) > 2 && is_survey_metadata(&row[0]));
         let skip = letterhead + all.iter().take(HEADER_SEARCH_ROWS).skip(letterhead).position(is_first)?;
+        let skip = skip - usize::from(skip > 0 && titles_answers(&all[skip - 1], &all[skip]));
         let (first, below) = all[skip..].split_first()?;
         let second = below.first().map(Vec::as_slice).unwrap_or_default();
         let cell = |row: &[String], at: usize| row.get(at).cloned().unwrap_or_default();
@@ -55,8 +58,9 @@ impl Header {
             .take(2)
             .position(|row| row.iter().any(|cell| cell.contains("\"ImportId\"") || cell.contains("'ImportId'")));
         let columns = 0..first.len();
-        let is_known =
-            |cell: &&String| is_survey_metadata(cell) && !cell.contains(char::is_numeric) && *cell != "IP Address";
+        let is_known = |cell: &&String| {
+            is_survey_metadata(cell) && !cell.contains(char::is_numeric) && *cell != "IP Address" && !is_answer(cell)
+        };
         if has_ids.is_some() || second.iter().filter(is_known).count() > 2 {
             let asked = if has_ids == Some(0) { first } else { second };
             let headings = columns.map(|at| Heading::from_qualtrics(cell(first, at), &cell(asked, at))).collect();
@@ -88,6 +92,39 @@ impl Header {
         let questions = repeated(slashed.into_iter().map(|(title, _)| title));
         let headings = first.iter().map(|cell| Heading::from_one_row(cell, &questions)).collect();
         Some(Self { skip, rows: 1, headings, is_survey: false })
+    }
+}
+
+/// Whether the row `above` has a motion for each recurring `For` in this `row`. Merged cells leave most of it empty.
+fn titles_answers(above: &[String], row: &[String]) -> bool {
+    let titled = above.iter().zip(row).filter(|(title, cell)| !title.is_empty() && answer(cell) == Some(true));
+    row[0].is_empty() && row.iter().all(|cell| cell.is_empty() || is_answer(cell)) && titled.count() > 1
+}
+
+/// Divides headings such as `Budget For` and `Budget Against`, if there are several motions and the `rows` mark them.
+pub(super) fn split_motions(headings: &mut [Heading], rows: &[Vec<String>]) {
+    let parts = |heading: &Heading| {
+        let text = heading.text.trim_end_matches(')');
+        let mut all = text.match_indices([' ', '_', '(', '-']).map(|(at, _)| (&text[..at], &text[at + 1..]));
+        let (motion, side) = all.find(|(_, side)| side.starts_with(char::is_alphabetic) && is_answer(side))?;
+        Some((motion.trim_end_matches([' ', ',', '-', '–', '—']).to_owned(), side.to_owned()))
+    };
+    let has_marks = |at: usize| {
+        let others = rows.iter().filter(|row| row.get(at).is_some_and(|cell| is_marked(cell).is_none()));
+        is_slip(others.count(), rows.len())
+    };
+    let open = headings.iter().enumerate().filter(|(_, heading)| heading.of.is_none());
+    let all: Vec<_> = open.filter_map(|(at, heading)| Some((at, parts(heading)?))).collect();
+    let with = |wanted| -> BTreeSet<&String> {
+        let own = all.iter().filter(|(at, (_, side))| answer(side) == Some(wanted) && has_marks(*at));
+        own.map(|(_, (motion, _))| motion).collect()
+    };
+    let motions = &with(true) & &with(false);
+    // A motion that lacks one side would be lost.
+    if motions.len() > 1 && (&with(true) | &with(false)) == motions {
+        for (at, parts) in all.iter().filter(|(_, (motion, _))| motions.contains(motion)) {
+            headings[*at].of = Some(parts.clone());
+        }
     }
 }
 

@@ -127,16 +127,12 @@ impl FileSet {
         let system = records.as_ref().ok().and_then(|records| Some(records.as_ref()?.system));
         let glance = first.first_rows(SMALL_SAMPLE_ROWS)?;
         let header = Header::find(&glance, first);
-        let Some(header) =
+        let Some(mut header) =
             header.filter(|_| matches!(system, None | Some(System::List | System::Qualtrics | System::Ess)))
         else {
             return Ok(None);
         };
-        let path = |head: &Head| head.path.display().to_string();
-        let display_name = match heads {
-            [first, .., last] if first.path != last.path => format!("{} … {}", path(first), path(last)),
-            _ => path(first),
-        };
+        let display_name = display_name(heads);
         let BallotContext { choices, hints, .. } = *asking;
         let insists = hints.keep.is_some()
             || choices.tells(&[Role::Voter, Role::Weight, Role::Rank, Role::Preference, Role::Score]);
@@ -160,6 +156,9 @@ impl FileSet {
             choices.told().map(|told| resolve_columns(told, &header)).collect();
         let mut told: Vec<ColumnOption> = found.iter().flatten().cloned().collect();
         let mut rows = data_rows(glance, &header);
+        if choices.answers() {
+            header::split_motions(&mut header.headings, &rows);
+        }
         let statement = statement::statement(&header, &rows, &told, asking);
         let choice = statement::choice(&statement, &header, asking).filter(|at| {
             statement.role(*at) != Some(Role::Party)
@@ -308,6 +307,13 @@ impl FileSet {
     }
 }
 
+fn display_name(heads: &[Head]) -> String {
+    match heads {
+        [first, .., last] if first.path != last.path => format!("{} … {}", first.path.display(), last.path.display()),
+        _ => heads[0].path.display().to_string(),
+    }
+}
+
 /// Whether a form has constituencies, rounds or the two votes of a Majilis, which show only in the groups of all rows.
 fn needs_groups(
     sample: &Sample,
@@ -334,7 +340,8 @@ fn needs_groups(
             && guess.form.questions.iter().all(|question| question.holds.is_by_candidate())
     };
     kind != DraftKind::Custom
-        || [Role::Constituency, Role::Round, Role::Place, Role::Party].into_iter().any(has_role)
+        || (has_role(Role::Constituency) && (guess.form.questions.len() == 1 || sample.own_constituency().is_none()))
+        || [Role::Round, Role::Place, Role::Party].into_iter().any(has_role)
         || (has_role(Role::Status) && !guess.has_slots() && !would_lose_voters())
         || told.iter().any(names_files)
 }

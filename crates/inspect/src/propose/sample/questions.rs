@@ -7,7 +7,7 @@ use saylau_cvr::boxes::{Marked, of_candidates};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::votes_in;
 use saylau_sheets::form::{Holds, Marker, Position, Question};
-use saylau_statement::{DraftRule, Paper};
+use saylau_statement::{DraftRule, Paper, says_total};
 
 use super::cells::{self, is_answer, takes_no_side};
 use super::columns::{Column, Kind, Sample, Voter};
@@ -20,6 +20,7 @@ use crate::open::blocks::REPEATS_ONE_IN;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
+use crate::words::figures::weight_in;
 use crate::words::{Spoilt, counts, has, heads_blank, is_all, is_marked, is_unanswered, suggested_role};
 
 /// The title used for a contest that has no heading.
@@ -78,6 +79,7 @@ pub(super) fn find(
         finder.join_single_votes();
         finder.join_candidates();
     }
+    finder.add_abstentions();
     if let Some((rank, kind)) =
         rank.filter(|(rank, _)| finder.found.iter().flat_map(Question::positions).all(|at| at != *rank))
     {
@@ -142,6 +144,15 @@ impl QuestionFinder<'_, '_> {
                 Role::Rank if columns.len() == 1 && are_candidates => {}
                 Role::Rank if are_candidates => self.add_candidates(title, &columns, Holds::Ranks),
                 Role::Rank | Role::Preference => self.add_names(title, &columns, Holds::Preferences),
+                Role::Option if self.choices.answers() && self.repeat_weights(&columns) => {
+                    self.add_candidates(title, &columns, Holds::Marks);
+                    let cells = columns.iter().flat_map(|at| self.sample.columns[*at].values.keys());
+                    let marks =
+                        cells.filter(|cell| weight_in(cell) > Some(0)).map(|cell| ((*cell).to_owned(), "1".to_owned()));
+                    if let Some(question) = self.found.last_mut() {
+                        question.same.extend(marks);
+                    }
+                }
                 Role::Score => self.add_candidates(title, &columns, Holds::Scores),
                 Role::Option
                     if are_candidates
@@ -160,6 +171,16 @@ impl QuestionFinder<'_, '_> {
                 _ => {}
             }
         }
+    }
+
+    /// Whether all voters mark their answer in these `columns` with their own weight.
+    fn repeat_weights(&self, columns: &[usize]) -> bool {
+        let Some(weights) = self.sample.weight().filter(|_| self.sample.is_whole()) else { return false };
+        let fits = |row: &Vec<String>| {
+            row.iter().any(|cell| says_total(cell))
+                || columns.iter().all(|at| row[*at] == row[weights] || is_marked(&row[*at]) == Some(false))
+        };
+        self.sample.rows.iter().all(fits)
     }
 
     /// Adds the motion that has a column for each answer. Whoever abstains has a blank ballot.
@@ -388,6 +409,29 @@ impl QuestionFinder<'_, '_> {
             {
                 self.sample.columns[at].kind = Kind::Is(Role::Beside);
             }
+        }
+    }
+
+    /// Adds the column `Abstain` to the only question, unless the sample shows that no ballot marks it beside a choice.
+    fn add_abstentions(&mut self) {
+        let [question @ Question { holds: Holds::Marks, .. }] = &self.found[..] else { return };
+        let Sample { columns, rows, .. } = &*self.sample;
+        let is_open = |column: &Column| {
+            heads_blank(&column.heading.text)
+                && !(column.is_told || column.kind == Kind::Counted)
+                && column.may_be_candidate_column()
+        };
+        let Some(at) =
+            columns.iter().position(is_open).filter(|_| self.choices.decides() && self.choices.has_one_vote())
+        else {
+            return;
+        };
+        let has = |row: &[String], at: usize| self.sample.is_marked(row, at);
+        let has_both = |row: &Vec<String>| has(row, at) && question.positions().any(|other| has(row, other));
+        if !self.sample.is_whole() || rows.iter().any(has_both) {
+            let (title, all) = (question.title.clone(), question.positions().chain([at]).collect::<Vec<_>>());
+            self.found.clear();
+            self.add_candidates(title, &all, Holds::Marks);
         }
     }
 
@@ -646,6 +690,19 @@ impl QuestionFinder<'_, '_> {
         let (names, decided) = (self.names(&question), self.choices.decides());
         cells::explain(&mut question, &names, self.hints, decided);
         self.write_in(&mut question, &names);
+        if decided
+            && self.choices.has_one_vote()
+            && !question.is_ranked()
+            && votes_in(&question.title).is_none_or(|votes| votes == 1)
+        {
+            let has_both = |cell: &&&str| {
+                let abstains =
+                    |name: &str| is_all(name, "abstains") && question.blank.iter().any(|blank| blank == name);
+                matches!(question.names(cell)[..], [(_, one), (_, other)] if abstains(one) != abstains(other))
+            };
+            let cells = columns.iter().flat_map(|at| self.sample.columns[*at].values.keys()).filter(has_both);
+            question.overvoted.extend(cells.map(|cell| (*cell).to_owned()).collect::<Vec<_>>());
+        }
         // Candidates are numbered from 1, so 0 is a blank.
         if holds == Holds::Preferences
             && names.contains_key("0")

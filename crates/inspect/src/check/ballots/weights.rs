@@ -1,0 +1,125 @@
+//! Checks the numbers beside ballots: they may be weights that are not applied, or be applied and be none.
+
+use saylau_tally::message::say;
+
+use super::LooseEnds;
+use crate::Role;
+use crate::ask::common::{are_weights, may_be_weights};
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
+use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::table::Column;
+use crate::propose::sample::grids::may_have_thousands_separator;
+use crate::words;
+use crate::words::figures::{ONE_VOTE, weight_in};
+
+impl LooseEnds<'_> {
+    /// Warns if column `at`, with these `values`, looks like weights, or `is_unused` and would decide the vote as weights.
+    pub(super) fn check_numbers(
+        &self,
+        table: usize,
+        at: usize,
+        values: &[(&str, u64)],
+        is_unused: bool,
+        ledger: &mut Ledger,
+    ) {
+        let read = &self.all[table];
+        let column = &read.table.columns[at];
+        if column.hint.is_none() && !read.is_export() && read.looks_weighted(at, values) {
+            ledger.warn(may_be_weights(&column.display_name(), at + 1));
+        } else if is_unused && self.decides_as_weights(table, column) {
+            ledger.remark(may_be_weights(&column.display_name(), at + 1));
+        }
+    }
+
+    /// Whether the unexplained numbers beside named voters would give another outcome as their weights.
+    fn decides_as_weights(&self, table: usize, column: &Column) -> bool {
+        let voters = &self.all[table].files.voters;
+        if column.hint.is_some() || !column.varies() || voters.columns.is_empty() || voters.weight.is_some() {
+            return false;
+        }
+        let weights: Option<Vec<u64>> = column.values.iter().map(|value| weight_in(value)).collect();
+        weights.filter(|_| self.asking.choices.decides()).is_some_and(|weights| {
+            self.differs_with(&|own, group| {
+                let weight = if own == table { weights[column.code(group)] } else { ONE_VOTE };
+                self.all[own].table.votes[group].saturating_mul(weight)
+            })
+        })
+    }
+
+    /// Doubts weights that are only headed as an area or a share: owners may have one vote each all the same. It is a
+    /// question if a title says so, and else a warning if the outcome depends on it.
+    pub(super) fn check_portions(&self, table: usize, at: usize, ledger: &mut Ledger) {
+        let read @ BallotSet { files, .. } = &self.all[table];
+        let column = &read.table.columns[at];
+        let is_portion = words::has(&column.header, "portion") && !words::has(&column.header, "weight");
+        if !self.asking.choices.decides() || !is_portion {
+            return;
+        }
+        if files.titles.iter().flatten().any(|title| words::has(title, "one-vote") && !words::has(title, "portion")) {
+            ask_about_weights(read, at, ledger);
+        } else if self.differs_with(&|own, group| self.all[own].table.ballots[group]) {
+            let (name, unused) = (column.display_name(), Argument::column("none", at + 1));
+            let text = say!(
+                "the ballots are weighted by “{name}”, and the outcome depends on it; if each ballot is one vote, add {unused}"
+            );
+            ledger.remark(Remark::new(&text, [unused]));
+        }
+    }
+}
+
+impl BallotSet {
+    /// Whether column `at` may hold weights: its header mentions votes, and it has numbers other than 0 and 1.
+    pub(super) fn may_weigh(&self, at: usize) -> bool {
+        let header = &self.files.headers[at];
+        let cells = || self.files.rows.iter().map(|row| words::whole(&row[at])).filter(|cell| !cell.is_empty());
+        let is_headed =
+            words::has(header, "of-votes") && self.table.columns[at].hint.is_none_or(|role| role == Role::Choice);
+        is_headed
+            && self.files.voters.weight.is_none()
+            && cells().all(|cell| weight_in(cell).is_some())
+            && cells().any(|cell| !["0", "1"].contains(&cell))
+    }
+
+    /// Whether column `at` looks like weights: 1 is clearly the commonest of its `values` (station numbers would be
+    /// about equally common), or it has decimals.
+    fn looks_weighted(&self, at: usize, values: &[(&str, u64)]) -> bool {
+        let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
+        let is_rarer = |ones: u64| {
+            values.iter().all(|(value, rows)| *value == "1" || (value.parse::<u8>().is_ok() && 2 * ones > 3 * rows))
+        };
+        let has_decimals = |row: &Vec<String>| {
+            words::whole(&row[at])
+                .split_once(['.', ','])
+                .is_some_and(|(one, other)| one.parse::<u32>().and(other.parse::<u64>()).is_ok())
+        };
+        let is_left_out = self.survey.is_none() && self.files.serial.left_out.contains(&at);
+        ones.is_some_and(is_rarer) || (is_left_out && self.files.rows.first().is_some_and(has_decimals))
+    }
+
+    /// Checks weights such as `1.200`, whose point may be a thousands separator or a decimal one. Read as decimals beside
+    /// weights of another form, they are a warning; read as thousands, a guess.
+    pub(super) fn check_thousands_in_weights(&self, ledger: &mut Ledger) {
+        let Some(weight) = self.files.voters.weight else { return };
+        let (point, thousands) = if weight.decimal_comma { (',', '.') } else { ('.', ',') };
+        let cells = || self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
+        let is_ambiguous = |cell: &&str, sign: char| cell.contains(sign) && may_have_thousands_separator(cell);
+        let (pointed, whole): (Vec<&str>, Vec<&str>) = cells().partition(|cell| cell.contains(point));
+        let has_hundreds = whole.iter().any(|cell| cell.len() > 2);
+        let all_ambiguous = pointed.iter().all(|cell| is_ambiguous(cell, point));
+        if let Some(cell) = pointed.iter().find(|cell| is_ambiguous(cell, point))
+            && (has_hundreds || (all_ambiguous && !whole.is_empty()))
+        {
+            let plain = cell.replace(['.', ','], "");
+            ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));
+        } else if let Some(cell) = cells().find(|cell| is_ambiguous(cell, thousands)).filter(|_| pointed.is_empty()) {
+            let plain = cell.replace(['.', ','], "");
+            ledger.guess(Answer::advice(say!("Write the weight {cell} as {plain}, unless it is a decimal number.")));
+        }
+    }
+}
+
+pub(super) fn ask_about_weights(read: &BallotSet, at: usize, ledger: &mut Ledger) {
+    let (question, ways) = are_weights(&read.table.columns[at].display_name(), at + 1);
+    ledger.ask(&read.files.display_name, question, ways);
+}

@@ -1,0 +1,180 @@
+//! Finds weighted ballots that reach the reader of tables. A voter with their votes looks like a candidate with theirs.
+
+use saylau_columns::column::is_mark;
+use saylau_reading::Reading;
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::words::{self, Header, Word};
+use saylau_statement::compile::visible;
+use saylau_statement::says_total;
+use saylau_tally::message::say;
+
+use super::owners::as_read;
+use super::papers::Paper;
+use crate::Role;
+use crate::ask::common::{are_weights, may_be_weights};
+use crate::ask::error::DraftError;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::check::law::sum;
+use crate::propose::sample::cells::is_answer;
+use crate::propose::totals::reading::TableReading;
+use crate::request::choices::DraftChoices;
+use crate::state::OpenTable;
+use crate::state::columns::role_of;
+use crate::words::choices::{has_capitals, is_personal_name};
+use crate::words::figures::{ONE_VOTE, could_weigh, weight_in};
+use crate::words::votes::office;
+use crate::words::wording::range;
+use crate::words::{has, has_digit, heads_weight, is, suggested_role};
+
+/// Fewer than one ballot in this many is blank or spoilt, as a rule.
+const SPOILT_ONE_IN: usize = 7;
+
+/// A table with a row for each voter, which has their weight and what they chose.
+pub(crate) struct WeightedVoters<'t> {
+    voters: &'t Column,
+    weights: &'t Column,
+    /// The columns of the choices, if the weight stands once more below the chosen one.
+    spread: Vec<usize>,
+}
+
+impl<'t> WeightedVoters<'t> {
+    pub(crate) fn find(open @ OpenTable { table, .. }: &'t OpenTable, choices: &DraftChoices) -> Option<Self> {
+        let is_open = |column: &&Column| role_of(&open.given, column.at).is_none();
+        let all = || table.columns.iter().filter(is_open);
+        let is_choice = |text: &str| if choices.answers() { is_answer(text) } else { is_name(text) };
+        let recurs = |column: &Column| column.kind == Kind::Text && 2 * column.distinct <= column.filled + 1;
+        let voters = all().find(|column| column.kind == Kind::Text && column.filled > 2 && !recurs(column))?;
+        if table.turned
+            || open.is_rearranged
+            || matches!(voters.header, Some(Header::Place | Header::Party | Header::List))
+            || (has(&voters.name, "candidates") && !Word::Person.heads(&voters.name))
+        {
+            return None;
+        }
+        let (named, others): (Vec<_>, Vec<_>) = all()
+            .filter(|column| column.at > voters.at)
+            .partition(|column| is_choice(&column.name) && may_have_marks(column));
+        let weights = *others.iter().find(|column| could_weigh(&column.name, &cells(column)))?;
+        let has_names = |column: &&Column| {
+            let is_headed = choices.answers() || office(&column.name).is_some();
+            let chosen = || cells(column).into_iter().filter(|cell| is_choice(cell)).count();
+            recurs(column) && (is(&column.name, "chosen") || (is_headed && 2 * chosen() > table.rows()))
+        };
+        let rows = || (0..table.rows()).filter(|row| !says_total(voters.text(*row)));
+        let chosen = |row: usize| named.iter().filter(move |column| is_chosen(column, row));
+        // A single word may head anything that is ticked for some of the candidates.
+        let are_named = choices.answers() || named.iter().all(|column| is_personal_name(&column.name));
+        let are_ballots = |fits: &dyn Fn(&Column, usize) -> bool| {
+            let is_ballot = |row: usize| {
+                (1..named.len()).contains(&chosen(row).count()) && chosen(row).all(|column| fits(column, row))
+            };
+            let odd = rows().filter(|row| !is_ballot(*row)).count();
+            odd * if are_named { 2 } else { SPOILT_ONE_IN } < table.rows()
+        };
+        if others.iter().any(has_names) || are_ballots(&|column, row| column.number(row) < 2) {
+            return Some(Self { voters, weights, spread: Vec::new() });
+        }
+        let has_split_answer = choices.answers() && rows().any(|row| chosen(row).count() > 1);
+        (!has_split_answer && are_ballots(&|column, row| column.text(row) == weights.text(row))).then(|| Self {
+            voters,
+            weights,
+            spread: named.iter().map(|column| column.at).collect(),
+        })
+    }
+
+    pub(crate) fn answer(&self, choices: &DraftChoices) -> Answer {
+        let (voter, weights) =
+            (Argument::column("voter", self.voters.at + 1), |role| Argument::column(role, self.weights.at + 1));
+        let options = match &self.spread[..] {
+            [] => vec![voter, weights("weight")],
+            // A motion takes no points.
+            spread if choices.answers() => vec![voter, weights("weight"), Argument::column("option", range(spread))],
+            spread => vec![voter, Argument::column("score", range(spread)), weights("none")],
+        };
+        Answer::new(options, say!("each row is a voter's ballot, weighted by “{}”", visible(&self.weights.name)))
+    }
+}
+
+/// The question to ask if such voters would be counted as the choices. It comes before any about their names.
+pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> Option<DraftError> {
+    let is_open =
+        choices.decides() && !(choices.describe_votes() || taken.is_chosen || taken.reading.roles.votes.is_empty());
+    let found = is_open.then(|| WeightedVoters::find(taken.open, choices))??;
+    taken.reading.roles.choices.contains(&found.voters.at).then(|| {
+        let question = say!("Does “{}” name the voters or the choices?", visible(&found.voters.name));
+        DraftError::ask(taken.open.called(), question, [found.answer(choices), as_read(taken)])
+    })
+}
+
+/// Warns of unused numbers beside ballots, if they would give another outcome as their weights.
+pub(super) fn check_unused(taken: &TableReading, papers: &[Paper], ledger: &mut Ledger) {
+    if !taken.reading.facts.ballots {
+        return;
+    }
+    for (column, (role, _)) in taken.table.columns.iter().zip(taken.roles().columns) {
+        let decides = |paper: &Paper| {
+            let mut votes = vec![0; paper.names.len()];
+            let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
+            for figure in places.flat_map(|place| &place.figures) {
+                let weight = weight_in(column.text(figure.row)).unwrap_or(0);
+                votes[figure.name] = sum([votes[figure.name], weight.saturating_mul(figure.votes)]);
+            }
+            votes.iter().any(|votes| *votes > 0)
+                && paper.changes_outcome(&votes, paper.invalid().saturating_mul(ONE_VOTE))
+        };
+        if role == Role::Beside
+            && role_of(&taken.open.given, column.at).is_none()
+            && !column.numbering
+            && column.distinct > 1
+            && !matches!(column.header, Some(Header::Ballot | Header::Place))
+            && could_weigh(&column.name, &cells(column))
+            && papers.iter().any(decides)
+        {
+            ledger.remark(may_be_weights(&visible(&column.name), column.at + 1));
+        }
+    }
+}
+
+/// Whether a text may be a candidate's name. Candidates have marks too, under `Elected` or `New Member`.
+fn is_name(text: &str) -> bool {
+    text.starts_with(char::is_uppercase)
+        && has_capitals(text)
+        && !has_digit(text)
+        && (is_personal_name(text) || suggested_role(text).is_none())
+        && !(Word::Winner.heads(text) || Word::Office.is(text) || words::is_of_sex(text))
+        && !["attendee", "elected", "admits"].iter().any(|meaning| has(text, meaning))
+}
+
+fn is_chosen(column: &Column, row: usize) -> bool {
+    column.number(row) > 0 || (is_mark(column.text(row)) && column.text(row) != "0")
+}
+
+/// Whether a column has marks or figures, but not in every row.
+fn may_have_marks(column: &Column) -> bool {
+    let cells = cells(column);
+    !has(&column.name, "of-votes")
+        && (0..cells.len()).any(|row| !is_chosen(column, row))
+        && 2 * cells.iter().filter(|cell| is_mark(cell) || weight_in(cell).is_some()).count() > cells.len()
+}
+
+fn cells(column: &Column) -> Vec<&str> {
+    (0..column.cells.len()).map(|row| column.text(row)).collect()
+}
+
+/// The question to ask if a table of ballots has a column that may be weights, as in votes of shareholders or owners.
+pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<DraftError> {
+    let is_weight = |column: &&Column| {
+        column.kind != Kind::Text
+            && column.distinct > 1
+            && (heads_weight(&column.name)
+                || (column.account == Some(words::Account::Total) && !column.numbering)
+                || (column.header.is_none() && !column.coded() && words::ends_in_votes(&column.name)))
+    };
+    let column = open.table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;
+    let (question, mut ways) = are_weights(&visible(&column.name), column.at + 1);
+    for way in &mut ways {
+        way.arguments.insert(0, Argument::column("choice", reading.roles.choices[0] + 1));
+    }
+    Some(DraftError::ask(open.called(), question, ways))
+}
