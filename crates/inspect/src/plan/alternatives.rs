@@ -82,7 +82,9 @@ fn each_place_alone(OpenTable { table, .. }: &OpenTable) -> Vec<Answer> {
 /// they are `offered`.
 fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answer>> {
     let columns = &open.table.columns;
-    let people = columns.iter().find(|column| column.kind == Kind::Text && column.distinct == column.filled)?;
+    let people = columns.iter().find(|column| column.kind == Kind::Text && column.distinct == column.filled);
+    // In a column that is nearly empty, any texts may differ.
+    let people = people.filter(|column| 4 * column.filled > open.table.rows())?;
     let has_figures = |column: &&Column| {
         matches!(column.account, None | Some(Account::Total | Account::Other))
             && !has(&column.name, "other-day")
