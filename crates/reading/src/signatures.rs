@@ -20,11 +20,20 @@ impl Grid {
                 words::is_signature(store.text(row)) && (0..=last).all(|above| store.code(above) != store.code(row))
             })
         };
-        let first = (last + 1..self.rows()).find(|row| signs(*row) || is_date_line(cells(*row)))?;
+
         // Below an empty row, the block may begin with an office that is not known.
         let is_apart = |row: &usize| cells(row - 1).next().is_none() || self.line(row - 1) + 1 < self.line(*row);
         let names_somebody =
             |row: usize| cells(row).count() > 1 && !cells(row).any(|cell| cell.contains(char::is_numeric));
+        // A candidate who has withdrawn has a word in place of the votes, but no colon and no second name.
+        let is_field = |row: &usize| {
+            let mut own = cells(*row);
+            own.next().is_some_and(|label| label.ends_with(':'))
+                && own.any(|name| name.split(' ').filter(|word| word.starts_with(char::is_uppercase)).count() > 1)
+                && names_somebody(*row)
+                && is_apart(row)
+        };
+        let first = (last + 1..self.rows()).find(|row| signs(*row) || is_date_line(cells(*row)) || is_field(row))?;
         Some((last + 1..=first).rfind(is_apart).filter(|top| (*top..first).all(names_somebody)).unwrap_or(first))
     }
 }

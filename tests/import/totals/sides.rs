@@ -66,3 +66,10 @@ fn abstentions_are_no_candidate() {
         Election::of(&MAJORITY, &sheet.replace(",x", mark)).ends_in(&[], "Spoilt 2", "Flo Box 8, Gil Yew 4");
     }
 }
+
+#[test]
+fn a_reason_for_abstaining_hides_no_double_mark() {
+    let named = roll_call("", "@,?").replace("For", "x,,").replace("Against", ",x,");
+    let sheet = format!("Member,For,Against,Abstain{named}Di Fir,x,,x\nEd Low,,,an interest\nJo Kim,,,an interest\n");
+    Election::of(&QUESTION, &sheet).ends_in(&[], "Spoilt 3", "Against 4, For 8");
+}

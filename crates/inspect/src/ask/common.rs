@@ -139,3 +139,10 @@ pub(crate) fn counted_as_blank(cell: &str, option: Argument) -> Remark {
     let text = say!("“{cell}” counts as a blank ballot; if no ballot was cast, add {option}", cell = visible(cell));
     Remark::new(&text, [option])
 }
+
+/// The warning about a vote in these `columns` that may be none.
+pub(crate) fn counted_as_vote(title: &str, columns: &str) -> Remark {
+    let text =
+        say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}", title = visible(title));
+    Remark::new(&text, [Argument::column("none", columns)])
+}

@@ -19,7 +19,7 @@ use crate::state::OpenTable;
 use crate::state::columns::column_word;
 use crate::state::rows::values;
 use crate::words::choices::{has_capitals, is_personal_name, is_protocol_line, names_station, role};
-use crate::words::votes::office;
+use crate::words::votes::{are_parts_of_vote, office};
 use crate::words::wording::range;
 use crate::words::{answer, has, suggested_role, whole_number};
 
@@ -85,15 +85,21 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
     let people = columns.iter().find(|column| column.kind == Kind::Text && column.distinct == column.filled);
     // In a column that is nearly empty, any texts may differ.
     let people = people.filter(|column| 4 * column.filled > open.table.rows())?;
+    let is_only = |column: &Column| those(open, |other| other.kind == Kind::Figure) == [column.at];
     let has_figures = |column: &&Column| {
-        matches!(column.account, None | Some(Account::Total | Account::Other))
+        (matches!(column.account, None | Some(Account::Total | Account::Other)) || is_only(column))
             && !has(&column.name, "other-day")
             && 2 * column.texts.iter().filter(|cell| whole_number(cell).is_some()).count() >= column.texts.len()
     };
-    let figures: Vec<&Column> = columns[people.at + 1..].iter().filter(has_figures).collect();
-    let has_places_in_rows = !matches!(people.header, None | Some(Header::Choice | Header::Party | Header::List))
-        || columns[..people.at].iter().any(|column| column.header == Some(Header::Place))
-        || (people.header.is_none() && figures.iter().any(|column| is_personal_name(&column.name)));
+    let figures: Vec<&Column> = columns
+        .iter()
+        .filter(|column| column.at > people.at || (is_only(column) && !column.numbering))
+        .filter(has_figures)
+        .collect();
+    let has_places_in_rows =
+        !matches!(people.header, None | Some(Header::Choice | Header::Party | Header::List | Header::Votes))
+            || columns[..people.at].iter().any(|column| column.header == Some(Header::Place))
+            || (people.header.is_none() && figures.iter().any(|column| is_personal_name(&column.name)));
     let has_answers = [true, false].into_iter().all(|side| people.texts.iter().any(|text| answer(text) == Some(side)));
     let is_station = |column: &&Column| names_station(&column.name) || column.name.starts_with('№');
     if has_places_in_rows && !has_answers && !figures.iter().any(is_station) {
@@ -208,7 +214,10 @@ fn ballots_in_rows(open: &OpenTable, offered: &[&Reading], choices: &DraftChoice
         as_ballots(open, "choice", votes, &those(open, |column| is_open_figure(column) && !votes.contains(&column.at)))
     };
     let offices = those(open, |column| column.kind == Kind::Text && office(&column.name).is_some());
-    let all = (offices.len() > 1 && each == 1).then_some(&offices[..]);
+    let parts = those(open, |column| column.kind == Kind::Text && column.filled < open.table.rows());
+    let are_parts =
+        parts.len() > 1 && are_parts_of_vote(&parts.iter().map(|at| open.headers[*at].clone()).collect::<Vec<_>>());
+    let all = (offices.len() > 1 && each == 1).then_some(&offices[..]).or(are_parts.then_some(&parts[..]));
     all.into_iter().chain(votes.chunks(each).take(MAX_OFFERED)).map(answer).collect()
 }
 

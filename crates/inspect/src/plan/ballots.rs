@@ -17,6 +17,7 @@ use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::check::ballots::names::ContestBallots;
 use crate::check::ballots::{self, LooseEnds, apart, constituencies, counted, dittos, roll, votes};
+use crate::check::layout::Layout;
 use crate::check::totals::refuse_unusable;
 use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
 use crate::compile::ballots::{Ballots, from_ballots};
@@ -318,6 +319,9 @@ fn checked_contests(
     request: &Request,
 ) -> Result<contests::Election, Stop> {
     let election = contests::find(all, candidates, ledger, asking)?;
+    for layout in (0..all.len()).filter_map(|at| Layout::of_ballots(all, at, &election, request)) {
+        layout.check(asking.choices, ledger)?;
+    }
     dittos::check(&election, all, asking, ledger)?;
     apart::check_contests(&election, all, asking, ledger);
     votes::check(&election, all, asking, ledger);

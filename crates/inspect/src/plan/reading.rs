@@ -226,7 +226,9 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         return DraftError::NothingToCount;
     }
     let is_listed = |column: &Column| {
-        matches!(column.header, Some(Header::Choice | Header::Party)) && column.distinct == column.filled
+        matches!(column.header, Some(Header::Choice | Header::Party))
+            && column.distinct == column.filled
+            && table.columns.get(column.at + 1).is_none_or(|next| next.kind != Kind::Figure || next.numbering)
     };
     if question.readings.is_empty() && has(Kind::Share) && !has(Kind::Figure) && table.columns.iter().any(is_listed) {
         return DraftError::OnlyShares(open.called());

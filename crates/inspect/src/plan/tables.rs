@@ -26,6 +26,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Remark};
 use crate::check;
 use crate::check::law::Law;
+use crate::check::layout::Layout;
 use crate::check::totals::places::without_vote;
 use crate::check::totals::refuse_unusable;
 use crate::check::totals::rows::{formulas_question, lost_cells};
@@ -371,6 +372,9 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     let together = sorted.results.len() == 1 || belong_together(&sorted.results, &request.choices);
     refuse_unusable(request.hints)?;
     let (law, mut ledger) = (Law::new(request, request.choices.vote() == Vote::Lists, false), Ledger::default());
+    for layout in sorted.results.iter().filter_map(Layout::of_table) {
+        layout.check(&request.choices, &mut ledger)?;
+    }
     let papers = check::totals::papers(&sorted.results, together, &law);
     let (mut spellings, listed) = spellings::propose(&papers, request, &mut ledger)?;
     if together && spellings.is_empty() {

@@ -45,7 +45,7 @@ use crate::request::opening::{BYTES, InspectOptions};
 pub(crate) const MAX_ROWS: usize = 20_000;
 
 /// The most rows of a declaration or of minutes.
-const MAX_TYPED_ROWS: usize = 500;
+pub(crate) const MAX_TYPED_ROWS: usize = 500;
 
 /// The most distinct values that a column may have to count as a category of rows.
 pub(crate) const MAX_CATEGORIES: usize = 12;
@@ -163,6 +163,20 @@ fn skip_files(tables: &mut Vec<OpenTable>, said: RowOptions) {
     }
 }
 
+/// The ways in which each tidied text is written. Fails if a stray quote has swallowed rows.
+fn untidy_texts(grids: &[(Grid, File)]) -> Result<BTreeMap<String, BTreeSet<String>>, TallyError> {
+    let mut untidy: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for (grid, file) in grids {
+        if let Some(line) = grid.swallowing_line().filter(|_| file.sheet().is_none() && file.digest.is_some()) {
+            return Err(stray_quote(&file.path, line).into());
+        }
+        for (written, read) in grid.tidied() {
+            untidy.entry(read.clone()).or_default().insert(written.clone());
+        }
+    }
+    Ok(untidy)
+}
+
 /// Joins grids with the same columns into tables and applies the user's options. The `--column` options apply to
 /// the first table that is not a register, if it `is_meant`.
 fn build_tables(
@@ -171,15 +185,7 @@ fn build_tables(
     said: RowOptions,
     mut is_meant: impl FnMut(&Table) -> bool,
 ) -> Result<Vec<OpenTable>, TallyError> {
-    let mut untidy: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-    for (grid, file) in &grids {
-        if let Some(line) = grid.swallowing_line().filter(|_| file.sheet().is_none() && file.digest.is_some()) {
-            return Err(stray_quote(&file.path, line).into());
-        }
-        for (written, read) in grid.tidied() {
-            untidy.entry(read.clone()).or_default().insert(written.clone());
-        }
-    }
+    let untidy = untidy_texts(&grids)?;
     let is_unwrapped = grids.iter().any(|(grid, _)| grid.is_unwrapped());
     let (mut files, mut sheets, mut cells) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
     for (mut grid, file) in grids {
@@ -225,6 +231,7 @@ fn build_tables(
         let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
             .into_iter()
             .chain(statement::names_hint(&table, said.paper, choices))
+            .chain(ways::hints(&table, choices))
             .chain(areas.iter().map(|(at, role)| (*at, columns::hint(*role))))
             .chain(motions.iter().flat_map(Motions::hints))
             .filter(|(at, _)| role_of(&given, *at).is_none())

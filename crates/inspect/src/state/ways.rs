@@ -5,6 +5,7 @@ use std::iter::repeat_n;
 
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Figure, Kind};
+use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Account, Header};
 use saylau_statement::says_total;
 use saylau_tally::message::say;
@@ -12,9 +13,9 @@ use saylau_tally::message::say;
 use super::cells::column;
 use super::columns::{AssignedRole, role_of};
 use crate::request::choices::{DraftChoices, DraftKind};
-use crate::words::choices::{is_personal_name, role};
+use crate::words::choices::{are_people, is_personal_name, role};
 use crate::words::near::in_brackets;
-use crate::words::votes::may_name_vote;
+use crate::words::votes::{heads_way, may_name_vote};
 use crate::words::wording::quoted_names;
 use crate::words::{is_all, repeated};
 
@@ -70,6 +71,34 @@ pub(super) fn add_up(table: &mut Table, given: &[AssignedRole], choices: &DraftC
         table.columns[at] = own;
     }
     true
+}
+
+/// Tells the guesser that the figures after a column of names are their votes, if each is headed as a way of voting. It
+/// would take `Hall` for a place or a candidate.
+pub(super) fn hints(table: &Table, choices: &DraftChoices) -> Vec<(usize, Is)> {
+    let [names, rest @ ..] = &table.columns[..] else { return Vec::new() };
+    let (ways, others): (Vec<&Column>, Vec<&Column>) = rest.iter().partition(|own| heads_way(&own.name));
+    let is_open = choices.decides() && choices.reading.is_none() && !choices.describe_votes();
+    let is_sum = |own: &&Column| {
+        (0..table.rows())
+            .all(|row| u128::from(own.number(row)) == ways.iter().map(|way| u128::from(way.number(row))).sum())
+    };
+    if !is_open
+        || ways.len() < 2
+        || ways.iter().any(|own| own.kind != Kind::Figure)
+        || !ways.iter().any(|own| is_all(&own.name, "room"))
+        || !others.iter().all(is_sum)
+        || !(names.header == Some(Header::Choice)
+            || (names.header.is_none()
+                && are_people(&(0..table.rows()).map(|row| names.text(row)).collect::<Vec<_>>())))
+    {
+        return Vec::new();
+    }
+    let votes = ways.iter().map(|own| (own.at, Is::Header(Header::Votes)));
+    votes
+        .chain(others.iter().map(|own| (own.at, Is::Nothing)))
+        .chain([(names.at, Is::Header(Header::Choice))])
+        .collect()
 }
 
 fn names_way(header: &str) -> bool {

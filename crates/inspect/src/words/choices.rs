@@ -11,7 +11,8 @@ use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::near::in_brackets;
-use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all};
+use super::votes::names_place;
+use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all, lines_of, repeated};
 use crate::Role;
 
 /// Whether the name of a choice means an abstention or a blank ballot.
@@ -28,6 +29,9 @@ const LONGEST_ID: usize = 40;
 const LONGEST_LINE: usize = 600;
 /// A text with so many words is a sentence, and no name or note.
 const SENTENCE_WORDS: usize = 4;
+
+/// Shorter words with the ending of a verb are mostly names: `Khaled`, `Морено`.
+const VERB_LETTERS: usize = 7;
 
 /// The special role that an option's name implies: `write-in`, `against-all`, `yes` or `no`.
 pub(crate) fn role(name: &str) -> Option<&'static str> {
@@ -136,6 +140,22 @@ pub(crate) fn is_full_name(name: &str) -> bool {
 /// Whether a text is written as a person's full name, and as nothing more.
 pub(crate) fn is_personal_name(text: &str) -> bool {
     is_full_name(text) && has_capitals(text) && !has_digit(text) && !text.contains([':', '?'])
+}
+
+/// Whether at least half of these `cells` have a person's full name, and none stands twice.
+pub(crate) fn are_people(cells: &[&str]) -> bool {
+    let people = || cells.iter().copied().filter(|text| is_personal_name(text) && !names_place(text));
+    2 * people().count() >= cells.len() && repeated(people()).is_empty()
+}
+
+/// Whether a word ends as those do that say what became of ballots or voters: `Printed`, `Изготовлено`, `Келмегендер`.
+pub(crate) fn is_verb_form(word: &str) -> bool {
+    let lower = word.to_lowercase();
+    let ends = |meaning| lines_of(meaning).flat_map(|line| &line.phrases).any(|ending| lower.ends_with(ending));
+    word.chars().all(char::is_alphabetic)
+        && word.chars().count() >= VERB_LETTERS
+        && ends("verb-ending")
+        && !ends("name-ending")
 }
 
 pub(crate) fn is_sentence(text: &str) -> bool {
@@ -309,7 +329,7 @@ pub(crate) fn one_name_each<'t>(pairs: impl Iterator<Item = (&'t str, &'t str)>)
     for (code, name) in pairs {
         (*names.entry(code).or_insert(name) == name && name.contains(char::is_alphabetic)).then_some(())?;
     }
-    super::repeated(names.values().copied())
+    repeated(names.values().copied())
         .is_empty()
         .then(|| names.into_iter().map(|(code, name)| (code.to_owned(), name.to_owned())).collect())
 }

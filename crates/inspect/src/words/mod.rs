@@ -214,9 +214,9 @@ pub(crate) fn whole(cell: &str) -> &str {
 
 /// Parses a boolean as databases write it: `t`, `true`, `y` or `1`, and their opposites.
 pub(crate) fn parse_boolean(cell: &str) -> Option<bool> {
-    match whole(cell).to_ascii_lowercase().as_str() {
-        "t" | "true" | "y" | "1" => Some(true),
-        "f" | "false" | "n" | "0" => Some(false),
+    match whole(cell).to_lowercase().as_str() {
+        "t" | "true" | "истина" | "ақиқат" | "y" | "1" => Some(true),
+        "f" | "false" | "ложь" | "жалған" | "n" | "0" => Some(false),
         _ => None,
     }
 }

@@ -169,6 +169,18 @@ pub(crate) fn are_in_person_and_remote(names: &[String]) -> bool {
     names.len() > 1 && matches!(others[..], [only] if has(only, "in-person") || is_all(only, "room"))
 }
 
+/// Whether a header says only how votes were cast: `Hall`, `Postal`, `Proxy vote`.
+pub(crate) fn heads_way(header: &str) -> bool {
+    is_all(header, "manner") || is_all(header, "room") || is_remote_voting(header)
+}
+
+/// Whether columns with these titles hold one vote if no voter fills two: one is a way of voting, or all are numbered
+/// boxes or bundles.
+pub(crate) fn are_parts_of_vote(titles: &[String]) -> bool {
+    titles.iter().any(|title| heads_way(title) && !is_all(title, "room"))
+        || titles.iter().all(|title| has_digit(title) && (is_named(title, "station") || is_named(title, "bundle")))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

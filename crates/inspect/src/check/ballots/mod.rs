@@ -70,6 +70,7 @@ impl LooseEnds<'_> {
                 self.check_rejections(read, ledger);
                 self.check_sides(read, ledger);
                 read.check_numbered_points(ledger);
+                super::transposed::check_points(read, self.request, ledger);
             }
             self.check_repeated_headers(read, ledger);
             self.check_skipped_questions(read, ledger);

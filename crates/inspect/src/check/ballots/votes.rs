@@ -8,6 +8,7 @@ use saylau_cvr::ballot::folded;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
+use crate::ask::common::counted_as_vote;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
@@ -98,9 +99,7 @@ impl<'v> Vote<'v> {
     }
 
     fn warn(&self, ledger: &mut Ledger) {
-        let (title, columns) = (visible(self.header), range(&self.columns));
-        let text = say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}");
-        ledger.remark(Remark::new(&text, [Argument::column("none", &columns)]));
+        ledger.remark(counted_as_vote(self.header, &range(&self.columns)));
     }
 
     /// Whether there is a sign that this is no vote like the `evident` ones: one of those is headed as the only choice,

@@ -149,6 +149,7 @@ impl<'n> Names<'n> {
             self.check_spellings_of_places(&near, ledger);
             self.check_slips(&near, ledger);
             self.warn_of_short_names(&short, ledger);
+            self.warn_of_worded_names(ledger);
         }
     }
 

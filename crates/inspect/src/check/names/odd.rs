@@ -60,6 +60,12 @@ fn counts_absentees(label: &str) -> bool {
     words::is_all(label, "absent") || words::is_all(label, "proxy")
 }
 
+/// Whether a cell may be what a teller or a voter writes for no vote. In a poll it may be an option too.
+fn may_choose_nobody(cell: &str) -> bool {
+    ["no-choice", "doubtful", "absent"].iter().any(|meaning| words::is_all(cell, meaning))
+        || abbreviates(cell, "abstains")
+}
+
 impl Names<'_> {
     pub(super) fn usual(&self) -> Usual {
         Usual {
@@ -130,7 +136,11 @@ impl Names<'_> {
                 (say!("it sounds like a line of the protocol"), false)
             }
             None if in_totals => return None,
-            None => (self.unlike_the_others(name, usual)?, is_lenient),
+            None => match self.unlike_the_others(name, usual) {
+                Some(why) => (why, is_lenient),
+                None if choices.decides() && may_choose_nobody(name) => (say!("it sounds like a spoilt ballot"), true),
+                None => return None,
+            },
         };
         Some(Doubt { name, why, meant: None, is_slight })
     }

@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_statement::{DraftRule, Vote};
 use saylau_tally::message::say;
 
-use super::{Names, Origin};
+use super::{Names, Origin, same_or_apart};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
 use crate::request::choices::DraftKind;
-use crate::words::choices::is_personal_name;
+use crate::words::choices::{bare_name, is_personal_name};
+use crate::words::figures::first_number;
 use crate::words::wording::sanitized;
 use crate::words::{has, repeated};
 
@@ -33,12 +34,30 @@ impl Names<'_> {
         if lists.is_empty() && allowed.is_empty() {
             lists = self.combinations();
         }
-        let Some(first) = lists.first() else { return false };
+        let Some(first) = lists.first() else { return allowed.is_empty() && self.ask_about_numbers(ledger) };
         let ways = [
             Answer::advice(say!("If so, put | between them in the file.")),
             Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),
         ];
         ledger.ask_about_name(first, self.file.clone(), sanitized(&say!("Is “{}” several names?", first)), ways);
+        true
+    }
+
+    /// Asks about names that differ only in their number, as the items of `1. Ash; 2. Elm` and `1. Elm` do.
+    fn ask_about_numbers(&self, ledger: &mut Ledger) -> bool {
+        let numbered = self.votes.keys().filter(|name| name.starts_with(char::is_numeric) && !self.is_confirmed(name));
+        let pairs: Vec<_> = numbered.map(|name| (*name, bare_name(name))).filter(|(name, bare)| name != bare).collect();
+        // On a ballot paper, namesakes have different numbers too, but no two candidates have the same.
+        let are_items = !repeated(pairs.iter().filter_map(|(name, bare)| name.strip_suffix(bare))).is_empty()
+            && pairs.iter().all(|(name, _)| first_number(name) <= self.choices().seats.max(self.choices().votes_each));
+        let Some(name) = repeated(pairs.iter().map(|(_, bare)| *bare)).pop_first().filter(|_| are_items) else {
+            return false;
+        };
+        ledger.ask(
+            &self.file,
+            sanitized(&say!("“{name}” has several numbers. Is it one name?")),
+            same_or_apart(&pairs),
+        );
         true
     }
 
@@ -62,7 +81,9 @@ impl Names<'_> {
         };
         let is_list = |name: &&str| {
             !(allowed.contains(name) || self.is_confirmed(name))
-                && (has_people(name) || halves(name).any(|parts| parts.into_iter().all(is_name)))
+                && (has_people(name)
+                    || is_written_as_list(name)
+                    || halves(name).any(|parts| parts.into_iter().all(is_name)))
         };
         let lists: Vec<&str> = names().filter(is_list).collect();
         let are_many = (lists.len() > 1 || lists.len() == self.votes.len())
@@ -117,8 +138,18 @@ impl Names<'_> {
         }
         let has_joiners = self.people.iter().any(|name| parts(name).len() > 1);
         let open = self.people.iter().filter(|name| !self.is_confirmed(name));
-        let all: Vec<_> =
-            open.map(|name| (*name, if has_joiners { parts(name) } else { name.split(' ').collect() })).collect();
+        let all: Vec<_> = open
+            .map(|name| {
+                (
+                    *name,
+                    if has_joiners {
+                        parts(name)
+                    } else {
+                        name.split(' ').filter(|word| word.contains(char::is_alphanumeric)).collect()
+                    },
+                )
+            })
+            .collect();
         // A name may be typed in either order.
         let sets: BTreeSet<BTreeSet<&str>> = all.iter().map(|(_, parts)| parts.iter().copied().collect()).collect();
         let shared = repeated(sets.iter().flatten().copied());
@@ -146,4 +177,16 @@ fn parts(cell: &str) -> Vec<&str> {
 /// The two sides of each space in a name.
 fn halves(name: &str) -> impl Iterator<Item = [&str; 2]> {
     name.match_indices(' ').take(MAX_SPACES).map(|(at, _)| [&name[..at], &name[at + 1..]])
+}
+
+/// Whether a cell numbers its items, or has them in brackets as programs do.
+fn is_written_as_list(cell: &str) -> bool {
+    let is_numbered = |(first, second): &(&str, &str)| {
+        let items = cell.strip_prefix(first).and_then(|rest| rest.split_once(second));
+        items.is_some_and(|(one, other)| {
+            [one, other].iter().all(|item| item.trim_start().starts_with(char::is_alphabetic))
+        })
+    };
+    [("1.", " 2."), ("1)", " 2)")].iter().any(is_numbered)
+        || (cell.starts_with('[') && cell.ends_with(']') && ["',", "\",", "] ["].iter().any(|gap| cell.contains(gap)))
 }

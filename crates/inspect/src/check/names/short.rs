@@ -6,8 +6,9 @@ use saylau_tally::message::say;
 
 use super::{Doubt, MAX_REPORTED, Names, Origin, counted_apart, list_pairs, same_or_apart};
 use crate::ask::ledger::Ledger;
-use crate::words::choices::{is_personal_name, role};
-use crate::words::near::{differ_by_initials, is_short_for};
+use crate::words::choices::{bare_name, is_personal_name, role};
+use crate::words::is_all;
+use crate::words::near::{differ_by_initials, folded_words, is_short_for};
 
 impl Names<'_> {
     /// Each short name with the only full name that it fits.
@@ -41,6 +42,26 @@ impl Names<'_> {
         asks
     }
 
+    /// Warns of cells that have a rival's name among other words: `Mrs Fir`, `за Ахметова`, `1. Jo Fir`.
+    pub(super) fn warn_of_worded_names(&self, ledger: &mut Ledger) {
+        if self.origin == Origin::Totals || self.law.are_lists || !self.choices().decides() {
+            return;
+        }
+        let open = || self.people.iter().copied().filter(|name| self.total(name) > 0);
+        let worded = open().filter(|cell| !self.is_confirmed(cell)).filter_map(|cell| Some((cell, name_in(cell)?)));
+        for (cell, own) in worded.take(MAX_REPORTED) {
+            let is_meant = |name: &&str| {
+                let words = folded_words(name);
+                own.iter().all(|word| words.iter().any(|other| is_inflected(word, other)))
+                    && name_in(name).is_none()
+                    && self.stand_together(cell, name)
+            };
+            if let Some(meant) = open().find(is_meant) {
+                ledger.remark(counted_apart(cell, &say!("it is nearly “{meant}”")));
+            }
+        }
+    }
+
     /// Warns of the `pairs` that are not reported as slips or as the spellings of places.
     pub(super) fn warn_of_short_names(&self, pairs: &[(&str, &str)], ledger: &mut Ledger) {
         for (short, meant) in pairs.iter().take(MAX_REPORTED) {
@@ -49,4 +70,17 @@ impl Names<'_> {
             }
         }
     }
+}
+
+/// The words of a name in a `cell` that has a number, a title or a word such as `for` too.
+fn name_in(cell: &str) -> Option<BTreeSet<String>> {
+    let is_own = |word: &&str| word.len() == "I.".len() && word.ends_with('.') || !is_all(word, "beside-name");
+    let name = bare_name(cell).split(' ').filter(is_own).collect::<Vec<_>>().join(" ");
+    Some(folded_words(&name)).filter(|words| name != cell && !words.is_empty())
+}
+
+/// Whether a `word` is a `name`, perhaps with the ending of another case.
+fn is_inflected(word: &str, name: &str) -> bool {
+    let same = word.chars().zip(name.chars()).take_while(|(own, theirs)| own == theirs).count();
+    word == name || (same > 2 && same + 1 >= name.chars().count() && same + 2 >= word.chars().count())
 }

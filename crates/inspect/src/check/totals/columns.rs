@@ -144,7 +144,7 @@ fn check_series(taken: &TableReading, column: &Column, request: &Request, ledger
 fn check_later_count(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
     let (table, name) = (taken.table, &column.name);
     let [votes] = table.at(&taken.reading.roles.votes)[..] else { return };
-    let is_later = |header: &str| Word::Late.is_in(header) || round_named(header) == Some(true);
+    let is_later = |header: &str| Word::Late.is_in(header) || has(header, "again") || round_named(header) == Some(true);
     let differs = |row: usize| ![0, votes.number(row)].contains(&column.number(row));
     if column.kind == Kind::Figure
         && 2 * column.whole() > votes.whole()

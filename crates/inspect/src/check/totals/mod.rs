@@ -76,6 +76,8 @@ pub(crate) fn check(
             owners::check(taken, &request.choices, ledger);
             weights::check_unused(taken, papers, ledger);
             ways::check(taken, ledger);
+            ways::check_columns(taken, papers, request, ledger);
+            super::transposed::check_totals(taken, request, ledger);
             invalid::check_overlap(taken, ledger);
             invalid::check_absentees(taken, papers, request, ledger);
             long::tell_of_unchecked(taken, ledger);

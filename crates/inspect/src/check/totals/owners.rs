@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::letterhead::heads_figures;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::compile::visible;
@@ -19,38 +19,10 @@ use crate::words::votes::{may_name_vote, names_place};
 use crate::words::wording::{quoted_names, range};
 
 pub(super) fn check(taken: &TableReading, choices: &DraftChoices, ledger: &mut Ledger) {
-    if choices.describe_votes() || taken.table.turned {
-        return;
-    }
-    if taken.reading.facts.ballots {
-        check_single_ballots(taken, ledger);
-    } else {
+    if !(choices.describe_votes() || taken.table.turned || taken.reading.facts.ballots) {
         check_names_beside(taken, ledger);
         check_names_above(taken, ledger);
     }
-}
-
-/// Asks about the figures beside rows that are taken for ballots, if no choice gets a second ballot in any place.
-fn check_single_ballots(TableReading { open, table, reading, .. }: &TableReading, ledger: &mut Ledger) {
-    let [names] = reading.roles.choices[..] else { return };
-    let (labels, rest) = table.columns.split_at(names + 1);
-    let figures: Vec<usize> = rest
-        .iter()
-        .filter(|column| {
-            column.kind == Kind::Figure && column.header != Some(Header::Ballot) && column.account.is_none()
-        })
-        .map(|column| column.at)
-        .collect();
-    let groups = |columns: &[Column]| Groups::by(&Vec::from_iter(columns), table.rows()).count();
-    if figures.len() < 2 || groups(labels) < table.rows() || 2 * groups(&labels[..names]) > table.rows() {
-        return;
-    }
-    let answer = |votes: &[usize], meaning| {
-        Answer::new([Argument::column("choice", names + 1), Argument::column("votes", range(votes))], meaning)
-    };
-    let each = figures.iter().map(|at| answer(&[*at], say!("only “{}” counts", visible(&table.columns[*at].name))));
-    let all = answer(&figures, say!("all of them"));
-    ledger.ask(&open.called(), say!("Which column holds the votes?"), each.chain([all]));
 }
 
 /// Asks if several columns of votes each follow one of people, and the first of these people are passed over.

@@ -1,16 +1,28 @@
-//! Checks that the ways of voting, or their total, do not each elect somebody.
+//! Checks that the ways of voting, or their total, do not each elect somebody, and that each is counted once.
 
-use saylau_reading::column::Column;
+use std::collections::BTreeSet;
+
+use saylau_reading::column::{Column, Columns, Groups, Kind};
+use saylau_reading::tolerance::Tolerance;
+use saylau_reading::words;
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
 use saylau_tally::message::say;
 
+use super::papers::Paper;
+use crate::Role;
 use crate::ask::common::are_parts;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
+use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
-use crate::words::is_all;
+use crate::request::Request;
+use crate::request::choices::DraftKind;
+use crate::state::MAX_TYPED_ROWS;
+use crate::state::columns::role_of;
+use crate::words::votes::heads_way;
 use crate::words::wording::{quoted_names, range, sanitized};
+use crate::words::{has, is_all, suggested_role};
 
 /// Asks about such headings where the same candidates stand under each. They are added up only if all figures fit.
 pub(super) fn check(taken @ TableReading { open, table, reading, .. }: &TableReading, ledger: &mut Ledger) {
@@ -40,4 +52,100 @@ pub(super) fn check(taken @ TableReading { open, table, reading, .. }: &TableRea
         let apart = Answer::new([Argument::new("reading", 1)], say!("no, each stands alone"));
         ledger.ask(&open.called(), question, [Answer::advice(advice), apart]);
     }
+}
+
+/// Doubts the proposed columns of votes where a way of voting is left out, is counted alone, or is a part of another.
+pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let counted = table.at(&roles.votes);
+    if counted.is_empty() || taken.is_chosen || table.turned || request.choices.describe_votes() {
+        return;
+    }
+    let options = |votes: &[&Column]| {
+        let votes = Vec::from_iter(votes.iter().map(|own| own.at).collect::<BTreeSet<_>>());
+        [Argument::column("choice", range(&roles.choices)), Argument::column("votes", range(&votes))]
+    };
+    let names = |columns: &[&Column]| quoted_names(columns.iter().map(|own| own.name.as_str()));
+    let mut ask = |other: &[&Column]| {
+        let ways = [other, &counted].map(|votes| Answer::new(options(votes), names(votes)));
+        ledger.ask(&taken.open.called(), say!("Which columns hold the votes?"), ways);
+    };
+    let is_part = |own: &&Column| own.name.match_indices(' ').any(|(at, _)| is_all(&own.name[..at], "of-which"));
+    let (parts, wholes): (Vec<&Column>, Vec<&Column>) = counted.iter().copied().partition(is_part);
+    if !parts.is_empty() && !is_part(&counted[0]) {
+        return ask(&wholes);
+    }
+    let is_remote = |own: &Column| ["way", "proxy", "remote"].iter().any(|meaning| has(&own.name, meaning));
+    let is_way = |own: &Column| is_remote(own) || heads_way(&own.name) || words::is_way(&own.name);
+    let are_remote = counted.iter().all(|own| is_remote(own)) && !table.columns.iter().any(|own| says_total(&own.name));
+    let is_society = request.choices.kind == DraftKind::Custom && table.rows() <= MAX_TYPED_ROWS;
+    if !is_society && !table.columns.iter().any(is_way) {
+        return;
+    }
+    let others = figures_of_choices(taken);
+    let all_rows = |fits: &dyn Fn(usize) -> bool| (0..table.rows()).all(fits);
+    let adds_up = |parts: &[&Column]| all_rows(&|row| parts.sum_in(row) == counted.sum_in(row));
+    let those = |fits: &dyn Fn(&Column) -> bool| {
+        others.iter().copied().filter(|own| fits(own) && !is_part(own)).collect::<Vec<_>>()
+    };
+    let ways =
+        those(&|own| is_way(own) || (are_remote && (has(&own.name, "attending") || is_all(&own.name, "members"))));
+    // A society has its own words for further votes: `Zoom`, `Late`.
+    let may_be_further = |own: &Column| {
+        is_society
+            && own.account.is_none()
+            && !own.numbering
+            && (are_remote || 2 * own.whole() < counted.whole())
+            && suggested_role(&own.name).is_none_or(|role| role == Role::Choice)
+    };
+    let lost = if ways.is_empty() { those(&may_be_further) } else { ways.clone() };
+    if lost.is_empty() || adds_up(&lost) || adds_up(&others) || others.iter().any(|own| adds_up(&[own])) {
+        return;
+    }
+    let all = [&counted[..], &lost].concat();
+    let decides = |paper: &Paper| {
+        let mut votes = paper.votes.clone();
+        for figure in
+            paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken)).flat_map(|place| &place.figures)
+        {
+            votes[figure.name] = sum([votes[figure.name], lost.sum_in(figure.row)]);
+        }
+        paper.changes_outcome(&votes, paper.invalid())
+    };
+    // Under `Votes`, the postal ones may be included.
+    if !ways.is_empty() && counted.iter().all(|own| is_way(own) && !is_part(own) && !says_total(&own.name)) {
+        ask(&all);
+    } else if !counted.iter().any(|own| says_total(&own.name))
+        && (papers.iter().any(decides) || !all_rows(&|row| ways.sum_in(row) <= counted.sum_in(row)))
+    {
+        let (names, options) = (names(&lost), options(&all));
+        let text = say!(
+            "the figures under {names} are not added; if they are further votes, add {}",
+            Argument::typed(&options)
+        );
+        ledger.remark(Remark::new(&text, options));
+    }
+}
+
+/// The uncounted figures after the names that differ between the choices of a place, as its voters and ballots do not.
+fn figures_of_choices<'t>(TableReading { open, table, reading, .. }: &'t TableReading) -> Vec<&'t Column> {
+    let roles = &reading.roles;
+    let names = roles.choices.iter().copied().max().unwrap_or(0);
+    let is_open = |own: &&Column| {
+        own.kind == Kind::Figure
+            && own.at > names
+            && !roles.votes.contains(&own.at)
+            && role_of(&open.given, own.at).is_none()
+            && !(has(&own.name, "other-day") || words::is_before(&own.name) || own.name.contains('%'))
+    };
+    let labels = table.at(&[&roles.places[..], &roles.contests].concat());
+    let places = |own: &Column| {
+        Groups::by(&labels.iter().copied().filter(|label| label.at != own.at).collect::<Vec<_>>(), table.rows())
+    };
+    let differs = |own: &&Column| {
+        let is_place = labels.iter().any(|label| label.at == own.at) && 2 * own.distinct <= own.filled;
+        (heads_way(&own.name) && table.columns[names].distinct == table.rows())
+            || (!is_place && !places(own).determines(own, Tolerance::Exactly))
+    };
+    table.columns.iter().filter(is_open).filter(differs).collect()
 }

@@ -1,6 +1,5 @@
 //! Finds weighted ballots that reach the reader of tables. A voter with their votes looks like a candidate with theirs.
 
-use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header, Word};
@@ -25,7 +24,7 @@ use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::figures::{ONE_VOTE, could_weigh, weight_in};
 use crate::words::votes::office;
 use crate::words::wording::range;
-use crate::words::{has, has_digit, heads_weight, is, suggested_role};
+use crate::words::{has, has_digit, heads_weight, is, is_marked, suggested_role};
 
 /// Fewer than one ballot in this many is blank or spoilt, as a rule.
 const SPOILT_ONE_IN: usize = 7;
@@ -147,7 +146,7 @@ fn is_name(text: &str) -> bool {
 }
 
 fn is_chosen(column: &Column, row: usize) -> bool {
-    column.number(row) > 0 || (is_mark(column.text(row)) && column.text(row) != "0")
+    column.number(row) > 0 || is_marked(column.text(row)) == Some(true)
 }
 
 /// Whether a column has marks or figures, but not in every row.
@@ -155,7 +154,7 @@ fn may_have_marks(column: &Column) -> bool {
     let cells = cells(column);
     !has(&column.name, "of-votes")
         && (0..cells.len()).any(|row| !is_chosen(column, row))
-        && 2 * cells.iter().filter(|cell| is_mark(cell) || weight_in(cell).is_some()).count() > cells.len()
+        && 2 * cells.iter().filter(|cell| is_marked(cell).is_some() || weight_in(cell).is_some()).count() > cells.len()
 }
 
 fn cells(column: &Column) -> Vec<&str> {

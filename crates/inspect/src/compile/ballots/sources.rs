@@ -79,7 +79,8 @@ pub(crate) fn from_groups(
 ) -> Vec<BallotSource> {
     let mut sources = Vec::new();
     for (at, read) in all.iter().enumerate().filter(|(_, read)| read.survey.is_none()) {
-        let (within, needs_form) = (&shared.within[at], read.needs_form(&shared.within[at], shared.scans_voters));
+        let within = &shared.within[at];
+        let needs_form = read.needs_form(within, shared.scans_voters) || read.has_ruling_like_choice(election);
         let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
         let parts: Vec<(&Contest, &Part)> = parts.filter(|(_, part)| part.table == at).collect();
         let each: Vec<BallotSource> = parts
@@ -208,6 +209,16 @@ impl BallotSet {
             }
         }
         source
+    }
+
+    /// Whether the word for an invalid ballot is on the ballot paper too, as `No` under `Valid` may be. The scanner would
+    /// count it as a vote.
+    fn has_ruling_like_choice(&self, election: &Election) -> bool {
+        let Some((at, is_spoilt)) = &self.roles.status else { return false };
+        let rulings = self.table.columns[*at].values.iter().zip(is_spoilt).filter(|(_, is_spoilt)| **is_spoilt);
+        let rulings: BTreeSet<&String> = rulings.map(|(ruling, _)| ruling).collect();
+        let mut options = election.contests.iter().flat_map(|contest| &contest.papers).flat_map(|paper| &paper.options);
+        options.any(|option| rulings.contains(&option.id) || rulings.contains(&option.name))
     }
 
     /// Whether the voter column serves as the scanner's ballot number.

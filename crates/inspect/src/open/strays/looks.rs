@@ -48,7 +48,10 @@ pub(crate) fn signs(row: &[String]) -> bool {
 /// Whether a row has only an office and its holder in one cell, as `Counted by: J. Smith`.
 pub(super) fn is_signed(row: &[String]) -> bool {
     is_alone(row)
-        && filled(row).all(|(_, cell)| cell.split_once(": ").is_some_and(|(office, _)| signs(&[office.to_owned()])))
+        && filled(row).all(|(_, cell)| {
+            let office = cell.find(": ").or_else(|| Some(cell.find("ed by ")? + "ed by".len())).map(|end| &cell[..end]);
+            office.is_some_and(|office| signs(&[office.to_owned()]) && (cell.contains(": ") || !has(office, "spoilt")))
+        })
 }
 
 /// Whether a label is more than what a clerk writes for a missing number.

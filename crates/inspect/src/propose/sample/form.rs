@@ -25,7 +25,7 @@ use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::role;
 use crate::words::wording::{quoted_names, range};
-use crate::words::{answer, counts, has, has_digit, heads_blank, is_all, suggested_role};
+use crate::words::{answer, counts, has, has_digit, heads_blank, is_all, parse_boolean, suggested_role};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
@@ -44,6 +44,9 @@ const USUAL_SCALE: usize = 10;
 
 /// With fewer distinct voters per hundred rows than this, voters repeat too often to have one row each.
 pub(super) const ONE_ROW_EACH_PERCENT: usize = 60;
+
+/// At most one ballot in this many marks no answer to a motion, or both.
+const SPOILT_ONE_IN: usize = 3;
 
 /// The layout of a form, as inferred from its first responses.
 pub(crate) struct FormGuess {
@@ -164,6 +167,7 @@ impl FormEvidence {
                 && columns.all(|column| column.is_told && column.values.keys().all(|cell| *cell == column.candidate()))
         };
         if asked.insists
+            || sample.told.iter().any(|told| told.role == Role::Choice && sample.are_parts(&told.columns))
             || questions.iter().any(repeats_names)
             || (figures == 0 && ballots_of_marks(sample, questions, asked).is_some())
             || (figures == 0 && asked.may_be_list && self.own_places.is_empty() && is_more_than_list(sample, questions))
@@ -177,6 +181,10 @@ impl FormEvidence {
                 && motions.count() == questions.len().max(2)
                 && self.own_places.is_empty()
                 && self::figures(sample).all(|at| sample.counts_up(at)))
+            || (figures == 0
+                && asked.choices.answers()
+                && self.own_places.is_empty()
+                && has_hidden_motion(sample, questions, asked))
             || sample.header.is_survey
             || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)
             || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))
@@ -267,8 +275,36 @@ fn is_more_than_list(sample: &Sample, questions: &[Question]) -> bool {
         && ((questions.len() > 1 && has_blank) || sample.columns.iter().any(describes_voter))
 }
 
+/// Whether numbered ballots answer several motions, and the other readers would miss one: they take `Y` and `N` for
+/// marks, and go by a single word in a header.
+fn has_hidden_motion(sample: &Sample, questions: &[Question], asked: &FormContext) -> bool {
+    let columns = || questions.iter().flat_map(Question::positions).map(|at| &sample.columns[at]);
+    let has_keyword = |column: &Column| suggested_role(&column.heading.text).is_some();
+    let has_letters = |column: &Column| {
+        let header = &column.heading.text;
+        column.values.keys().map(|cell| parse_boolean(cell)).collect::<BTreeSet<_>>()
+            == [Some(true), Some(false)].into()
+            && !(has_keyword(column) || ["proxy", "signs", "admits"].iter().any(|meaning| has(header, meaning)))
+    };
+    // The answers to one motion exclude each other.
+    let are_motions = || {
+        let is_odd = |row: &&Vec<String>| {
+            questions.iter().flat_map(Question::positions).filter(|at| sample.is_marked(row, *at)).count() != 1
+        };
+        SPOILT_ONE_IN * sample.rows.iter().filter(is_odd).count() > sample.rows.len()
+    };
+    questions.len() > 1
+        && sample.first(Kind::Is(Role::Ballot)).or(sample.first(Kind::Voter(Voter::Response))).is_some()
+        && columns().all(|column| column.has_answers() && !is_answer(&column.heading.text))
+        && ((columns().all(Column::has_sides) && columns().skip(1).any(has_keyword) && !columns().all(has_keyword))
+            || (asked.hints.same.is_empty() && columns().all(has_letters) && are_motions()))
+}
+
 /// Infers the layout of a form from `sample`; `None` if the table is not a form.
 pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<FormGuess>, DraftError> {
+    if asked.choices.decides() {
+        sample.reopen_answers(asked.choices.answers());
+    }
     let around = FormEvidence::new(sample, asked);
     if asked.may_be_typed || (asked.may_be_list && around.named.is_none()) {
         sample.find_running_numbers();
@@ -605,6 +641,7 @@ fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
     let is_typed = |mark: &String| mark.chars().count() == 1 && role(mark).is_none();
     match question.holds {
         Holds::Scores => Some(Grid::new(sample, &columns).highest() * columns.len() as u64),
+        Holds::Names if sample.are_parts(&columns) => question.separator.is_none().then_some(1),
         Holds::Names if columns.len() > 1 && question.separator.is_none() => Some(columns.len() as u64),
         Holds::Marks if sample.has_rivals || (!sample.header.is_survey && question.same.keys().all(is_typed)) => {
             Some(1)

@@ -8,7 +8,7 @@ use std::ops::RangeBounds;
 use saylau_cvr::boxes::is_slip;
 use saylau_sheets::form::{Holds, Position, Question, Weight};
 
-use super::columns::{Column, Sample};
+use super::columns::{Column, Sample, is_figure};
 use super::header::Numbered;
 use crate::request::hints::Hints;
 use crate::words::{Spoilt, answer, has, is_all, is_marked, is_unanswered};
@@ -67,10 +67,8 @@ impl Cell {
                 Some(Self::Mark)
             }
             Some(false) => Some(Self::Nothing),
-            _ if is_nothing || is_unanswered(cell) || ["☐", "❌"].contains(&cell) => Some(Self::Nothing),
-            is if is.is_some() || cell == name || is_all(cell, "ticked") || ["✅", "☑️"].contains(&cell) => {
-                Some(Self::Mark)
-            }
+            _ if is_nothing || is_unanswered(cell) => Some(Self::Nothing),
+            is if is.is_some() || cell == name || is_all(cell, "ticked") => Some(Self::Mark),
             _ if is_placeholder(cell) || is_negative(cell) => None,
             _ => {
                 // `1 (most liked)`, `5 - best`.
@@ -106,6 +104,12 @@ impl Column<'_> {
     /// The candidate's name in the header, assuming that this is a candidate's column.
     pub(super) fn candidate(&self) -> &str {
         self.heading.of.as_ref().map_or(&self.heading.text, |(_, name)| name)
+    }
+
+    /// Whether each cell is a mark, or a note that is no figure and says neither yes, no nor absent.
+    pub(super) fn has_marks_or_notes(&self) -> bool {
+        let is_note = |cell: &str| !(is_figure(cell) || answer(cell).is_some() || is_all(cell, "absent"));
+        self.values.keys().all(|cell| is_marked(cell).is_some() || is_note(cell))
     }
 
     /// Whether this could be a candidate's column: it is empty, or holds marks, ranks or scores.

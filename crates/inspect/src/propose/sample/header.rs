@@ -119,13 +119,20 @@ pub(super) fn split_motions(headings: &mut [Heading], rows: &[Vec<String>]) {
         let own = all.iter().filter(|(at, (_, side))| answer(side) == Some(wanted) && has_marks(*at));
         own.map(|(_, (motion, _))| motion).collect()
     };
-    let motions = &with(true) & &with(false);
+    let motions = with(true);
     // A motion that lacks one side would be lost.
-    if motions.len() > 1 && (&with(true) | &with(false)) == motions {
+    if motions.len() > 1 && with(false) == motions {
         for (at, parts) in all.iter().filter(|(_, (motion, _))| motions.contains(motion)) {
             headings[*at].of = Some(parts.clone());
         }
     }
+}
+
+/// The title and the name in each of these `headers` that has both.
+pub(crate) fn titled_names(headers: &[String], rows: &[Vec<String>]) -> impl Iterator<Item = Option<(String, String)>> {
+    let mut headings: Vec<_> = headers.iter().map(|cell| Heading::from_one_row(cell, &BTreeSet::new())).collect();
+    split_motions(&mut headings, rows);
+    headings.into_iter().map(|heading| heading.of)
 }
 
 /// Whether a header is one of the metadata columns that survey software adds.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use saylau_cvr::boxes::is_slip;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
@@ -12,7 +13,7 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::words::choices::names_the_choice;
-use crate::words::votes::may_name_vote;
+use crate::words::votes::{are_parts_of_vote, may_name_vote};
 use crate::words::wording::quoted_names;
 use crate::words::{has, is_named, repeated, suggested_role, whole_number};
 
@@ -66,6 +67,16 @@ impl Sample<'_> {
         let together = Answer::advice(say!("If so, move those ballots below the others."));
         let question = say!("{names} are different votes by their names. Are they places of one vote?");
         Err(asked.ask(question, votes.iter().map(only).chain([together])))
+    }
+
+    /// Whether these `columns` are headed as the parts of one vote, and hardly any voter fills two of them.
+    pub(super) fn are_parts(&self, columns: &[usize]) -> bool {
+        let titles: Vec<String> = columns.iter().map(|at| self.columns[*at].heading.text.clone()).collect();
+        let has_two =
+            |row: &&Vec<String>| columns.iter().filter(|at| row[**at].contains(char::is_alphabetic)).count() > 1;
+        columns.len() > 1
+            && are_parts_of_vote(&titles)
+            && is_slip(self.rows.iter().filter(has_two).count(), self.rows.len())
     }
 
     /// Whether names recur under one header in several columns.

@@ -7,7 +7,7 @@ pub(crate) mod cells;
 mod columns;
 mod form;
 pub(crate) mod grids;
-mod header;
+pub(crate) mod header;
 mod layout;
 mod nominees;
 pub(crate) mod questions;

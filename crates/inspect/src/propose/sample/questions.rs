@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
+
 use saylau_cvr::boxes::{Marked, of_candidates};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::votes_in;
@@ -21,7 +22,7 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
 use crate::words::figures::weight_in;
-use crate::words::{Spoilt, counts, has, heads_blank, is_all, is_marked, is_unanswered, suggested_role};
+use crate::words::{Spoilt, counts, has, heads_blank, is_all, is_marked, is_unanswered, parse_boolean, suggested_role};
 
 /// The title used for a contest that has no heading.
 pub(crate) const UNTITLED: &str = "contest";
@@ -166,6 +167,9 @@ impl QuestionFinder<'_, '_> {
                 {
                     self.add_candidates(title, &columns, Holds::Marks);
                 }
+                Role::Choice if self.sample.are_parts(&columns) => {
+                    self.add_names(String::new(), &columns, Holds::Names);
+                }
                 Role::Choice if self.are_one_vote(&columns) => self.add_names(title, &columns, Holds::Names),
                 Role::Choice | Role::Option => columns.iter().for_each(|at| self.add_alone(*at)),
                 _ => {}
@@ -309,16 +313,16 @@ impl QuestionFinder<'_, '_> {
         let title =
             |at: &usize| columns[*at].heading.of.as_ref().map(|(title, _)| title).filter(|title| titled[title] > 1);
         let says_no = |column: &Column| {
-            column.values.keys().any(|cell| {
-                is_answer(cell)
-                    && is_marked(cell) == Some(false)
-                    && !["false", "n"].contains(&cell.to_lowercase().as_str())
-            })
+            column
+                .values
+                .keys()
+                .any(|cell| is_answer(cell) && is_marked(cell) == Some(false) && parse_boolean(cell).is_none())
         };
         // If somebody says no or abstains, a yes answers the motion in the header and is not a mark.
         let motions: BTreeSet<_> = (0..columns.len())
             .filter(|at| {
                 columns[*at].mostly(is_answer)
+                    && !heads_blank(&columns[*at].heading.text)
                     && (self.choices.answers()
                         || columns[*at].count_cells(takes_no_side) > 0
                         || (says_no(&columns[*at]) && (title(at).is_none() || !columns[*at].values.contains_key("No"))))
@@ -399,13 +403,14 @@ impl QuestionFinder<'_, '_> {
         let is_unmarked = |row: &[String], at: usize| is_marked(&row[at]) == Some(false);
         for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
             let (column, rows) = (&self.sample.columns[at], self.sample.rows);
-            let abstains = self.choices.has_one_vote() && heads_blank(&column.heading.text);
-            if Spoilt::from_cell(&column.heading.text).is_some()
-                && column.values.keys().all(|cell| is_marked(cell).is_some())
-                && (abstains
-                    || rows
-                        .iter()
-                        .all(|row| is_unmarked(row, at) || question.positions().all(|at| is_unmarked(row, at))))
+            let abstains =
+                self.choices.has_one_vote() && heads_blank(&column.heading.text) && column.has_marks_or_notes();
+            let is_alone =
+                |row: &Vec<String>| is_unmarked(row, at) || question.positions().all(|at| is_unmarked(row, at));
+            if abstains
+                || (Spoilt::from_cell(&column.heading.text).is_some()
+                    && column.values.keys().all(|cell| is_marked(cell).is_some())
+                    && rows.iter().all(is_alone))
             {
                 self.sample.columns[at].kind = Kind::Is(Role::Beside);
             }
@@ -419,7 +424,7 @@ impl QuestionFinder<'_, '_> {
         let is_open = |column: &Column| {
             heads_blank(&column.heading.text)
                 && !(column.is_told || column.kind == Kind::Counted)
-                && column.may_be_candidate_column()
+                && (column.may_be_candidate_column() || column.has_marks_or_notes())
         };
         let Some(at) =
             columns.iter().position(is_open).filter(|_| self.choices.decides() && self.choices.has_one_vote())
@@ -430,8 +435,17 @@ impl QuestionFinder<'_, '_> {
         let has_both = |row: &Vec<String>| has(row, at) && question.positions().any(|other| has(row, other));
         if !self.sample.is_whole() || rows.iter().any(has_both) {
             let (title, all) = (question.title.clone(), question.positions().chain([at]).collect::<Vec<_>>());
+            // A reason for abstaining is no mark. Beside a choice, the count objects to it.
+            let mut notes: BTreeSet<&str> =
+                columns[at].values.keys().copied().filter(|cell| Cell::parse(cell, "").is_none()).collect();
+            for row in rows.iter().filter(|row| question.positions().any(|other| is_marked(&row[other]) != Some(false)))
+            {
+                notes.retain(|note| all.iter().all(|own| row[*own] != *note));
+            }
+            notes.retain(|note| !self.hints.explains(note) && Spoilt::from_cell(note).is_none());
             self.found.clear();
             self.add_candidates(title, &all, Holds::Marks);
+            self.found[0].blank.extend(notes.into_iter().map(str::to_owned));
         }
     }
 

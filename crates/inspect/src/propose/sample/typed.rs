@@ -6,14 +6,15 @@ use std::collections::BTreeSet;
 use saylau_cvr::boxes::is_slip;
 use saylau_sheets::form::{Holds, Question};
 
-use super::cells::is_answer;
+use super::cells::{is_answer, takes_no_side};
 use super::columns::{Column, Kind, Sample, Voter};
 use super::form::{FEW_ROWS, FormContext};
 use super::grids::Cell;
 use super::questions::{MOST_CODES, is_voted_on};
 use crate::Role;
+use crate::words::choices::names_the_choice;
 use crate::words::votes::{heads_motions, office};
-use crate::words::{Spoilt, answer, counts, has, has_digit, is_all, suggested_role};
+use crate::words::{Spoilt, answer, counts, has, has_digit, header_role, is_all, suggested_role};
 
 impl Sample<'_> {
     /// Takes running numbers in the first or last column for those of the ballots.
@@ -64,7 +65,9 @@ impl Sample<'_> {
         let both = || self.rows.iter().filter(|row| sides.iter().all(|at| is_marked(row, *at))).count();
         // A further column may be a third answer, or say what each row votes on.
         let fits = |(at, column): (usize, &Column)| match column.kind {
-            _ if sides.contains(&at) => column.has_answers() && column.values.keys().any(|cell| answer(cell).is_some()),
+            _ if sides.contains(&at) => {
+                column.has_answers() && column.values.keys().any(|cell| is_answer(cell) && !takes_no_side(cell))
+            }
             Kind::Is(Role::Contest) => true,
             _ if heads_motions(&column.heading.text) => false,
             _ if column.filled == 0 || is_all(&column.heading.text, "abstains") => true,
@@ -73,6 +76,35 @@ impl Sample<'_> {
             _ => true,
         };
         (self.columns.iter().enumerate().all(fits) && is_slip(both(), self.rows.len())).then_some(sides)
+    }
+
+    /// Takes answers between other answers for a vote, although their header has a word such as `Party` or `Ward`. A bare
+    /// yes may describe the voter, unless it stands just where no rival has one.
+    pub(super) fn reopen_answers(&mut self, are_motions: bool) {
+        let open: Vec<usize> = self.all(Kind::Open).filter(|at| self.columns[*at].has_answers()).collect();
+        let has_other = |row: &[String]| open.iter().any(|other| self.is_marked(row, *other));
+        let is_vote = |at: &usize| {
+            let column @ Column { heading, .. } = &self.columns[*at];
+            let is_rival = || {
+                let odd = self.rows.iter().filter(|row| self.is_marked(row, *at) == has_other(row));
+                !are_motions
+                    && header_role(&heading.text).and_then(Role::account).is_none()
+                    && column.count_cells(|cell| answer(cell) == Some(true)) > 1
+                    && is_slip(odd.count(), self.rows.len())
+            };
+            matches!(
+                column.kind,
+                Kind::Word | Kind::Is(Role::Station | Role::Region | Role::Constituency | Role::Contest)
+            ) && !(column.is_told || open.is_empty() || is_answer(&heading.text))
+                && suggested_role(&heading.text) != Some(Role::Status)
+                && 2 * column.filled > self.rows.len()
+                && column.has_answers()
+                && open.iter().all(|other| !names_the_choice(&self.columns[*other].heading.text))
+                && ((column.has_sides() && open.first() < Some(at) && Some(at) < open.last()) || is_rival())
+        };
+        for at in (0..self.columns.len()).filter(is_vote).collect::<Vec<_>>() {
+            self.columns[at].kind = Kind::Open;
+        }
     }
 
     /// Takes a header such as `Motion 2` for a vote if answers stand below it, and no titles.
@@ -94,6 +126,11 @@ impl Column<'_> {
         let numbers: BTreeSet<u64> = self.values.keys().filter_map(|cell| cell.parse().ok()).collect();
         let span = numbers.first().zip(numbers.last()).map(|(first, last)| last - first);
         numbers.len() == self.filled && span.is_some_and(|span| span < numbers.len() as u64)
+    }
+
+    /// Whether it has words such as `For` and `Against`, which describe no voter.
+    pub(super) fn has_sides(&self) -> bool {
+        self.values.keys().any(|cell| is_all(cell, "for-or-against"))
     }
 
     pub(super) fn has_answers(&self) -> bool {

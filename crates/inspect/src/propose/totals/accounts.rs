@@ -85,7 +85,8 @@ pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTabl
     let is_by_law = statement.as_ref().is_some_and(|statement| statement.vote() != Vote::Open);
     let places = LazyCell::new(|| Groups::by(&table.at(&[&roles.places[..], &roles.contests].concat()), table.rows()));
     let is_used = |(at, _): &(usize, Account)| {
-        is_by_law || roles.votes.is_empty() || places.determines(&table.columns[*at], Tolerance::ButForSlips)
+        !roles.votes.contains(at)
+            && (is_by_law || roles.votes.is_empty() || places.determines(&table.columns[*at], Tolerance::ButForSlips))
     };
     for (at, account) in table.columns.iter().filter(|column| column.texts.len() > 1).filter_map(stated).filter(is_used)
     {

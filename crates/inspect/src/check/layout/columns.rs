@@ -1,0 +1,140 @@
+//! Finds columns whose cells do not fit their role: marks that are counted as names, and votes that are not counted.
+
+use std::collections::BTreeSet;
+
+use saylau_columns::words::Word;
+use saylau_statement::compile::visible;
+use saylau_statement::documented;
+use saylau_tally::message::say;
+
+use super::Layout;
+use crate::Role;
+use crate::ask::common::counted_as_vote;
+use crate::ask::error::DraftError;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
+use crate::propose::sample::cells::{is_answer, takes_no_side};
+use crate::propose::sample::questions::heads_vote;
+use crate::request::choices::DraftChoices;
+use crate::words::choices::{are_people, is_personal_name, is_written_as_name, names_the_choice};
+use crate::words::wording::{quoted_names, range};
+use crate::words::{has, has_digit, is, is_all, is_flag, is_marked, suggested_role};
+
+impl Layout<'_> {
+    /// Doubts votes that are headed by names, and have the same one or two signs or words for their candidates.
+    pub(super) fn check_marks(&self, choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
+        let may_be_mark = |cell: &&str| {
+            !(has_digit(cell) || is_answer(cell))
+                && (!is_written_as_name(cell) || has(cell, "ticked") || has(cell, "unticked"))
+        };
+        let signs = |at: usize| {
+            let header = &self.headers[at];
+            let is_name =
+                is_written_as_name(header) && !(has_digit(header) || heads_vote(header) || self.settled.contains(&at));
+            let all = self.values(at).filter(|all| is_name && all.len() < 3)?;
+            let is_struck = all.len() == 1
+                && all.iter().all(|cell| is_marked(cell) == Some(false) && !has_digit(cell))
+                && self.cells(at).any(str::is_empty);
+            (is_struck || all.iter().any(may_be_mark)).then_some(all)
+        };
+        // Where voters strike out the names that they reject, nobody has a mark.
+        let lacks_marks = self.single_votes().next().is_none()
+            && self.votes.concat().into_iter().all(|at| self.cells(at).all(|cell| is_marked(cell) == Some(false)));
+        let counted = self.votes.iter().filter(|own| !choices.answers() && (own.len() == 1 || lacks_marks));
+        let Some(own) = counted.flatten().find_map(|at| signs(*at)) else { return Ok(()) };
+        let columns: Vec<usize> =
+            (0..self.headers.len()).filter(|at| signs(*at).is_some_and(|all| !all.is_disjoint(&own))).collect();
+        if columns.len() < 2 {
+            return Ok(());
+        }
+        let (names, signs) =
+            (quoted_names(columns.iter().map(|at| self.headers[*at].as_str())), quoted_names(own.iter().copied()));
+        // Several polls may have the options `A` and `B`.
+        if own.len() > 1 && own.iter().filter(|cell| is_marked(cell) == Some(true)).count() != 1 {
+            ledger.remark(say!("{signs} are counted as choices; if {names} are the candidates, mark each vote with x and leave the other cells empty"));
+            return Ok(());
+        }
+        let all: BTreeSet<usize> = self.single_votes().chain(columns).collect();
+        let ways = [
+            Answer::advice(say!("If so, mark each vote with x and leave the other cells empty.")),
+            Answer::new(all.iter().map(|at| Argument::column("choice", at + 1)), say!("no, each stands alone")),
+        ];
+        Err(DraftError::ask(self.file.clone(), say!("Are {names} the candidates of one vote?"), ways))
+    }
+
+    /// Warns of a further vote that may rule on the ballot or correct it: its header says so, or the other is a bare `Vote`.
+    pub(super) fn check_rulings(&self, ledger: &mut Ledger) {
+        let is_bare = |at: usize| is(&self.headers[at], "chosen");
+        let has_bare = self.single_votes().any(is_bare);
+        let further: BTreeSet<usize> =
+            self.single_votes().filter(|at| !is_bare(*at) && !self.settled.contains(at)).collect();
+        for at in further.into_iter().filter(|at| self.votes.iter().any(|own| !own.contains(at))) {
+            if has_bare || is_all(&self.headers[at], "admits") {
+                ledger.remark(counted_as_vote(&self.headers[at], &range(&[at])));
+            }
+        }
+    }
+
+    /// Warns of marks beside those of the candidates that are passed over for a surname such as `Box`.
+    pub(super) fn check_uncounted_marks(&self, ledger: &mut Ledger) {
+        let is_person = |at: &usize| is_personal_name(&self.headers[*at]);
+        let [counted] = &self.votes[..] else { return };
+        let is_lost = |at: &usize| {
+            let is_like =
+                |other: &usize| other.abs_diff(*at) == 1 && is_person(other) && self.values(*other) == self.values(*at);
+            is_person(at) && !counted.contains(at) && !self.settled.contains(at) && counted.iter().any(is_like)
+        };
+        if let Some(at) = (0..self.headers.len()).find(is_lost).filter(|_| counted.len() > 1) {
+            let all = (0..self.headers.len()).filter(|at| counted.contains(at) || is_lost(at)).collect::<Vec<_>>();
+            let (name, option) = (visible(&self.headers[at]), Argument::column("option", range(&all)));
+            let text =
+                say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
+            ledger.remark(Remark::new(&text, [option]));
+        }
+    }
+
+    /// Warns of answers beside counted answers, and of people beside elected people, that are passed over for a word in
+    /// their header: `Party budget`, `Ward councillor`.
+    pub(super) fn check_uncounted(&self, ledger: &mut Ledger) {
+        let has_answers = |at: usize| {
+            self.values(at).is_some_and(|all| {
+                all.iter().all(|cell| is_answer(cell)) && all.iter().filter(|cell| !takes_no_side(cell)).count() > 1
+            })
+        };
+        let has_people = |at: usize| {
+            let filled = self.cells(at).filter(|cell| !cell.is_empty()).count();
+            let header = &self.headers[at];
+            let is_office =
+                Word::Office.is_in(header) || header.rsplit_once(' ').is_some_and(|(_, last)| is_all(last, "attendee"));
+            let all = Vec::from_iter(self.values(at).unwrap_or_default());
+            (2..=filled / 2).contains(&all.len())
+                && (are_people(&all)
+                    || (is_office && all.iter().all(|cell| is_written_as_name(cell) && !is_answer(cell))))
+        };
+        // Beside a bare `Vote`, all else describes the voter.
+        let titled = || self.single_votes().filter(|at| !names_the_choice(&self.headers[*at]));
+        let is_lost = |at: &usize| {
+            let (header, role) = (&self.headers[*at], suggested_role(&self.headers[*at]));
+            let heads_office = || {
+                (heads_vote(header) || has(header, "attendee"))
+                    && !(documented(header).is_some() || is_all(header, "teller") || has(header, "proxy"))
+            };
+            !(self.is_counted(*at) || self.settled.contains(at) || is_flag(header) || role == Some(Role::Status))
+                && ((role.is_some() && !is_all(header, "manner") && titled().any(has_answers) && has_answers(*at))
+                    || (heads_office() && titled().any(has_people) && has_people(*at)))
+        };
+        for at in (0..self.headers.len()).filter(is_lost) {
+            let all = Vec::from_iter(self.single_votes().chain([at]).collect::<BTreeSet<_>>());
+            let (title, option) = (visible(&self.headers[at]), Argument::column("choice", range(&all)));
+            // The option would leave out a vote that has several columns.
+            if self.votes.iter().any(|own| own.len() > 1) {
+                ledger.remark(say!(
+                    "the answers under “{title}” are not counted; if it is a vote, word its header as a question"
+                ));
+            } else {
+                let text = say!("the answers under “{title}” are not counted; if it is a vote, add {option}");
+                ledger.remark(Remark::new(&text, [option]));
+            }
+        }
+    }
+}

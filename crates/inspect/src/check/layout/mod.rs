@@ -1,0 +1,131 @@
+//! Checks, whichever reader took them, that rows are ballots and that each vote has all of its columns.
+
+mod columns;
+mod parts;
+mod totals;
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use saylau_cvr::ballot::folded;
+use saylau_cvr::describe::FileContest;
+use saylau_statement::compile::ColumnSource;
+
+use crate::ask::error::DraftError;
+use crate::ask::ledger::Ledger;
+use crate::open;
+use crate::open::heads::Head;
+use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::contests::{Election, Part};
+use crate::propose::sample::questions::UNTITLED;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::state::columns::role_of;
+use crate::words::choices::names_the_choice;
+
+/// A column with more different cells is not compared with others.
+const MAX_VALUES: usize = 30;
+/// This many rows, spread over the sample, show how its columns are filled.
+const MAX_ROWS: usize = 1000;
+/// A wider table was written by a voting system.
+const MAX_COLUMNS: usize = 100;
+
+/// Rows that are read as ballots.
+pub(crate) struct Layout<'l> {
+    file: String,
+    headers: &'l [String],
+    rows: Cow<'l, [Vec<String>]>,
+    /// The number of files that the rows come from.
+    files: usize,
+    /// The columns of each vote.
+    votes: Vec<Vec<usize>>,
+    /// The columns that an option names, and that of the weights.
+    settled: BTreeSet<usize>,
+}
+
+impl<'l> Layout<'l> {
+    pub(crate) fn of_ballots(all: &'l [BallotSet], at: usize, election: &Election, request: &Request) -> Option<Self> {
+        let read @ BallotSet { files, table, .. } = Some(&all[at]).filter(|read| !read.is_from_system())?;
+        let parts = election.contests.iter().map(|contest| contest.parts.iter().filter(|part| part.table == at));
+        let (mut rows, mut sampled) = (Cow::from(&files.rows), files.paths.len());
+        let votes = match (&files.form, &read.survey) {
+            (Some(guess), Some(survey)) => {
+                let is_counted = |title: &str| !survey.not_motions.iter().any(|contest| is_titled(contest, title));
+                let counted = guess.form.questions.iter().filter(|question| is_counted(&question.title));
+                counted.map(|question| question.positions().collect()).collect()
+            }
+            (None, Some(survey)) => {
+                let head = Head::open(&files.paths[0], &open::wanted("", &request.look).ok()?).ok()??;
+                (head.headers.len() == files.headers.len()).then_some(())?;
+                (rows, sampled) = (head.sample().ok()?.0.into(), 1);
+                let columns =
+                    |contest| (0..table.file()).filter(|at| is_titled(contest, &files.headers[*at])).take(1).collect();
+                survey.export.contests.iter().map(columns).collect()
+            }
+            (_, None) => {
+                let columns = |part: &Part| match &table.columns[part.choice].at {
+                    ColumnSource::Marks(all) => all.clone(),
+                    _ => Vec::from_iter(Some(part.choice).filter(|at| *at < table.file())),
+                };
+                parts.map(|own| own.flat_map(columns).collect()).collect()
+            }
+        };
+        let told = (0..table.file()).filter(|at| files.told[*at].is_some());
+        let settled = told.chain(files.voters.weight.map(|weight| weight.column.0)).collect();
+        Some(Self { file: files.display_name.clone(), headers: &files.headers, rows, files: sampled, votes, settled })
+    }
+
+    pub(crate) fn of_table(TableReading { open, table, reading, .. }: &'l TableReading) -> Option<Self> {
+        let row = |row| table.columns.iter().map(|column| column.text(row).to_owned()).collect();
+        (reading.facts.ballots && open.headers.len() == table.columns.len()).then(|| Self {
+            file: open.called(),
+            headers: &open.headers,
+            rows: (0..table.rows()).step_by(1 + table.rows() / MAX_ROWS).map(row).collect(),
+            files: open.files.len(),
+            votes: vec![reading.roles.choices.clone()],
+            settled: (0..table.columns.len()).filter(|at| role_of(&open.given, *at).is_some()).collect(),
+        })
+    }
+
+    /// A question comes alone, since any other would rest on the doubted reading.
+    pub(crate) fn check(&self, choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
+        if !choices.decides() || choices.counts_rounds() || self.headers.len() > MAX_COLUMNS {
+            return Ok(());
+        }
+        self.check_totals(choices, ledger)?;
+        self.check_parts(choices, ledger)?;
+        self.check_further_votes(choices)?;
+        self.check_marks(choices, ledger)?;
+        if choices.kind == DraftKind::Custom {
+            self.check_rulings(ledger);
+        }
+        self.check_uncounted(ledger);
+        self.check_uncounted_marks(ledger);
+        Ok(())
+    }
+
+    fn cells(&self, at: usize) -> impl Iterator<Item = &str> {
+        self.rows.iter().step_by(1 + self.rows.len() / MAX_ROWS).map(move |row| row[at].as_str())
+    }
+
+    fn is_counted(&self, at: usize) -> bool {
+        self.votes.iter().any(|columns| columns.contains(&at))
+    }
+
+    /// The different cells of a column, if they are few.
+    fn values(&self, at: usize) -> Option<BTreeSet<&str>> {
+        let mut all = BTreeSet::new();
+        self.cells(at).all(|cell| cell.is_empty() || !all.insert(cell) || all.len() <= MAX_VALUES).then_some(all)
+    }
+
+    /// The columns that are each a vote.
+    fn single_votes(&self) -> impl Iterator<Item = usize> {
+        self.votes.iter().filter(|own| own.len() == 1).map(|own| own[0])
+    }
+}
+
+/// Whether a reader has made this `contest` of the column under a `heading`.
+fn is_titled(contest: &FileContest, heading: &str) -> bool {
+    folded(heading) == contest.name || (contest.name == UNTITLED && names_the_choice(heading))
+}

@@ -1,0 +1,62 @@
+//! Checks whether a table was read the wrong way round, with its candidates for places or voters. It adds up either way.
+
+use saylau_sheets::form::Holds;
+use saylau_statement::compile::visible;
+use saylau_tally::message::say;
+
+use crate::Role;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Argument, Remark};
+use crate::propose::ballots::BallotSet;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::state::columns::role_of;
+use crate::words::choices::{are_people, is_personal_name, role};
+use crate::words::wording::range;
+use crate::words::{has, header_role, is_all};
+
+/// With more rows, the people are more likely the voters.
+const MAX_CANDIDATES: usize = 15;
+
+pub(super) fn check_totals(
+    taken @ TableReading { open, table, reading, .. }: &TableReading,
+    request: &Request,
+    ledger: &mut Ledger,
+) {
+    if !taken.is_wide() || taken.is_chosen || table.turned || open.is_rearranged || table.rows() > MAX_CANDIDATES {
+        return;
+    }
+    for column in table.at(&reading.roles.places).into_iter().filter(|column| role_of(&open.given, column.at).is_none())
+    {
+        let cells: Vec<&str> = (0..table.rows()).map(|row| column.text(row)).collect();
+        check(&open.headers, (column.at, &cells), &reading.roles.choices, request, ledger);
+    }
+}
+
+pub(super) fn check_points(BallotSet { files, .. }: &BallotSet, request: &Request, ledger: &mut Ledger) {
+    if let Some(guess) = files.form.as_ref().filter(|_| files.rows.len() <= MAX_CANDIDATES)
+        && let ([question], [voter]) = (&guess.form.questions[..], &guess.form.voter[..])
+        && question.holds == Holds::Scores
+        && question.positions().chain([voter.0]).all(|at| files.told[at].is_none())
+    {
+        let cells: Vec<&str> = files.rows.iter().map(|row| row[voter.0].as_str()).collect();
+        check(&files.headers, (voter.0, &cells), &question.positions().collect::<Vec<_>>(), request, ledger);
+    }
+}
+
+/// Warns if the `cells` of a column are people, and the headers of the counted `choices` are not.
+fn check(headers: &[String], (at, cells): (usize, &[&str]), choices: &[usize], request: &Request, ledger: &mut Ledger) {
+    let header = &headers[at];
+    let is_choice = |at: &&usize| is_personal_name(&headers[**at]) || role(&headers[**at]).is_some();
+    if request.hints.candidates.is_none()
+        && !request.choices.describe_votes()
+        && !(header_role(header).is_some_and(Role::is_place) || has(header, "voter") || has(header, "teller"))
+        && (is_all(header, "surname") || are_people(cells))
+        && 2 * choices.iter().filter(is_choice).count() < choices.len()
+    {
+        let options = [Argument::column("choice", at + 1), Argument::column("votes", range(choices))];
+        let (name, all) = (visible(&headers[choices[0]]), Argument::typed(&options));
+        let text = say!("headers such as “{name}” are taken for the choices; if each row is a candidate, add {all}");
+        ledger.remark(Remark::new(&text, options));
+    }
+}

@@ -1,0 +1,134 @@
+//! The columns of ballots: one vote in several of them, and votes or marks that look like something else.
+
+use super::blocks::QUESTION;
+use super::names::ballots;
+use super::tallies::roll_call;
+use super::{Election, MAJORITY};
+
+const BOARD: [&str; 3] = ["--rule=plurality", "--seats=2", "--date=2024-05-01"];
+const APART: [(&str, usize); 4] = [("For,", 8), ("Against,", 4), (",For", 2), (",Against", 9)];
+
+#[test]
+fn no_under_valid_is_no_vote_against() {
+    let sheet = ballots("Choice,Valid", &[("Yes,Yes", 9), ("No,Yes", 8), ("Yes,No", 2)]);
+    Election::of(&QUESTION, &sheet).ends_in(&[], "Spoilt 2", "No 8, Yes 9");
+    let referendum = ["--kind=referendum", "--date=1999-06-06", "--voters=25"];
+    assert_eq!(Election::of(&referendum, &sheet).votes(&[]), "No 8, Yes 9");
+}
+
+#[test]
+fn a_column_for_each_way_of_voting_is_one_vote() {
+    for header in ["Hall,Postal", "In person,Proxy", "Очно,Заочно"] {
+        let election = Election::of(&QUESTION, &ballots(header, &APART));
+        assert_eq!(election.answered("parts of one vote?", &["--column", "choice=2-3"]), "Against 13, For 10");
+    }
+    let marks = [("x,,,", 8), (",x,,", 4), (",,x,", 2), (",,,x", 9)];
+    let sheet = ballots("Hall For,Hall Against,Postal For,Postal Against", &marks);
+    Election::of(&QUESTION, &sheet).asks(&[], "parts of one vote?");
+}
+
+#[test]
+fn motions_that_no_voter_shares_get_a_warning() {
+    Election::of(&QUESTION, &ballots("North,South", &APART)).finds(&[], "the same choices from different voters");
+}
+
+#[test]
+fn two_columns_of_names_do_not_each_fill_the_board() {
+    for header in ["Vote,Vote", "Candidate A,Candidate B"] {
+        let election = Election::of(&BOARD, &ballots(header, &[("Ash,Elm", 8), ("Elm,Oak", 5), ("Oak,Ash", 3)]));
+        let votes = election.answered("parts of one vote?", &["--column", "choice=2-3", "--votes-each", "2"]);
+        assert_eq!(votes, "Ash 11, Elm 13, Oak 8");
+    }
+}
+
+#[test]
+fn a_motion_may_have_any_word_in_its_title() {
+    for title in ["Party budget", "Date change", "Продажа участка"] {
+        let sheet = roll_call(&format!("Member,Roof,{title},Dues"), "@,?,?,?");
+        assert_eq!(Election::of(&QUESTION, &sheet).votes(&[]), "Against 12, For 24");
+        let sheet = sheet.replace("For", "Yes").replace("Against", "No");
+        Election::of(&QUESTION, &sheet).finds(&[], "add --column choice=2-4");
+    }
+}
+
+#[test]
+fn an_office_that_is_passed_over_gets_a_warning() {
+    let sheet =
+        roll_call("Member,Chair,Deputy", "@,?").replace("For", "Di Fir,Ed Low").replace("Against", "Jo Kim,Al Roy");
+    Election::of(&MAJORITY, &sheet).finds(&[], "“Deputy” are not counted");
+}
+
+#[test]
+fn a_surname_may_be_a_word_for_a_place() {
+    let sheet = ballots("Ward,Elm,Oak", &[("Yes,No,No", 9), ("No,Yes,No", 5), ("No,No,Yes", 2)]);
+    assert_eq!(Election::of(&MAJORITY, &sheet).votes(&[]), "Elm 5, Oak 2, Ward 9");
+    let sheet =
+        roll_call("Member,Flo Box,Gil Fir,Jo Kim", "@,?").replace("For", "On,On,Off").replace("Against", "Off,Off,On");
+    let sheet = sheet + "Di Low,Off,On,On\n";
+    Election::of(&BOARD, &sheet).finds(&[], "add --column option=2-4");
+}
+
+#[test]
+fn a_ruling_that_counts_as_a_vote_gets_a_warning() {
+    let sheet = ballots("Vote,Accepted", &[("Yes,Yes", 9), ("No,Yes", 8), ("No,No", 2)]);
+    Election::of(&QUESTION, &sheet).finds(&[], "“Accepted” is counted as a vote");
+}
+
+#[test]
+fn the_ticks_of_spreadsheets_are_marks() {
+    for (yes, no) in [("TRUE", "FALSE"), ("ИСТИНА", "ЛОЖЬ"), ("☑", "☐")] {
+        let rows =
+            roll_call("", "@,?").replace("For", &format!("{yes},{no}")).replace("Against", &format!("{no},{yes}"));
+        assert_eq!(Election::of(&QUESTION, &format!("Member,For,Against{rows}")).votes(&[]), "Against 4, For 8");
+        assert_eq!(Election::of(&MAJORITY, &format!("Member,Di Fir,Jo Kim{rows}")).votes(&[]), "Di Fir 8, Jo Kim 4");
+    }
+}
+
+#[test]
+fn letters_answer_several_motions() {
+    let sheet = ballots("Roof,Dues", &[("Y,N", 9), ("N,N", 5), ("Y,Y", 2)]);
+    Election::of(&QUESTION, &sheet).ends_in(&[], "“Dues” is not adopted", "No 19, Yes 13");
+}
+
+#[test]
+fn no_mark_is_elected() {
+    for rows in [[("x,o", 8), ("o,x", 5)], [(",вычеркнут", 8), ("вычеркнут,", 5)]] {
+        Election::of(&MAJORITY, &ballots("Di Fir,Jo Kim", &rows)).asks(&[], "the candidates of one vote?");
+    }
+}
+
+#[test]
+fn a_list_in_a_cell_is_no_candidate() {
+    for rows in [[("1. Ash 2. Elm", 8), ("1. Elm 2. Oak", 5)], [("[Ash] [Elm]", 8), ("[Elm] [Oak]", 5)]] {
+        Election::of(&BOARD, &ballots("Choice", &rows)).asks(&[], "several names?");
+    }
+    let sheet = ballots("Choice", &[("1. Ash|2. Elm", 8), ("1. Elm|2. Oak", 5)]);
+    Election::of(&BOARD, &sheet).asks(&["--votes-each=2"], "“Elm” has several numbers");
+}
+
+#[test]
+fn a_cell_that_may_be_no_further_candidate_gets_a_warning() {
+    for (cell, warning) in [
+        ("за Ахметова", "nearly “Ахметов”"),
+        ("1. Ахметов", "nearly “Ахметов”"),
+        ("Возд.", "a spoilt ballot"),
+        ("Оба", "a spoilt ballot"),
+    ] {
+        let sheet = ballots("Vote", &[("Ахметов", 6), ("Серикова", 8), (cell, 3)]);
+        Election::of(&MAJORITY, &sheet).finds(&[], warning);
+    }
+}
+
+#[test]
+fn who_certifies_a_roll_call_has_no_ballot() {
+    let sheet = roll_call("Member,Roof,Dues", "@,?,?") + ",,\nCertified by J. Hart,,\n";
+    Election::of(&QUESTION, &sheet).ends_in(&[], "Ballots 12", "Against 8, For 16");
+}
+
+#[test]
+fn letters_that_mark_an_answer_or_a_proxy_are_no_motions() {
+    let sheet = ballots("Remain,Leave", &[("Y,N", 6), ("N,Y", 8)]);
+    assert_eq!(Election::of(&QUESTION, &sheet).votes(&["--same=Remain=Yes", "--same=Leave=No"]), "No 8, Yes 6");
+    let sheet = ballots("Motion 1,Proxy", &[("For,Y", 8), ("For,N", 4), ("Against,Y", 3), ("Against,N", 2)]);
+    assert_eq!(Election::of(&QUESTION, &sheet).votes(&[]), "Against 5, For 12");
+}
