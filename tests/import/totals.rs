@@ -27,6 +27,7 @@ mod meetings;
 mod motions;
 mod names;
 mod offices;
+mod options;
 mod other_figures;
 mod paper;
 mod parts;

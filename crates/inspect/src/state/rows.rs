@@ -154,7 +154,7 @@ impl<'s> RowOptions<'s> {
     /// that are headed as invalid ballots.
     pub(crate) fn invalid_columns(self, table: &Table, given: &mut Vec<AssignedRole>) {
         let is_free = |column: &&Column| column.kind == Kind::Figure && role_of(given, column.at).is_none();
-        let is_named = |column: &Column| self.invalid.iter().any(|name| key(name) == key(&column.name));
+        let is_named = |column: &Column| self.invalid.iter().any(|name| keys(&column.name).contains(&stated_key(name)));
         let free = || table.columns.iter().filter(is_free);
         if free().any(is_named) {
             let role = Role::Account(Account::Invalid);
@@ -179,9 +179,9 @@ impl<'s> RowOptions<'s> {
         // A target name also maps to itself, unless another `--same` renames it.
         let names = self.same.iter().map(|(_, name)| (key(name), name));
         let meant: BTreeMap<String, &String> =
-            names.chain(self.same.iter().map(|(written, name)| (key(written), name))).collect();
-        let meant = |text: &str| meant.get(&key(text)).map(|name| (*name).clone());
-        let invalid: BTreeSet<String> = self.invalid.iter().map(|name| key(name)).collect();
+            names.chain(self.same.iter().map(|(written, name)| (stated_key(written), name))).collect();
+        let meant = |text: &str| keys(text).iter().find_map(|key| meant.get(key)).map(|name| (*name).clone());
+        let invalid: BTreeSet<String> = self.invalid.iter().map(|name| stated_key(name)).collect();
         let has_people = table.columns.iter().any(|column| column.header == Some(Header::Choice));
         let has_votes = choices.decides() && table.columns.iter().any(|column| column.header == Some(Header::Votes));
         for column in &mut table.columns {
@@ -198,7 +198,9 @@ impl<'s> RowOptions<'s> {
             if !self.same.is_empty() || !invalid.is_empty() {
                 self.record_matches(column, has_names, applied);
                 if has_names {
-                    column.rename(meant);
+                    // The table has joined `Elm?` with `Elm`.
+                    let is_apart = |text: &str| matches!(keys(text), [own, bare] if own != bare && !bare.is_empty() && invalid.contains(&own));
+                    column.rename(|text| meant(text).or_else(|| is_apart(text).then(|| "spoilt".to_owned())));
                 } else if let Some(name) = meant(&column.name) {
                     column.rename_header(name);
                 }
@@ -215,7 +217,9 @@ impl<'s> RowOptions<'s> {
                     choices,
                 );
                 column.spoil(|text| {
-                    is_line(text) || no_votes.contains(text) || (!invalid.is_empty() && invalid.contains(&key(text)))
+                    is_line(text)
+                        || no_votes.contains(text)
+                        || (!invalid.is_empty() && keys(text).iter().any(|key| invalid.contains(key)))
                 });
             }
         }
@@ -278,8 +282,10 @@ impl<'s> RowOptions<'s> {
     /// Records in `applied` which `--same` and `--invalid` options match `column`. `--same X=X` may also match a
     /// station number.
     fn record_matches(self, column: &Column, has_names: bool, applied: &mut RowOptionEffects) {
-        let cells: BTreeSet<String> = column.texts.iter().map(|text| key(text)).collect();
-        let has = |name: &str| if has_names { cells.contains(&key(name)) } else { key(name) == key(&column.name) };
+        let cells: BTreeSet<String> = column.texts.iter().flat_map(|text| keys(text)).collect();
+        let has = |name: &str| {
+            if has_names { cells.contains(&stated_key(name)) } else { keys(&column.name).contains(&stated_key(name)) }
+        };
         let same =
             self.same.iter().filter(|(written, name)| has(written) || (written == name && cells.contains(&key(name))));
         applied.met.extend(same.map(|(written, name)| Argument::same(written, name)));
@@ -304,6 +310,18 @@ impl<'s> RowOptions<'s> {
             Err(DraftError::Unmet { option, why: say!("no row and no column of these tables has this name") })
         })
     }
+}
+
+/// The key of a name in an option. It keeps the signs with which a teller sets doubtful votes apart, so that `Elm?` does
+/// not stand for `Elm`.
+fn stated_key(name: &str) -> String {
+    let signs = name.match_indices(['?', '*', '(']).filter(|(at, sign)| *at == 0 || *sign != "(");
+    signs.fold(key(name), |key, (_, sign)| key + sign)
+}
+
+/// The keys by which an option may name a text, the closer one first.
+fn keys(text: &str) -> [String; 2] {
+    [stated_key(text), key(text)]
 }
 
 fn left_out(table: &Table, filters: &[&RowFilter], rows: &[usize]) -> Message {

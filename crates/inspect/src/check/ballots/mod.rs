@@ -9,6 +9,7 @@ pub(crate) mod counted;
 pub(crate) mod dittos;
 pub(crate) mod names;
 mod namesakes;
+mod options;
 mod points;
 pub(crate) mod roll;
 mod rows;
@@ -34,7 +35,7 @@ use crate::request::Request;
 use crate::state::MAX_CATEGORIES;
 use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
 use crate::words::figures::first_number;
-use crate::words::wording::{quoted_names, range, shell_word, value_counts};
+use crate::words::wording::{quoted_names, range, value_counts};
 use crate::words::{answer, has, repeated};
 
 /// A drafted election with all its inputs, to be checked for loose ends.
@@ -91,32 +92,7 @@ impl LooseEnds<'_> {
         self.check_named_votes(ledger);
         self.check_twins(ledger);
         self.check_marks(ledger);
-        let is_found = |cell: &str| {
-            let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
-            let mut rows = self
-                .all
-                .iter()
-                .filter(|read| read.files.form.is_some())
-                .flat_map(|read| read.files.rows.iter().flatten());
-            let statuses = self.all.iter().filter_map(|read| Some(&read.table.columns[read.roles.status.as_ref()?.0]));
-            let cells = cells.chain(statuses.flat_map(|column| &column.values).map(String::as_str));
-            cells.map(visible).any(|value| value == cell)
-                || self.is_title(cell)
-                || (cell.is_empty() && self.all.iter().any(BallotSet::has_skipped_questions))
-                || rows.any(|value| value.contains(cell))
-                || self.all.iter().any(|read| read.files.is_confirmed(cell))
-        };
-        let hints = self.request.hints;
-        let options = hints.invalid.iter().map(|word| (word, format!("--invalid {}", shell_word(word))));
-        let options = options.chain(
-            hints
-                .same
-                .iter()
-                .map(|(spelling, name)| (spelling, format!("--same {}", shell_word(&format!("{spelling}={name}"))))),
-        );
-        for (_, option) in options.filter(|(cell, _)| !is_found(cell.trim())) {
-            ledger.note(say!("{option} changes nothing: no ballot has this value."));
-        }
+        self.check_options(ledger);
     }
 
     /// Warns where votes of yes and no are headed by people, who may stand against each other. Where the most votes

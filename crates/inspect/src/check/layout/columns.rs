@@ -117,7 +117,8 @@ impl Layout<'_> {
             let (header, role) = (&self.headers[*at], suggested_role(&self.headers[*at]));
             let heads_office = || {
                 (heads_vote(header) || has(header, "attendee"))
-                    && !(documented(header).is_some() || is_all(header, "teller") || has(header, "proxy"))
+                    && !(documented(header).is_some()
+                        || ["teller", "proxy", "shown-order"].iter().any(|meaning| has(header, meaning)))
             };
             !(self.is_counted(*at) || self.settled.contains(at) || is_flag(header) || role == Some(Role::Status))
                 && ((role.is_some() && !is_all(header, "manner") && titled().any(has_answers) && has_answers(*at))

@@ -4,6 +4,7 @@
 use saylau_reading::column::{Column, Columns, Groups, Kind};
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
+use saylau_statement::compile::visible;
 use saylau_statement::{Statement, documented};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -25,7 +26,7 @@ use crate::state::rows::values;
 use crate::state::series::Series;
 use crate::words::header_role;
 use crate::words::rounds::round_named;
-use crate::words::wording::{range, sanitized};
+use crate::words::wording::{range, sanitized, value_counts};
 use crate::words::{has, has_digit, is_address, is_all};
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
@@ -36,6 +37,9 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     for (column, (role, _)) in table.columns.iter().zip(taken.roles().columns) {
         if Some(column.at) == file && role_of(&open.given, column.at).is_none() {
             titles::check_files(column, role, request, ledger);
+        }
+        if role == Role::Beside && open.applied.filtered.contains(&column.at) {
+            check_rulings(column, request, ledger);
         }
         if role_of(&open.given, column.at).is_some()
             || Some(column.at) == file
@@ -56,6 +60,16 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         } else if (role.is_place() || matches!(role, Role::Beside | Role::Contest)) && request.choices.decides() {
             check_column(taken, column, role, papers, request, ledger);
         }
+    }
+}
+
+/// Warns of invalid rows that `--skip` and `--only` leave in a column. Only ballots can be ruled invalid by their status.
+fn check_rulings(column: &Column, request: &Request, ledger: &mut Ledger) {
+    let mut left = values(column);
+    left.retain(|(value, _)| is_all(value, "spoilt") || request.hints.invalid.iter().any(|word| word == value));
+    if !left.is_empty() {
+        let (header, values) = (visible(&column.name), value_counts(&left));
+        ledger.remark(say!("all rows are counted, although “{header}” has {values}"));
     }
 }
 

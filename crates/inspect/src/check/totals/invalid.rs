@@ -1,5 +1,6 @@
 //! Checks that the lines which are added up as invalid ballots are ballots, and do not include each other.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use saylau_reading::words::norm;
@@ -14,8 +15,8 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
-use crate::words::is_all;
 use crate::words::wording::sanitized;
+use crate::words::{Spoilt, is_all};
 
 /// A row or a column of invalid or blank ballots, with the option that leaves it out.
 struct Line<'t> {
@@ -24,15 +25,30 @@ struct Line<'t> {
     option: Argument,
 }
 
-/// Doubts a line that has all the words of another. It is a question if it is the sum of several such. Where the ballots
-/// in the boxes are known, the count shows any that stand twice.
-pub(super) fn check_overlap(taken: &TableReading, ledger: &mut Ledger) {
-    if taken.has_boxes() {
-        return;
+pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let lines = LazyCell::new(|| lines(taken));
+    // Where the ballots in the boxes are known, the count shows any that stand twice or were never cast.
+    if !taken.has_boxes() {
+        check_overlap(&taken.open.called(), &lines, ledger);
+        if Paper::of_table(papers, taken).any(|paper| paper.invalid() > 0) {
+            check_absentees(&lines, request, ledger);
+        }
     }
-    let lines = lines(taken);
+    for (written, meant) in &request.hints.same {
+        let is_choice =
+            !request.hints.invalid.contains(meant) && (written == meant || Spoilt::from_cell(meant).is_none());
+        if is_choice && lines.iter().any(|line| line.label == meant) {
+            ledger.remark(sanitized(&say!(
+                "“{written}” counts as invalid ballots in spite of --same; if these are votes, write the name of their choice in full in the file"
+            )));
+        }
+    }
+}
+
+/// Doubts a line that has all the words of another. It is a question if it is the sum of several such.
+fn check_overlap(file: &str, lines: &[Line], ledger: &mut Ledger) {
     let words = |line: &Line| norm(line.label).split(' ').map(str::to_owned).collect::<BTreeSet<_>>();
-    for line in &lines {
+    for line in lines {
         let own = words(line);
         let parts: Vec<&Line> = lines.iter().filter(|part| words(part) != own && words(part).is_subset(&own)).collect();
         let Some(part) = parts.first() else { continue };
@@ -44,7 +60,7 @@ pub(super) fn check_overlap(taken: &TableReading, ledger: &mut Ledger) {
                 Answer::new(parts.iter().map(|part| part.option.clone()), sanitized(&say!("only “{}” counts", label))),
                 Answer::new([option], say!("leave it out")),
             ];
-            ledger.ask(&taken.open.called(), question, ways);
+            ledger.ask(file, question, ways);
         } else {
             let text = say!("“{label}” may count the same ballots as “{}”; if so, {option} leaves it out", part.label);
             ledger.remark(Remark::new(&sanitized(&text), [option]));
@@ -53,13 +69,11 @@ pub(super) fn check_overlap(taken: &TableReading, ledger: &mut Ledger) {
 }
 
 /// Warns of absent members among the invalid ballots. They could make up a quorum or raise a majority.
-pub(super) fn check_absentees(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+fn check_absentees(lines: &[Line], request: &Request, ledger: &mut Ledger) {
     let is_open =
-        |line: &Line| is_all(line.label, "absent") && !request.hints.invalid.iter().any(|word| word == line.label);
-    if !taken.has_boxes() && Paper::of_table(papers, taken).any(|paper| paper.invalid() > 0) {
-        for Line { label, option, .. } in lines(taken).into_iter().filter(is_open) {
-            ledger.remark(counted_as_blank(label, option));
-        }
+        |line: &&Line| is_all(line.label, "absent") && !request.hints.invalid.iter().any(|word| word == line.label);
+    for Line { label, option, .. } in lines.iter().filter(is_open) {
+        ledger.remark(counted_as_blank(label, option.clone()));
     }
 }
 

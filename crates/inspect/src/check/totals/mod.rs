@@ -78,8 +78,7 @@ pub(crate) fn check(
             ways::check(taken, ledger);
             ways::check_columns(taken, papers, request, ledger);
             super::transposed::check_totals(taken, request, ledger);
-            invalid::check_overlap(taken, ledger);
-            invalid::check_absentees(taken, papers, request, ledger);
+            invalid::check(taken, papers, request, ledger);
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, papers, request, ledger);

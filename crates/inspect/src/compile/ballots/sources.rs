@@ -80,13 +80,15 @@ pub(crate) fn from_groups(
     let mut sources = Vec::new();
     for (at, read) in all.iter().enumerate().filter(|(_, read)| read.survey.is_none()) {
         let within = &shared.within[at];
-        let needs_form = read.needs_form(within, shared.scans_voters) || read.has_ruling_like_choice(election);
+
         let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
         let parts: Vec<(&Contest, &Part)> = parts.filter(|(_, part)| part.table == at).collect();
         let each: Vec<BallotSource> = parts
             .iter()
             .map(|(contest, part)| read.source(contest, part, election.areas[at], (within, shared.places)))
             .collect();
+        let needs_form = read.needs_form(within, shared.scans_voters)
+            || parts.iter().any(|(contest, _)| read.has_option_as_spoilt(contest));
         let inputs = |part: &Part| {
             let input = |group: &u32| read.table.inputs[*group as usize] as usize;
             part.groups
@@ -211,14 +213,16 @@ impl BallotSet {
         source
     }
 
-    /// Whether the word for an invalid ballot is on the ballot paper too, as `No` under `Valid` may be. The scanner would
-    /// count it as a vote.
-    fn has_ruling_like_choice(&self, election: &Election) -> bool {
-        let Some((at, is_spoilt)) = &self.roles.status else { return false };
-        let rulings = self.table.columns[*at].values.iter().zip(is_spoilt).filter(|(_, is_spoilt)| **is_spoilt);
-        let rulings: BTreeSet<&String> = rulings.map(|(ruling, _)| ruling).collect();
-        let mut options = election.contests.iter().flat_map(|contest| &contest.papers).flat_map(|paper| &paper.options);
-        options.any(|option| rulings.contains(&option.id) || rulings.contains(&option.name))
+    /// Whether a word for a spoilt ballot is on the ballot paper too: `No` under `Valid`, or a listed name that `--invalid`
+    /// gives. The scanner would count it as a vote.
+    fn has_option_as_spoilt(&self, contest: &Contest) -> bool {
+        let rulings =
+            self.roles.status.iter().flat_map(|(at, is_spoilt)| self.table.columns[*at].values.iter().zip(is_spoilt));
+        let rulings: BTreeSet<&String> =
+            rulings.filter(|(_, is_spoilt)| **is_spoilt).map(|(ruling, _)| ruling).collect();
+        let mut names =
+            contest.papers.iter().flat_map(|paper| &paper.options).flat_map(|option| [&option.id, &option.name]);
+        names.any(|name| rulings.contains(name) || matches!(contest.meanings.get(name), Some(Meaning::Spoilt(_))))
     }
 
     /// Whether the voter column serves as the scanner's ballot number.

@@ -22,7 +22,9 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
 use crate::words::figures::weight_in;
-use crate::words::{Spoilt, counts, has, heads_blank, is_all, is_marked, is_unanswered, parse_boolean, suggested_role};
+use crate::words::{
+    Spoilt, counts, has, heads_blank, is_all, is_marked, is_unanswered, parse_boolean, repeated, suggested_role,
+};
 
 /// The title used for a contest that has no heading.
 pub(crate) const UNTITLED: &str = "contest";
@@ -233,17 +235,14 @@ impl QuestionFinder<'_, '_> {
 
     /// Whether `columns` are the slots of one contest: they share names, and a ballot rarely repeats one.
     fn are_one_vote(&self, columns: &[usize]) -> bool {
-        let names = |at: &usize| {
-            self.sample.columns[*at].values.keys().copied().filter(|name| !takes_no_side(name)).collect::<BTreeSet<_>>()
-        };
+        let is_name = |cell: &&str| !takes_no_side(cell) && Spoilt::from_cell(cell).is_none();
         let repeats = |row: &&Vec<String>| {
-            let cells: Vec<&String> =
-                columns.iter().map(|at| &row[*at]).filter(|cell| !cell.is_empty() && !takes_no_side(cell)).collect();
-            cells.iter().collect::<BTreeSet<_>>().len() < cells.len()
+            repeated(columns.iter().map(|at| row[*at].as_str()).filter(|cell| !cell.is_empty())).iter().any(is_name)
         };
+        let values = |at: &usize| &self.sample.columns[*at].values;
         let [first, second, ..] = columns else { return false };
         !self.sample.columns[*first].mostly(is_answer)
-            && !names(first).is_disjoint(&names(second))
+            && values(first).keys().any(|cell| values(second).contains_key(cell) && is_name(cell))
             && REPEATS_ONE_IN * self.sample.rows.iter().filter(repeats).count() <= self.sample.rows.len()
     }
 

@@ -1,0 +1,73 @@
+//! Checks that `--invalid` and `--same` reach the ballots that they name.
+
+use saylau_statement::compile::{ColumnSource, visible};
+use saylau_tally::message::say;
+
+use super::LooseEnds;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
+use crate::propose::ballots::BallotSet;
+use crate::words::{is_marked, match_key};
+
+impl LooseEnds<'_> {
+    pub(super) fn check_options(&self, ledger: &mut Ledger) {
+        let hints = self.request.hints;
+        let invalid = hints.invalid.iter().map(|word| (word, None));
+        for (word, meant) in invalid.chain(hints.same.iter().map(|(word, meant)| (word, Some(meant)))) {
+            let option =
+                |word: &str| meant.map_or_else(|| Argument::invalid(word), |meant| Argument::same(word, meant));
+            if meant.is_none() && self.counts_as_mark(word) {
+                let question = say!("“{}” is a mark, and counts as a vote. Are these ballots invalid?", visible(word));
+                let advice = say!("If so, write “invalid” in place of their choices.");
+                ledger.ask(&self.asking.file, question, [Answer::advice(advice)]);
+            } else if let Some(name) = self.other_spelling(word) {
+                let (name, option) = (visible(name), option(name));
+                let text =
+                    say!("“{name}” is counted as a choice of its own; if it means “{}”, add {option}", visible(word));
+                ledger.remark(Remark::new(&text, [option]));
+            }
+            if !self.is_found(word.trim()) {
+                ledger.note(say!("{option} changes nothing: no ballot has this value.", option = option(word)));
+            }
+        }
+    }
+
+    fn counts_as_mark(&self, word: &String) -> bool {
+        let has_it = |BallotSet { table, roles, .. }: &BallotSet| {
+            roles.choices.iter().any(|at| {
+                matches!(&table.columns[*at].at, ColumnSource::Marks(all) if all.iter().any(|at| table.columns[*at].values.contains(word)))
+            })
+        };
+        is_marked(word) == Some(true) && self.all.iter().any(has_it)
+    }
+
+    /// A name with votes that differs from `word` only in its case or in letters that look alike, and that no option gives.
+    fn other_spelling(&self, word: &str) -> Option<&str> {
+        let hints = self.request.hints;
+        let key = Some(match_key(word)).filter(|key| !key.is_empty() && hints.renamed(word) != Some(word))?;
+        let papers = self.election.contests.iter().flat_map(|contest| &contest.names.votes);
+        let mut names =
+            papers.flat_map(|(names, _)| names).filter(|(_, votes)| *votes > 0).map(|(name, _)| name.as_str());
+        names.find(|name| {
+            name.chars().count() == word.chars().count()
+                && match_key(name) == key
+                && *name != word
+                && !self.asking.paper.has(name)
+                && hints.same.iter().all(|(_, meant)| match_key(meant) != key)
+        })
+    }
+
+    fn is_found(&self, cell: &str) -> bool {
+        let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
+        let mut rows =
+            self.all.iter().filter(|read| read.files.form.is_some()).flat_map(|read| read.files.rows.iter().flatten());
+        let statuses = self.all.iter().filter_map(|read| Some(&read.table.columns[read.roles.status.as_ref()?.0]));
+        let cells = cells.chain(statuses.flat_map(|column| &column.values).map(String::as_str));
+        cells.map(visible).any(|value| value == cell)
+            || self.is_title(cell)
+            || self.asking.paper.has(cell)
+            || (cell.is_empty() && self.all.iter().any(BallotSet::has_skipped_questions))
+            || rows.any(|value| value.contains(cell))
+            || self.all.iter().any(|read| read.files.is_confirmed(cell))
+    }
+}

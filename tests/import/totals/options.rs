@@ -1,0 +1,41 @@
+//! `--invalid` and `--same` reach the votes that they name, and no others.
+
+use super::names::ballots;
+use super::{Election, MAJORITY, PRESIDENT};
+
+#[test]
+fn doubtful_votes_are_not_those_of_the_candidate() {
+    for table in ["choice,votes\nAsh,9\nElm,13\nOak,4\nElm?,3\n", "station,Ash,Elm,Oak,Elm?\n1,9,13,4,3\n"] {
+        let election = Election::of(&MAJORITY, table);
+        election.ends_in(&["--invalid=Elm?"], "Spoilt 3", "Ash 9, Elm 13, Oak 4");
+        assert_eq!(election.votes(&["--same=Elm?=Oak"]), "Ash 9, Elm 13, Oak 7");
+    }
+}
+
+#[test]
+fn the_votes_of_a_listed_candidate_can_be_invalid() {
+    for [ash, elm, oak] in [["Ash", "Elm", "Oak"], ["1", "2", "3"]] {
+        let election = Election::of(&MAJORITY, &ballots("Choice", &[(ash, 9), (elm, 8), (oak, 3)]))
+            .and("paper.csv", "code,name\n1,Ash\n2,Elm\n3,Oak\n");
+        election.ends_in(&["--candidates=paper.csv", "--invalid=Oak"], "Spoilt 3", "Ash 9, Elm 8, Oak 0");
+        if oak != "Oak" {
+            assert_eq!(election.votes(&["--candidates=paper.csv", "--same=Oak=Elm"]), "Ash 9, Elm 11, Oak 0");
+        }
+    }
+}
+
+#[test]
+fn an_option_that_misses_a_spelling_gets_a_warning() {
+    let sheet = ballots("Choice", &[("Ash", 9), ("Elm", 8), ("Unstamped", 3), ("unstamped", 2)]);
+    Election::of(&MAJORITY, &sheet).finds(&["--invalid=unstamped"], "add --invalid Unstamped");
+}
+
+#[test]
+fn an_option_that_cannot_hold_says_so() {
+    let marks = ballots("Ash,Elm", &[("x,", 9), (",x", 8), (",v", 3)]);
+    Election::of(&MAJORITY, &marks).asks(&["--invalid=v"], "“v” is a mark");
+    let totals = "candidate,votes\nAsh,9\nElm,8\nBlank,20\n";
+    Election::of(&MAJORITY, totals).finds(&["--same=Blank=Blank"], "in spite of --same");
+    let ruled = "choice,votes,status\nAsh,19,ok\nElm,8,ok\nElm,3,test\nElm,2,invalid\n";
+    Election::of(&PRESIDENT, ruled).finds(&["--skip=status=test"], "although “status” has “invalid”");
+}
