@@ -28,7 +28,7 @@ impl Grid {
         // A candidate who has withdrawn has a word in place of the votes, but no colon and no second name.
         let is_field = |row: &usize| {
             let mut own = cells(*row);
-            own.next().is_some_and(|label| label.ends_with(':'))
+            own.next().is_some_and(|label| label.ends_with(':') && !words::Word::Unnamed.is(label))
                 && own.any(|name| name.split(' ').filter(|word| word.starts_with(char::is_uppercase)).count() > 1)
                 && names_somebody(*row)
                 && is_apart(row)

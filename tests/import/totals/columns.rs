@@ -47,7 +47,7 @@ fn a_motion_may_have_any_word_in_its_title() {
         let sheet = roll_call(&format!("Member,Roof,{title},Dues"), "@,?,?,?");
         assert_eq!(Election::of(&QUESTION, &sheet).votes(&[]), "Against 12, For 24");
         let sheet = sheet.replace("For", "Yes").replace("Against", "No");
-        Election::of(&QUESTION, &sheet).finds(&[], "add --column choice=2-4");
+        Election::of(&QUESTION, &sheet).finds(&[], "add --column choice=2 --column choice=3 --column choice=4");
     }
 }
 
@@ -131,4 +131,14 @@ fn letters_that_mark_an_answer_or_a_proxy_are_no_motions() {
     assert_eq!(Election::of(&QUESTION, &sheet).votes(&["--same=Remain=Yes", "--same=Leave=No"]), "No 8, Yes 6");
     let sheet = ballots("Motion 1,Proxy", &[("For,Y", 8), ("For,N", 4), ("Against,Y", 3), ("Against,N", 2)]);
     assert_eq!(Election::of(&QUESTION, &sheet).votes(&[]), "Against 5, For 12");
+}
+
+#[test]
+fn two_offices_stay_apart_if_somebody_stands_for_both() {
+    let sheet = roll_call("Member,Chair,Treasurer", "@,?").replace("For", "Fir,Low").replace("Against", "Kim,Fir");
+    Election::of(&MAJORITY, &sheet).ends_in(
+        &["--column=choice=2-3"],
+        "Treasurer: Low is elected",
+        "Fir 12, Kim 4, Low 8",
+    );
 }

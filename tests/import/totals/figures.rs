@@ -75,6 +75,7 @@ fn a_verb_among_surnames_gets_a_warning() {
 fn anybody_may_sign_below_the_table() {
     let sheet = "Candidate,Votes\nAnn Ash,49\nBo Elm,50\n,\nWitness:,J. Hart\n";
     assert_eq!(Election::of(&MAJORITY, sheet).votes(&[]), "Ann Ash 49, Bo Elm 50");
+    Election::of(&MAJORITY, &sheet.replace("Witness", "Write-in")).stops(&[], "not a whole number");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::{Election, MAJORITY, PRESIDENT};
 
 #[test]
 fn doubtful_votes_are_not_those_of_the_candidate() {
-    for table in ["choice,votes\nAsh,9\nElm,13\nOak,4\nElm?,3\n", "station,Ash,Elm,Oak,Elm?\n1,9,13,4,3\n"] {
+    for table in ["choice,votes\nElm?,3\nAsh,9\nElm,13\nOak,4\n", "station,Ash,Elm,Oak,Elm?\n1,9,13,4,3\n"] {
         let election = Election::of(&MAJORITY, table);
         election.ends_in(&["--invalid=Elm?"], "Spoilt 3", "Ash 9, Elm 13, Oak 4");
         assert_eq!(election.votes(&["--same=Elm?=Oak"]), "Ash 9, Elm 13, Oak 7");
@@ -38,4 +38,20 @@ fn an_option_that_cannot_hold_says_so() {
     Election::of(&MAJORITY, totals).finds(&["--same=Blank=Blank"], "in spite of --same");
     let ruled = "choice,votes,status\nAsh,19,ok\nElm,8,ok\nElm,3,test\nElm,2,invalid\n";
     Election::of(&PRESIDENT, ruled).finds(&["--skip=status=test"], "although “status” has “invalid”");
+}
+
+#[test]
+fn a_loser_keeps_the_votes_of_the_first_round() {
+    let round = |ash, elm, oak| ballots("Choice", &[("Ash", ash), ("Elm", elm), ("Oak", oak)]);
+    let election = Election::of(&PRESIDENT, &round(18, 16, 4)).and("runoff.csv", &round(14, 18, 2));
+    let options =
+        ["--candidates=Ash,Elm,Oak", "--second-round=runoff.csv", "--second-date=1999-01-24", "--invalid=Oak"];
+    assert_eq!(election.votes(&options), "Ash 32, Elm 34, Oak 4");
+}
+
+#[test]
+fn a_star_sets_votes_apart_only_beside_the_plain_name() {
+    let table = |first| format!("station,choice,votes\n1,Ash,19\n1,{first},13\n1,Elm*,4\n2,Ash,11\n2,Elm,7\n");
+    assert_eq!(Election::of(&MAJORITY, &table("Elm")).votes(&["--invalid=Elm*"]), "Ash 30, Elm 20");
+    assert_eq!(Election::of(&MAJORITY, &(table("Oak") + "2,Oak,1\n")).votes(&["--invalid=Elm*"]), "Ash 30, Oak 14");
 }

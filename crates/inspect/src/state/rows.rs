@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::words::{self, Header, key};
 use saylau_reading::{Grid, Table};
 use saylau_statement::compile::RowMarkers;
@@ -153,8 +153,10 @@ impl<'s> RowOptions<'s> {
     /// If `--invalid` names numeric columns, adds the equivalent `--column invalid=…` to `given`, including the columns
     /// that are headed as invalid ballots.
     pub(crate) fn invalid_columns(self, table: &Table, given: &mut Vec<AssignedRole>) {
+        let signs = Signs::of(table);
         let is_free = |column: &&Column| column.kind == Kind::Figure && role_of(given, column.at).is_none();
-        let is_named = |column: &Column| self.invalid.iter().any(|name| keys(&column.name).contains(&stated_key(name)));
+        let is_named =
+            |column: &Column| self.invalid.iter().any(|name| signs.keys(&column.name).contains(&signs.key(name)));
         let free = || table.columns.iter().filter(is_free);
         if free().any(is_named) {
             let role = Role::Account(Account::Invalid);
@@ -176,12 +178,25 @@ impl<'s> RowOptions<'s> {
 
     /// Applies `--same` and `--invalid` to the cells and headers of a table.
     pub(crate) fn rename(self, table: &mut Table, choices: &DraftChoices, applied: &mut RowOptionEffects) {
+        let signs = Signs::of(table);
         // A target name also maps to itself, unless another `--same` renames it.
         let names = self.same.iter().map(|(_, name)| (key(name), name));
         let meant: BTreeMap<String, &String> =
-            names.chain(self.same.iter().map(|(written, name)| (stated_key(written), name))).collect();
-        let meant = |text: &str| keys(text).iter().find_map(|key| meant.get(key)).map(|name| (*name).clone());
-        let invalid: BTreeSet<String> = self.invalid.iter().map(|name| stated_key(name)).collect();
+            names.chain(self.same.iter().map(|(written, name)| (signs.key(written), name))).collect();
+        let meant = |text: &str| signs.keys(text).iter().find_map(|key| meant.get(key)).map(|name| (*name).clone());
+        let invalid: BTreeSet<String> = self.invalid.iter().map(|name| signs.key(name)).collect();
+        // The table has joined `Elm?` with `Elm`, under the spelling that comes first.
+        let written = self.invalid.iter().chain(self.same.iter().map(|(written, _)| written));
+        let joined: BTreeSet<String> = written
+            .map(|name| signs.keys(name))
+            .filter(|[own, bare]| own != bare && !bare.is_empty())
+            .map(|[_, bare]| bare)
+            .collect();
+        let parted = |text: &str| match signs.keys(text) {
+            [_, bare] if !joined.contains(&bare) => meant(text),
+            [own, _] if invalid.contains(&own) => Some("spoilt".to_owned()),
+            _ => meant(text).or_else(|| Some(text.to_owned())),
+        };
         let has_people = table.columns.iter().any(|column| column.header == Some(Header::Choice));
         let has_votes = choices.decides() && table.columns.iter().any(|column| column.header == Some(Header::Votes));
         for column in &mut table.columns {
@@ -196,11 +211,9 @@ impl<'s> RowOptions<'s> {
                 && column.texts.iter().any(|text| is_respelt(text));
             let has_names = chooses || column.kind == Kind::Text || has_titles;
             if !self.same.is_empty() || !invalid.is_empty() {
-                self.record_matches(column, has_names, applied);
+                self.record_matches(column, has_names, signs, applied);
                 if has_names {
-                    // The table has joined `Elm?` with `Elm`.
-                    let is_apart = |text: &str| matches!(keys(text), [own, bare] if own != bare && !bare.is_empty() && invalid.contains(&own));
-                    column.rename(|text| meant(text).or_else(|| is_apart(text).then(|| "spoilt".to_owned())));
+                    column.rename(parted);
                 } else if let Some(name) = meant(&column.name) {
                     column.rename_header(name);
                 }
@@ -219,7 +232,7 @@ impl<'s> RowOptions<'s> {
                 column.spoil(|text| {
                     is_line(text)
                         || no_votes.contains(text)
-                        || (!invalid.is_empty() && keys(text).iter().any(|key| invalid.contains(key)))
+                        || (!invalid.is_empty() && signs.keys(text).iter().any(|key| invalid.contains(key)))
                 });
             }
         }
@@ -281,10 +294,14 @@ impl<'s> RowOptions<'s> {
 
     /// Records in `applied` which `--same` and `--invalid` options match `column`. `--same X=X` may also match a
     /// station number.
-    fn record_matches(self, column: &Column, has_names: bool, applied: &mut RowOptionEffects) {
-        let cells: BTreeSet<String> = column.texts.iter().flat_map(|text| keys(text)).collect();
+    fn record_matches(self, column: &Column, has_names: bool, signs: Signs, applied: &mut RowOptionEffects) {
+        let cells: BTreeSet<String> = column.texts.iter().flat_map(|text| signs.keys(text)).collect();
         let has = |name: &str| {
-            if has_names { cells.contains(&stated_key(name)) } else { keys(&column.name).contains(&stated_key(name)) }
+            if has_names {
+                cells.contains(&signs.key(name))
+            } else {
+                signs.keys(&column.name).contains(&signs.key(name))
+            }
         };
         let same =
             self.same.iter().filter(|(written, name)| has(written) || (written == name && cells.contains(&key(name))));
@@ -312,16 +329,36 @@ impl<'s> RowOptions<'s> {
     }
 }
 
-/// The key of a name in an option. It keeps the signs with which a teller sets doubtful votes apart, so that `Elm?` does
-/// not stand for `Elm`.
-fn stated_key(name: &str) -> String {
-    let signs = name.match_indices(['?', '*', '(']).filter(|(at, sign)| *at == 0 || *sign != "(");
-    signs.fold(key(name), |key, (_, sign)| key + sign)
-}
+/// The signs with which a teller sets doubtful votes apart, so that an option for `Elm?` does not hold for `Elm`.
+#[derive(Clone, Copy)]
+struct Signs(&'static [char]);
 
-/// The keys by which an option may name a text, the closer one first.
-fn keys(text: &str) -> [String; 2] {
-    [stated_key(text), key(text)]
+impl Signs {
+    /// A star or brackets may also be the habit of one place. They set votes apart unless that could be so.
+    fn of(table: &Table) -> Self {
+        let has_habit = |names: &Column| {
+            names.kind == Kind::Text && names.texts.iter().any(|text| text.contains('*') || text.starts_with('(')) && {
+                let places = Groups::by(&Vec::from_iter(&table.columns[..names.at]), table.rows());
+                let mut spellings = BTreeMap::new();
+                (0..table.rows()).all(|row| {
+                    *spellings.entry((places.of[row], names.name_code(row))).or_insert(names.cells[row])
+                        == names.cells[row]
+                }) && places.count() < table.rows()
+            }
+        };
+        Self(if table.files.len() > 1 || table.columns.iter().any(has_habit) { &['?'] } else { &['?', '*', '('] })
+    }
+
+    /// The key of a name in an option.
+    fn key(self, name: &str) -> String {
+        let signs = name.match_indices(self.0).filter(|(at, sign)| *at == 0 || *sign != "(");
+        signs.fold(key(name), |key, (_, sign)| key + sign)
+    }
+
+    /// The keys by which an option may name a text, the closer one first.
+    fn keys(self, text: &str) -> [String; 2] {
+        [self.key(text), key(text)]
+    }
 }
 
 fn left_out(table: &Table, filters: &[&RowFilter], rows: &[usize]) -> Message {

@@ -84,6 +84,8 @@ pub(super) fn hints(table: &Table, choices: &DraftChoices) -> Vec<(usize, Is)> {
             .all(|row| u128::from(own.number(row)) == ways.iter().map(|way| u128::from(way.number(row))).sum())
     };
     if !is_open
+        || choices.told().any(|told| !told.names_files())
+        || names.name.is_empty()
         || ways.len() < 2
         || ways.iter().any(|own| own.kind != Kind::Figure)
         || !ways.iter().any(|own| is_all(&own.name, "room"))

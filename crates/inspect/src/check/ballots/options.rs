@@ -34,7 +34,7 @@ impl LooseEnds<'_> {
 
     fn counts_as_mark(&self, word: &String) -> bool {
         let has_it = |BallotSet { table, roles, .. }: &BallotSet| {
-            roles.choices.iter().any(|at| {
+            roles.status.as_ref().is_none_or(|(at, _)| !table.columns[*at].values.contains(word)) && roles.choices.iter().any(|at| {
                 matches!(&table.columns[*at].at, ColumnSource::Marks(all) if all.iter().any(|at| table.columns[*at].values.contains(word)))
             })
         };

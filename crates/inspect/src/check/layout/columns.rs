@@ -125,8 +125,9 @@ impl Layout<'_> {
                     || (heads_office() && titled().any(has_people) && has_people(*at)))
         };
         for at in (0..self.headers.len()).filter(is_lost) {
-            let all = Vec::from_iter(self.single_votes().chain([at]).collect::<BTreeSet<_>>());
-            let (title, option) = (visible(&self.headers[at]), Argument::column("choice", range(&all)));
+            let all: BTreeSet<usize> = self.single_votes().chain([at]).collect();
+            let options: Vec<_> = all.iter().map(|at| Argument::column("choice", at + 1)).collect();
+            let (title, option) = (visible(&self.headers[at]), Argument::typed(&options));
             // The option would leave out a vote that has several columns.
             if self.votes.iter().any(|own| own.len() > 1) {
                 ledger.remark(say!(
@@ -134,7 +135,7 @@ impl Layout<'_> {
                 ));
             } else {
                 let text = say!("the answers under “{title}” are not counted; if it is a vote, add {option}");
-                ledger.remark(Remark::new(&text, [option]));
+                ledger.remark(Remark::new(&text, options));
             }
         }
     }

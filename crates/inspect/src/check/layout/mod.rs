@@ -46,7 +46,8 @@ pub(crate) struct Layout<'l> {
 
 impl<'l> Layout<'l> {
     pub(crate) fn of_ballots(all: &'l [BallotSet], at: usize, election: &Election, request: &Request) -> Option<Self> {
-        let read @ BallotSet { files, table, .. } = Some(&all[at]).filter(|read| !read.is_from_system())?;
+        let read @ BallotSet { files, table, .. } =
+            Some(&all[at]).filter(|read| request.choices.decides() && !read.is_from_system())?;
         let parts = election.contests.iter().map(|contest| contest.parts.iter().filter(|part| part.table == at));
         let (mut rows, mut sampled) = (Cow::from(&files.rows), files.paths.len());
         let votes = match (&files.form, &read.survey) {

@@ -13,7 +13,7 @@ use crate::ask::{Answer, Argument};
 use crate::check::named_votes::name_different_votes;
 use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::header::titled_names;
-use crate::request::choices::DraftChoices;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::votes::{are_parts_of_vote, may_name_vote};
 use crate::words::wording::{quoted_names, range};
 use crate::words::{Spoilt, choice_key, has, is_marked};
@@ -65,7 +65,9 @@ impl Layout<'_> {
                 (one.names.intersection(&other.names).count(), [&one.title, &other.title].map(String::clone));
             let are_joined =
                 one.columns.len() == 1 && self.votes.iter().any(|own| at.iter().all(|at| own.contains(at)));
-            let is_stated = choices.describe_votes() && at.iter().all(|at| self.settled.contains(at));
+            let is_stated = choices.kind == DraftKind::Custom
+                && choices.describe_votes()
+                && at.iter().all(|at| self.settled.contains(at));
             2 * shared > one.names.len().min(other.names.len())
                 && is_slip(both.count(), own.count().min(rows().filter(|(one, _)| **one).count()))
                 && (shared > 1 || are_parts_of_vote(&titles))
@@ -95,12 +97,13 @@ impl Layout<'_> {
         let others = self.votes.iter().filter(|own| own.iter().all(|at| !columns.contains(at)));
         let are_names =
             columns.len() == parts.len() && columns.iter().flat_map(|at| self.cells(*at)).all(|cell| cell != "0");
-        // To name these columns would leave out any further vote.
-        let together = if are_names && choices.reading.is_none() && others.count() == 0 {
-            Answer::new([Argument::column("choice", range(&columns))], say!("yes, add them up"))
-        } else {
-            Answer::advice(say!("If so, move the votes under one heading, and delete the other columns."))
-        };
+        // Only the reader of forms joins columns, and to name these would leave out any further vote.
+        let together =
+            if are_names && choices.kind == DraftKind::Custom && choices.reading.is_none() && others.count() == 0 {
+                Answer::new([Argument::column("choice", range(&columns))], say!("yes, add them up"))
+            } else {
+                Answer::advice(say!("If so, move the votes under one heading, and delete the other columns."))
+            };
         let apart = Answer::advice(say!("If not, head each with its motion or office."));
         Err(DraftError::ask(self.file.clone(), say!("Are {names} parts of one vote?"), [together, apart]))
     }

@@ -70,7 +70,8 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
         let ways = [other, &counted].map(|votes| Answer::new(options(votes), names(votes)));
         ledger.ask(&taken.open.called(), say!("Which columns hold the votes?"), ways);
     };
-    let is_part = |own: &&Column| own.name.match_indices(' ').any(|(at, _)| is_all(&own.name[..at], "of-which"));
+    let is_part =
+        |own: &&Column| own.name.match_indices(' ').take(3).any(|(at, _)| is_all(&own.name[..at], "of-which"));
     let (parts, wholes): (Vec<&Column>, Vec<&Column>) = counted.iter().copied().partition(is_part);
     if !parts.is_empty() && !is_part(&counted[0]) {
         return ask(&wholes);
@@ -85,8 +86,10 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
     let others = figures_of_choices(taken);
     let all_rows = |fits: &dyn Fn(usize) -> bool| (0..table.rows()).all(fits);
     let adds_up = |parts: &[&Column]| all_rows(&|row| parts.sum_in(row) == counted.sum_in(row));
+    let is_named_within =
+        |own: &Column| counted.iter().any(|whole| whole.name.to_lowercase().contains(&own.name.to_lowercase()));
     let those = |fits: &dyn Fn(&Column) -> bool| {
-        others.iter().copied().filter(|own| fits(own) && !is_part(own)).collect::<Vec<_>>()
+        others.iter().copied().filter(|own| fits(own) && !is_part(own) && !is_named_within(own)).collect::<Vec<_>>()
     };
     let ways =
         those(&|own| is_way(own) || (are_remote && (has(&own.name, "attending") || is_all(&own.name, "members"))));

@@ -88,7 +88,7 @@ pub(crate) fn from_groups(
             .map(|(contest, part)| read.source(contest, part, election.areas[at], (within, shared.places)))
             .collect();
         let needs_form = read.needs_form(within, shared.scans_voters)
-            || parts.iter().any(|(contest, _)| read.has_option_as_spoilt(contest));
+            || parts.iter().any(|(contest, _)| read.has_option_as_spoilt(contest, election));
         let inputs = |part: &Part| {
             let input = |group: &u32| read.table.inputs[*group as usize] as usize;
             part.groups
@@ -215,14 +215,20 @@ impl BallotSet {
 
     /// Whether a word for a spoilt ballot is on the ballot paper too: `No` under `Valid`, or a listed name that `--invalid`
     /// gives. The scanner would count it as a vote.
-    fn has_option_as_spoilt(&self, contest: &Contest) -> bool {
+    fn has_option_as_spoilt(&self, contest: &Contest, election: &Election) -> bool {
         let rulings =
             self.roles.status.iter().flat_map(|(at, is_spoilt)| self.table.columns[*at].values.iter().zip(is_spoilt));
         let rulings: BTreeSet<&String> =
             rulings.filter(|(_, is_spoilt)| **is_spoilt).map(|(ruling, _)| ruling).collect();
         let mut names =
             contest.papers.iter().flat_map(|paper| &paper.options).flat_map(|option| [&option.id, &option.name]);
-        names.any(|name| rulings.contains(name) || matches!(contest.meanings.get(name), Some(Meaning::Spoilt(_))))
+        let is_spoilt = |round: &Contest, name: &String| matches!(round.meanings.get(name), Some(Meaning::Spoilt(_)));
+        // Votes for a listed candidate who is not in the runoff are invalid there alone.
+        let runoff = election.contests.iter().find(|other| other.follows.as_ref() == Some(&contest.id));
+        names.any(|name| {
+            rulings.contains(name)
+                || (is_spoilt(contest, name) && !runoff.is_some_and(|runoff| is_spoilt(runoff, name)))
+        })
     }
 
     /// Whether the voter column serves as the scanner's ballot number.

@@ -22,6 +22,7 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
 use crate::words::figures::weight_in;
+use crate::words::votes::office;
 use crate::words::{
     Spoilt, counts, has, heads_blank, is_all, is_marked, is_unanswered, parse_boolean, repeated, suggested_role,
 };
@@ -235,14 +236,19 @@ impl QuestionFinder<'_, '_> {
 
     /// Whether `columns` are the slots of one contest: they share names, and a ballot rarely repeats one.
     fn are_one_vote(&self, columns: &[usize]) -> bool {
-        let is_name = |cell: &&str| !takes_no_side(cell) && Spoilt::from_cell(cell).is_none();
+        // A teller may write `invalid` in place of each of a voter's votes.
+        let are_slots = self.choices.votes_each == Some(columns.len() as u64);
+        let is_name = |cell: &&str| !(takes_no_side(cell) || (are_slots && Spoilt::from_cell(cell).is_some()));
+        let offices: BTreeSet<_> =
+            columns.iter().filter_map(|at| office(&self.sample.columns[*at].heading.text)).collect();
         let repeats = |row: &&Vec<String>| {
             repeated(columns.iter().map(|at| row[*at].as_str()).filter(|cell| !cell.is_empty())).iter().any(is_name)
         };
         let values = |at: &usize| &self.sample.columns[*at].values;
         let [first, second, ..] = columns else { return false };
         !self.sample.columns[*first].mostly(is_answer)
-            && values(first).keys().any(|cell| values(second).contains_key(cell) && is_name(cell))
+            && values(first).keys().any(|cell| values(second).contains_key(cell) && !takes_no_side(cell))
+            && offices.len() < 2
             && REPEATS_ONE_IN * self.sample.rows.iter().filter(repeats).count() <= self.sample.rows.len()
     }
 
