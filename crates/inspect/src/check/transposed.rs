@@ -11,6 +11,7 @@ use crate::propose::ballots::BallotSet;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::columns::role_of;
+use crate::state::rows::cells;
 use crate::words::choices::{are_people, is_personal_name, role};
 use crate::words::wording::range;
 use crate::words::{has, header_role, is_all};
@@ -28,8 +29,7 @@ pub(super) fn check_totals(
     }
     for column in table.at(&reading.roles.places).into_iter().filter(|column| role_of(&open.given, column.at).is_none())
     {
-        let cells: Vec<&str> = (0..table.rows()).map(|row| column.text(row)).collect();
-        check(&open.headers, (column.at, &cells), &reading.roles.choices, request, ledger);
+        check(&open.headers, (column.at, &cells(column)), &reading.roles.choices, request, ledger);
     }
 }
 

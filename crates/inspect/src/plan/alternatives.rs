@@ -85,7 +85,8 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
     let people = columns.iter().find(|column| column.kind == Kind::Text && column.distinct == column.filled);
     // In a column that is nearly empty, any texts may differ.
     let people = people.filter(|column| 4 * column.filled > open.table.rows())?;
-    let is_only = |column: &Column| those(open, |other| other.kind == Kind::Figure) == [column.at];
+    let numeric = those(open, |column| column.kind == Kind::Figure);
+    let is_only = |column: &Column| numeric == [column.at];
     let has_figures = |column: &&Column| {
         (matches!(column.account, None | Some(Account::Total | Account::Other)) || is_only(column))
             && !has(&column.name, "other-day")

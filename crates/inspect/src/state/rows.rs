@@ -93,6 +93,10 @@ pub(crate) fn with_spellings(hints: &Hints, spellings: &BTreeMap<String, String>
     hints
 }
 
+pub(crate) fn cells(column: &Column) -> Vec<&str> {
+    (0..column.cells.len()).map(|row| column.text(row)).collect()
+}
+
 /// The distinct values of a column, each with its row count.
 pub(crate) fn values(column: &Column) -> Vec<(&str, u64)> {
     let mut rows = vec![0; column.texts.len()];
@@ -153,7 +157,7 @@ impl<'s> RowOptions<'s> {
     /// If `--invalid` names numeric columns, adds the equivalent `--column invalid=…` to `given`, including the columns
     /// that are headed as invalid ballots.
     pub(crate) fn invalid_columns(self, table: &Table, given: &mut Vec<AssignedRole>) {
-        let signs = Signs::of(table);
+        let signs = Signs::of(table, self.invalid.iter());
         let is_free = |column: &&Column| column.kind == Kind::Figure && role_of(given, column.at).is_none();
         let is_named =
             |column: &Column| self.invalid.iter().any(|name| signs.keys(&column.name).contains(&signs.key(name)));
@@ -178,7 +182,8 @@ impl<'s> RowOptions<'s> {
 
     /// Applies `--same` and `--invalid` to the cells and headers of a table.
     pub(crate) fn rename(self, table: &mut Table, choices: &DraftChoices, applied: &mut RowOptionEffects) {
-        let signs = Signs::of(table);
+        let written = self.invalid.iter().chain(self.same.iter().map(|(written, _)| written));
+        let signs = Signs::of(table, written.clone());
         // A target name also maps to itself, unless another `--same` renames it.
         let names = self.same.iter().map(|(_, name)| (key(name), name));
         let meant: BTreeMap<String, &String> =
@@ -186,7 +191,6 @@ impl<'s> RowOptions<'s> {
         let meant = |text: &str| signs.keys(text).iter().find_map(|key| meant.get(key)).map(|name| (*name).clone());
         let invalid: BTreeSet<String> = self.invalid.iter().map(|name| signs.key(name)).collect();
         // The table has joined `Elm?` with `Elm`, under the spelling that comes first.
-        let written = self.invalid.iter().chain(self.same.iter().map(|(written, _)| written));
         let joined: BTreeSet<String> = written
             .map(|name| signs.keys(name))
             .filter(|[own, bare]| own != bare && !bare.is_empty())
@@ -335,7 +339,10 @@ struct Signs(&'static [char]);
 
 impl Signs {
     /// A star or brackets may also be the habit of one place. They set votes apart unless that could be so.
-    fn of(table: &Table) -> Self {
+    fn of<'n>(table: &Table, mut named: impl Iterator<Item = &'n String>) -> Self {
+        if named.next().is_none() {
+            return Self(&[]);
+        }
         let has_habit = |names: &Column| {
             names.kind == Kind::Text && names.texts.iter().any(|text| text.contains('*') || text.starts_with('(')) && {
                 let places = Groups::by(&Vec::from_iter(&table.columns[..names.at]), table.rows());
@@ -351,13 +358,15 @@ impl Signs {
 
     /// The key of a name in an option.
     fn key(self, name: &str) -> String {
-        let signs = name.match_indices(self.0).filter(|(at, sign)| *at == 0 || *sign != "(");
-        signs.fold(key(name), |key, (_, sign)| key + sign)
+        let [own, _] = self.keys(name);
+        own
     }
 
     /// The keys by which an option may name a text, the closer one first.
     fn keys(self, text: &str) -> [String; 2] {
-        [self.key(text), key(text)]
+        let signs = text.match_indices(self.0).filter(|(at, sign)| *at == 0 || *sign != "(");
+        let bare = key(text);
+        [signs.fold(bare.clone(), |key, (_, sign)| key + sign), bare]
     }
 }
 

@@ -12,6 +12,7 @@ use saylau_tally::message::say;
 
 use super::cells::column;
 use super::columns::{AssignedRole, role_of};
+use super::rows::cells;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{are_people, is_personal_name, role};
 use crate::words::near::in_brackets;
@@ -90,9 +91,7 @@ pub(super) fn hints(table: &Table, choices: &DraftChoices) -> Vec<(usize, Is)> {
         || ways.iter().any(|own| own.kind != Kind::Figure)
         || !ways.iter().any(|own| is_all(&own.name, "room"))
         || !others.iter().all(is_sum)
-        || !(names.header == Some(Header::Choice)
-            || (names.header.is_none()
-                && are_people(&(0..table.rows()).map(|row| names.text(row)).collect::<Vec<_>>())))
+        || !(names.header == Some(Header::Choice) || (names.header.is_none() && are_people(&cells(names))))
     {
         return Vec::new();
     }

@@ -34,9 +34,10 @@ impl LooseEnds<'_> {
 
     fn counts_as_mark(&self, word: &String) -> bool {
         let has_it = |BallotSet { table, roles, .. }: &BallotSet| {
-            roles.status.as_ref().is_none_or(|(at, _)| !table.columns[*at].values.contains(word)) && roles.choices.iter().any(|at| {
-                matches!(&table.columns[*at].at, ColumnSource::Marks(all) if all.iter().any(|at| table.columns[*at].values.contains(word)))
-            })
+            let has_word = |at: &usize| table.columns[*at].values.contains(word);
+            let is_mark =
+                |at: &usize| matches!(&table.columns[*at].at, ColumnSource::Marks(all) if all.iter().any(has_word));
+            !roles.status.iter().any(|(at, _)| has_word(at)) && roles.choices.iter().any(is_mark)
         };
         is_marked(word) == Some(true) && self.all.iter().any(has_it)
     }

@@ -20,6 +20,7 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 use crate::state::columns::role_of;
+use crate::state::rows::cells;
 use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::figures::{ONE_VOTE, could_weigh, weight_in};
 use crate::words::votes::office;
@@ -155,10 +156,6 @@ fn may_have_marks(column: &Column) -> bool {
     !has(&column.name, "of-votes")
         && (0..cells.len()).any(|row| !is_chosen(column, row))
         && 2 * cells.iter().filter(|cell| is_marked(cell).is_some() || weight_in(cell).is_some()).count() > cells.len()
-}
-
-fn cells(column: &Column) -> Vec<&str> {
-    (0..column.cells.len()).map(|row| column.text(row)).collect()
 }
 
 /// The question to ask if a table of ballots has a column that may be weights, as in votes of shareholders or owners.

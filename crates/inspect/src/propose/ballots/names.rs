@@ -337,7 +337,8 @@ impl NameResolver<'_> {
             let beside = found.name.filter(|_| listed(value).is_none()).map(|name| self.name_for_code(value, name));
             let name = same.clone().or(beside).unwrap_or_else(|| visible(value));
             // An option may name a candidate whom the ballots have by a code.
-            let in_list = listed(&name).map(|one| one.name.as_str()).filter(|_| !value.is_empty());
+            let candidate = listed(&name);
+            let in_list = candidate.map(|one| one.name.as_str()).filter(|_| !value.is_empty());
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name || Some(word.trim()) == in_list);
             let renamed = in_list.filter(|_| same.is_none()).and_then(|name| listed(hints.renamed(name)?));
             let spoilt = if same.is_some() {
@@ -345,7 +346,7 @@ impl NameResolver<'_> {
             } else {
                 found.spoilt.or_else(|| found.name.and_then(Spoilt::from_cell))
             };
-            let meaning = match (renamed.or_else(|| listed(&name)), spoilt) {
+            let meaning = match (renamed.or(candidate), spoilt) {
                 _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
                 (Some(one), _) if !value.is_empty() => Meaning::Name(one.name.clone()),
                 (_, Some(spoilt)) => Meaning::Spoilt(spoilt),

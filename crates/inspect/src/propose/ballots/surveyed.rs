@@ -78,11 +78,11 @@ impl BallotSet {
         };
         let is_asked =
             |at: usize| guess.form.questions.iter().any(|question| question.positions().any(|own| own == at));
-        let is_summed = |at: &usize| {
-            is_wanted(*at) || !(is_asked(*at) || matches!(role(*at), Some(Role::Voter | Role::Weight | Role::Ballot)))
+        let is_summed = |(at, is_wanted): &(usize, bool)| {
+            *is_wanted || !(is_asked(*at) || matches!(role(*at), Some(Role::Voter | Role::Weight | Role::Ballot)))
         };
         let columns: Vec<(usize, bool)> =
-            (0..files.headers.len()).filter(is_summed).map(|at| (at, is_wanted(at))).collect();
+            (0..files.headers.len()).map(|at| (at, is_wanted(at))).filter(is_summed).collect();
         let grouped = scan_form(&files, &guess.form, heads, request);
         let surveyed = |form: &Form| {
             let one = |(input, head): (usize, &Head)| {

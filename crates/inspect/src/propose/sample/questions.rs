@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
-
 use saylau_cvr::boxes::{Marked, of_candidates};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::votes_in;
