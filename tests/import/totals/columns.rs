@@ -142,3 +142,65 @@ fn two_offices_stay_apart_if_somebody_stands_for_both() {
         "Fir 12, Kim 4, Low 8",
     );
 }
+
+#[test]
+fn numbered_votes_need_no_name_in_common() {
+    let election = Election::of(&BOARD, &ballots("Vote 1,Vote 2", &[("Ash,Oak", 6), ("Elm,Fir", 3), ("Ash,Fir", 2)]));
+    let votes = election.answered("parts of one vote?", &["--column", "choice=2-3", "--votes-each", "2"]);
+    election.ends_in(&["--votes-each=2"], "Ash and Oak are elected.", &votes);
+    assert_eq!(votes, "Ash 8, Elm 3, Fir 5, Oak 6");
+    let contested = ballots("Vote 1,Vote 2", &[("Ash,Oak", 6), ("Elm,Fir", 3), ("Yew,Lime", 2)]);
+    Election::of(&BOARD, &contested).finds(&[], "add --column choice=2-3 --votes-each 2");
+}
+
+#[test]
+fn all_pairs_of_three_surnames_are_not_three_people() {
+    let sheet = ballots("Choice", &[("Ash Elm", 8), ("Elm Oak", 5), ("Ash Oak", 3)]);
+    Election::of(&BOARD, &sheet).asks(&[], "several names?");
+}
+
+#[test]
+fn numbered_ballots_may_have_names_struck_out() {
+    let sheet = ballots("Flo Box,Gil Yew,Cy Oak", &[("-,,", 5), (",-,", 2), (",,-", 9)]);
+    Election::of(&BOARD, &sheet).asks(&[], "mark each vote with x");
+}
+
+#[test]
+fn notes_get_a_warning_if_their_ballots_decide() {
+    let sheet = |yes| ballots("Vote,Notes", &[("Yes,", yes), ("No,", 8), ("No,not a member", 2)]);
+    Election::of(&QUESTION, &sheet(9)).finds(&[], "with a note under “Notes”");
+    assert_eq!(Election::of(&QUESTION, &sheet(9)).votes(&["--column=none=3"]), "No 10, Yes 9");
+    assert_eq!(Election::of(&QUESTION, &sheet(14)).votes(&[]), "No 10, Yes 14");
+}
+
+/// Gives each of these rows a voter's address.
+fn form(header: &str, votes: &[(&str, usize)]) -> String {
+    let rows = votes.iter().flat_map(|(row, times)| std::iter::repeat_n(row, *times));
+    rows.zip(1..)
+        .fold(format!("Email,{header}\n"), |text, (row, number)| text + &format!("m{number}@example.org,{row}\n"))
+}
+
+#[test]
+fn a_column_of_a_form_may_say_who_can_vote() {
+    let election = Election::of(&QUESTION, &form("Vote,Check", &[("Yes,ok", 9), ("No,ok", 8), ("No,bad", 2)]));
+    election.finds(&[], "--skip Check=bad");
+    assert_eq!(election.votes(&["--skip=Check=bad"]), "No 8, Yes 9");
+    let marks = form("Ann Ash,Bo Elm,Right to vote", &[("x,,yes", 9), (",x,yes", 8), (",x,no", 2)]);
+    Election::of(&MAJORITY, &marks).finds(&[], "--column none=4");
+}
+
+#[test]
+fn a_form_may_put_a_date_or_a_place_to_the_vote() {
+    for header in ["Chair,Preferred date", "Chair,Аудан әкімі"] {
+        let sheet = form(header, &[("Ann Ash,Spring", 9), ("Ann Ash,Autumn", 3), ("Bo Elm,Autumn", 5)]);
+        Election::of(&MAJORITY, &sheet).finds(&[], "add --column choice=2 --column choice=3");
+    }
+    let sheet = form("Will you attend?,City", &[("Yes,York", 9), ("Yes,Bath", 3), ("No,Bath", 5)]);
+    Election::of(&MAJORITY, &sheet).finds(&[], "“City” are not counted");
+}
+
+#[test]
+fn the_kazakh_word_for_a_district_also_heads_a_floor_area() {
+    let sheet = form("Ауданы,Дауыс", &[("120,Иә", 1), ("35,Жоқ", 1), ("40,Жоқ", 1), ("95,Иә", 1), ("20,Жоқ", 1)]);
+    Election::of(&QUESTION, &sheet).finds(&[], "--column weight=2");
+}

@@ -83,3 +83,47 @@ fn a_vote_may_be_wholly_online() {
     let sheet = "Candidate,Online votes,Rank\nAnn Ash,30,1\nBo Elm,17,2\n";
     assert_eq!(Election::of(&MAJORITY, sheet).votes(&[]), "Ann Ash 30, Bo Elm 17");
 }
+
+#[test]
+fn figures_that_differ_by_candidate_do_not_count_the_voters() {
+    table("Candidate,Present,Casting vote").finds(&[], "“Present” are not added");
+    let boxes = "Candidate,Members,Box 1,Box 2\nAsh,30,2,4\nElm,17,9,5\n";
+    Election::of(&MAJORITY, boxes).finds(&[], "--column votes=2-4");
+    Election::of(&MAJORITY, "Кандидат,Бюллетени,Заочно\nAsh,30,2\nElm,17,9\n").finds(&[], "--column votes=2-3");
+}
+
+#[test]
+fn two_counts_may_be_of_the_same_ballots() {
+    let election = Election::of(&MAJORITY, "Candidate,Machine count,Hand count\nAsh,30,28\nElm,27,29\n");
+    election.finds(&[], "--column choice=1 --column votes=3 --column none=2");
+    assert_eq!(election.votes(&["--column=choice=1", "--column=votes=3", "--column=none=2"]), "Ash 28, Elm 29");
+}
+
+#[test]
+fn ticks_under_valid_rule_on_their_rows() {
+    let table = "choice,votes,valid\nAsh,19,x\nElm,8,x\nElm,3,\nElm,2,\n";
+    Election::of(&MAJORITY, table).finds(&[], "although “valid” has");
+}
+
+#[test]
+fn the_quorum_needs_the_supplementary_list_too() {
+    let table = "Участок,Избирателей в основном списке,Избирателей в дополнительном списке,Да,Нет\n1,100,22,40,15\n2,110,17,38,21\n";
+    let election = Election::of(&["--kind=referendum", "--date=2024-05-01", "--amends-constitution=no"], table);
+    let votes = election.answered("Are the voters the sum", &["--column", "on_list=2-3"]);
+    election.ends_in(&["--column=on_list=2-3"], "Voters 249", &votes);
+}
+
+#[test]
+fn the_mobile_box_is_a_way_of_voting() {
+    let election = table("Кандидат,Голосов в помещении,Переносная урна");
+    let votes = election.answered("Which columns", &["--column", "choice=1", "--column", "votes=2-3"]);
+    assert_eq!(votes, "Ann Ash 32, Bo Elm 36");
+}
+
+#[test]
+fn a_figure_or_a_row_may_stand_for_many_votes() {
+    Election::of(&MAJORITY, "Кандидат;Голосов, тыс.\nAsh;55\nElm;33\n").finds(&[], "if they are thousands");
+    let bundles =
+        super::names::ballots("Кандидат,В пачке", &[("Ash,50", 8), ("Ash,13", 1), ("Elm,50", 5), ("Elm,31", 1)]);
+    Election::of(&super::PRESIDENT, &bundles).finds(&[], "--column weight=3");
+}

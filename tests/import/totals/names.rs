@@ -248,3 +248,21 @@ fn a_pair_of_names_wins_no_seat() {
     Election::of(&super::TWO_VOTES, &sheet).asks(&[], "put | between them");
     assert_eq!(Election::of(&super::TWO_VOTES, &sheet.replace(" and ", "|")).votes(&[]), "Ash 13, Elm 11, Oak 6");
 }
+
+#[test]
+fn the_code_of_a_candidate_beats_the_number_of_the_row() {
+    let election = |code: &str| {
+        Election::of(&PRESIDENT, &ballots("Choice", &[("1", 5), ("2", 19), ("3", 8)]))
+            .and("--candidates=paper.csv", &format!("№,name,{code}\n1,Ash,2\n2,Elm,3\n3,Oak,1\n"))
+    };
+    for code in ["code", "Код", "Номер в бюллетене"] {
+        assert_eq!(election(code).votes(&[]), "Ash 19, Elm 8, Oak 5");
+    }
+    election("Ballot order").finds(&[], "numbers them in two ways");
+}
+
+#[test]
+fn each_station_may_have_its_own_order_of_names() {
+    let table = "Candidate,Station 1,,Station 2\nAsh,60,Elm,90\nElm,55,Ash,31\nOak,15,Oak,7\n";
+    Election::of(&PRESIDENT, table).asks(&["--candidates=Ash,Elm,Oak"], "names in another order");
+}

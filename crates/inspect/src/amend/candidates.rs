@@ -95,7 +95,13 @@ impl Election<'_> {
                 .options
                 .iter()
                 .any(|option| may_be_same_name(name(option), &one.name) || fold(name(option)) == fold(&one.name));
-            let id = Id::new(one.name.as_str()).ok().filter(|_| !is_there && !self.request.choices.answers());
+            // An option may have given the name another meaning in the table.
+            let hints = self.request.hints;
+            let is_taken =
+                hints.invalid.contains(&one.name) || hints.renamed(&one.name).is_some_and(|other| other != one.name);
+            let id = Id::new(if is_taken { format!("listed-{}", paper.options.len() + 1) } else { one.name.clone() })
+                .ok()
+                .filter(|_| !is_there && !self.request.choices.answers());
             let (name, role) = (Text::same(&one.name), Role::Contender);
             paper.options.extend(id.map(|id| BallotOption {
                 id,

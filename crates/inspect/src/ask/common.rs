@@ -146,3 +146,7 @@ pub(crate) fn counted_as_vote(title: &str, columns: &str) -> Remark {
         say!("“{title}” is counted as a vote; if it is not one, say --column none={columns}", title = visible(title));
     Remark::new(&text, [Argument::column("none", columns)])
 }
+
+pub(crate) fn counted_in_favour(heading: &str) -> Message {
+    say!("the votes under “{heading}” count in favour; if they are votes against, write those in favour in their place")
+}

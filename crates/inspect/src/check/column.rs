@@ -98,13 +98,8 @@ impl Ledger {
             self.warn(say!("all rows are counted, although “{header}” has {values}"));
         } else if column.role.is_some() {
             // The column has a role, so it is not a loose end.
-        } else if let Some(value) = Some(()).filter(|()| !column.is_harmless()).and_then(|()| deciding()) {
-            let (skip, none) = (column.filter(value, RowFilter::skip), column.option());
-            let text = say!(
-                "all rows are counted, whatever “{header}” says: {values}. Without those of “{}” the outcome is another; {skip} leaves them out, and {none} says that the column does not matter",
-                visible(value)
-            );
-            self.warn(Remark::new(&text, [skip, none]));
+        } else if let Some(warning) = column.warning_if(deciding) {
+            self.warn(warning);
         } else {
             self.unused(
                 &header,
@@ -146,6 +141,18 @@ impl Ledger {
 }
 
 impl<'c> LooseColumn<'c> {
+    /// The warning that the outcome depends on the rows with a `deciding` value, unless the column is harmless.
+    pub(crate) fn warning_if<'v>(&self, deciding: impl FnOnce() -> Option<&'v str>) -> Option<Remark> {
+        let value = (!self.is_harmless()).then(deciding)??;
+        let (header, values) = (self.label(), value_counts(&self.values));
+        let (skip, none) = (self.filter(value, RowFilter::skip), self.option());
+        let text = say!(
+            "all rows are counted, whatever “{header}” says: {values}. Without those of “{}” the outcome is another; {skip} leaves them out, and {none} says that the column does not matter",
+            visible(value)
+        );
+        Some(Remark::new(&text, [skip, none]))
+    }
+
     fn header(&self) -> &str {
         &self.headers[self.at]
     }

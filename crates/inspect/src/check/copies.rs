@@ -27,6 +27,8 @@ pub(crate) trait Report {
 pub(crate) enum Suspicion {
     SameBallots,
     SameStation,
+    /// Its name says that it replaces another.
+    Amended,
     /// It is like another, and the outcome depends on it.
     Decides,
 }
@@ -37,13 +39,19 @@ pub(crate) fn ask(file: &str, pairs: &[[impl Report; 2]], why: Suspicion, ledger
     let (first, again) = (first.called(), again.called());
     let question = match why {
         Suspicion::SameBallots => say!("“{}” has the same ballots as “{}”. Is it a copy?", again, first),
-        Suspicion::SameStation => say!("{} may be {} once more. Is it?", again, first),
+        Suspicion::SameStation | Suspicion::Amended => say!("{} may be {} once more. Is it?", again, first),
         Suspicion::Decides => say!("{} may be {} once more, and the outcome depends on it. Is it?", again, first),
     };
     let seconds = || pairs.iter().map(|[_, again]| again);
     // Either of two files may be the corrected one.
     let mut answers: Vec<Answer> = pair.iter().filter_map(Report::without_file).collect();
-    if answers.is_empty() {
+    if answers.is_empty() && matches!(why, Suspicion::Amended) {
+        let skips: Option<Vec<_>> = pairs.iter().map(|[first, _]| first.without_rows()).collect();
+        answers.push(skips.map_or_else(
+            || Answer::advice(say!("Correct the file.")),
+            |skips| Answer::new(skips, say!("leave these rows out")),
+        ));
+    } else if answers.is_empty() {
         answers.push(match seconds().map(Report::without_rows).collect::<Option<Vec<_>>>() {
             Some(skips) => Answer::new(skips, say!("leave these rows out")),
             None => Answer::advice(say!("If so, take the second out of its file, or count without that file.")),

@@ -59,6 +59,17 @@ impl<'l> Law<'l> {
         one != other
     }
 
+    /// Whether a further name with its votes changes the outcome.
+    pub(crate) fn differs_with_rival(
+        &self,
+        names: &[&str],
+        (votes, invalid): (&[u64], u64),
+        (name, own): (&str, u64),
+    ) -> bool {
+        let [without, with] = [0, own].map(|own| [votes, &[own]].concat());
+        self.differs(&[names, &[name]].concat(), (&without, invalid), (&with, invalid))
+    }
+
     /// Whether the votes adopt a motion, given a quorum. `None` if they do not show it.
     pub(crate) fn adopts(&self, names: &[&str], count: (&[u64], u64)) -> Option<bool> {
         match self.outcome(self.own.get_or_init(|| self.own_kind()).as_ref()?, names, count)? {

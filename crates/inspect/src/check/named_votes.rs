@@ -18,7 +18,7 @@ use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::choices::has_yes;
 use crate::words::rounds::round_named;
-use crate::words::votes::{names_place, number_of, office, without_stage};
+use crate::words::votes::{elected_body, names_place, number_of, office, without_stage};
 use crate::words::wording::quoted_names;
 use crate::words::{has, has_digit, header_role, is_named, repeated};
 
@@ -48,6 +48,9 @@ impl By {
                 number_of(label, "question").map(Key::Number)
             }
             Self::Office if choices.kind == DraftKind::Custom => office(label).map(Key::Office),
+            Self::Office if choices.kind == DraftKind::Maslikhat || choices.vote() == Vote::Lists => {
+                elected_body(label).map(|body| Key::Office(body.to_owned()))
+            }
             Self::Constituency | Self::Question | Self::Office => None,
         }
     }
@@ -63,6 +66,10 @@ impl By {
             if let Some((vote, label)) = labels.iter().find_map(|label| Some((vote(label)?, *label))).or_else(unnamed) {
                 votes.entry(vote).or_insert(Named { label, parts: Vec::new() }).parts.push(at);
             }
+        }
+        // A maslikhat without its level may be any that another label names.
+        if !votes.contains_key(&Key::Office("parliament".to_owned())) {
+            votes.remove(&Key::Office("maslikhat".to_owned()));
         }
         (votes.len() > 1).then(|| votes.into_values().collect())
     }
@@ -247,6 +254,7 @@ impl Added<'_> {
             (By::Constituency, _) => {
                 are_named_apart().then(each_file_elects).into_iter().chain([add_constituencies()]).collect()
             }
+            (By::Office, _) if choices.kind != DraftKind::Custom => vec![count_apart()],
             (By::Question | By::Office, _) if !self.are_totals && are_named_apart() => {
                 vec![each_sheet_alone()]
             }

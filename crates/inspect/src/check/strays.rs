@@ -254,7 +254,7 @@ fn doubt_header(head: &Head, is_header: impl Fn(&str) -> bool, ledger: &mut Ledg
     }
 }
 
-fn taken_for_heading(cell: &str) -> Message {
+pub(super) fn taken_for_heading(cell: &str) -> Message {
     say!("“{}” is taken for a heading; if it is a ballot, add a header row with “choice” above it", visible(cell))
 }
 

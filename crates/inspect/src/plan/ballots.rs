@@ -320,7 +320,7 @@ fn checked_contests(
 ) -> Result<contests::Election, Stop> {
     let election = contests::find(all, candidates, ledger, asking)?;
     for layout in (0..all.len()).filter_map(|at| Layout::of_ballots(all, at, &election, request)) {
-        layout.check(asking.choices, ledger)?;
+        layout.check(request, ledger)?;
     }
     dittos::check(&election, all, asking, ledger)?;
     apart::check_contests(&election, all, asking, ledger);

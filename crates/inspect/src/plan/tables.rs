@@ -373,7 +373,7 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     refuse_unusable(request.hints)?;
     let (law, mut ledger) = (Law::new(request, request.choices.vote() == Vote::Lists, false), Ledger::default());
     for layout in sorted.results.iter().filter_map(Layout::of_table) {
-        layout.check(&request.choices, &mut ledger)?;
+        layout.check(request, &mut ledger)?;
     }
     let papers = check::totals::papers(&sorted.results, together, &law);
     let (mut spellings, listed) = spellings::propose(&papers, request, &mut ledger)?;

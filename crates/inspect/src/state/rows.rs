@@ -343,17 +343,18 @@ impl Signs {
         if named.next().is_none() {
             return Self(&[]);
         }
+        let has_sign = |text: &str| text.contains('*') || text.starts_with('(');
         let has_habit = |names: &Column| {
-            names.kind == Kind::Text && names.texts.iter().any(|text| text.contains('*') || text.starts_with('(')) && {
+            names.kind == Kind::Text && names.texts.iter().any(|text| has_sign(text)) && {
                 let places = Groups::by(&Vec::from_iter(&table.columns[..names.at]), table.rows());
                 let mut spellings = BTreeMap::new();
                 (0..table.rows()).all(|row| {
-                    *spellings.entry((places.of[row], names.name_code(row))).or_insert(names.cells[row])
-                        == names.cells[row]
-                }) && places.count() < table.rows()
+                    let ((file, _), is_signed) = (table.place(table.lines[row]), has_sign(names.text(row)));
+                    *spellings.entry((file, places.of[row], names.name_code(row))).or_insert(is_signed) == is_signed
+                }) && (table.files.len() > 1 || places.count() < table.rows())
             }
         };
-        Self(if table.files.len() > 1 || table.columns.iter().any(has_habit) { &['?'] } else { &['?', '*', '('] })
+        Self(if table.columns.iter().any(has_habit) { &['?'] } else { &['?', '*', '('] })
     }
 
     /// The key of a name in an option.

@@ -3,6 +3,7 @@
 pub(crate) mod address;
 pub(crate) mod choices;
 pub(crate) mod figures;
+pub(crate) mod forms;
 pub(crate) mod near;
 pub(crate) mod neighbours;
 pub(crate) mod rounds;

@@ -181,6 +181,35 @@ pub(crate) fn are_parts_of_vote(titles: &[String]) -> bool {
         || titles.iter().all(|title| has_digit(title) && (is_named(title, "station") || is_named(title, "bundle")))
 }
 
+/// The one body that a label names, as a meaning in `words.txt`: the parliament, a maslikhat, or the level of one.
+pub(crate) fn elected_body(label: &str) -> Option<&'static str> {
+    let words: Vec<&str> = label.split([' ', '_', '-']).collect();
+    let has_level = |level: &&str| words.windows(2).any(|pair| has(pair[0], level) && has(pair[1], "maslikhat"));
+    match (has(label, "parliament"), has(label, "maslikhat")) {
+        (true, false) => Some("parliament"),
+        (false, true) => Some(["regional", "municipal"].into_iter().find(has_level).unwrap_or("maslikhat")),
+        _ => None,
+    }
+}
+
+/// Whether a header ends in a legend that makes 0 a yes and 1 a no.
+pub(crate) fn reverses_codes(header: &str) -> bool {
+    let word = |word: &str| match word {
+        "0" | "1" => Some((true, word == "1")),
+        _ => super::answer(word).map(|is_yes| (false, is_yes)),
+    };
+    let legend: Vec<_> = header.split(|sign: char| !sign.is_alphanumeric()).filter_map(word).collect();
+    let is_reversed = |pair: &&[(bool, bool)]| pair[0].0 != pair[1].0 && pair[0].1 != pair[1].1;
+    legend.rchunks_exact(2).take(2).filter(is_reversed).count() == 2
+}
+
+/// Whether a header says only that voters rejected what stands under it: `Struck out`, `Голосовал против`.
+pub(crate) fn heads_rejection(header: &str) -> bool {
+    ["opposes", "struck"]
+        .iter()
+        .any(|meaning| super::consists_of(header, meaning, &["of-lines", "elects", "own-name", "out"]))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

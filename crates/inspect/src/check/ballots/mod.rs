@@ -70,6 +70,8 @@ impl LooseEnds<'_> {
             if self.asking.choices.decides() {
                 self.check_rejections(read, ledger);
                 self.check_sides(read, ledger);
+                rulings::check_legends(read, ledger);
+                rulings::check_piles(read, self.asking.choices, ledger);
                 read.check_numbered_points(ledger);
                 super::transposed::check_points(read, self.request, ledger);
             }

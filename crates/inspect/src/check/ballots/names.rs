@@ -14,17 +14,19 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::Law;
 use crate::check::names::{Figures, Names, Origin, Rows};
+use crate::check::strays::taken_for_heading;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Vote};
 use crate::propose::ballots::names::{Meaning, never_meet};
 use crate::propose::sample::FileSet;
+use crate::propose::sample::questions::heads_vote;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
-use crate::words::choices::role;
+use crate::words::choices::{is_written_as_name, role};
 use crate::words::near::meant_by;
 use crate::words::wording::{range, sanitized};
-use crate::words::{answer, is_all};
+use crate::words::{answer, is_all, suggested_role};
 
 /// The ballots of one contest.
 pub(crate) struct ContestBallots<'c> {
@@ -99,11 +101,28 @@ impl ContestBallots<'_> {
                 contest.in_file.as_ref().filter(|contest| contest.ranked).map(|_| self.with_first_preferences());
             names.coded = found.coded.iter().map(String::as_str).collect();
             names.check(ledger);
+            self.warn_of_header(&names, ledger);
         }
         self.warn_of_absentees(ledger);
         self.check_stray_quotes(ledger)?;
         // With a ballot paper, the other contests are searched for unknown names too.
         if found.allowed.is_some() { Ok(()) } else { Ok(ledger.ensure_all_listed()?) }
+    }
+
+    /// The unknown word above a bare list may be a name that one voter wrote in.
+    fn warn_of_header(&self, names: &Names, ledger: &mut Ledger) {
+        for files in self.contest.parts.iter().map(|part| &self.all[part.table].files) {
+            if let ([header], None) = (&files.headers[..], files.told[0])
+                && self.asking.choices.decides()
+                && is_written_as_name(header)
+                && !heads_vote(header)
+                && suggested_role(header).is_none()
+                && !is_all(header, "person")
+                && names.depends_on_vote_for(header)
+            {
+                ledger.remark(taken_for_heading(header));
+            }
+        }
     }
 
     /// Where ballots name no voter, `absent` may be said of the voter or of the mark.

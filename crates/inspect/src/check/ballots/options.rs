@@ -4,14 +4,26 @@ use saylau_statement::compile::{ColumnSource, visible};
 use saylau_tally::message::say;
 
 use super::LooseEnds;
+use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
+use crate::check::options::{check_chains, check_left_out};
 use crate::propose::ballots::BallotSet;
-use crate::words::{is_marked, match_key};
+use crate::propose::ballots::names::Meaning;
+use crate::propose::ballots::table::Column;
+use crate::words::{has_digit, is_marked, match_key, repeated};
 
 impl LooseEnds<'_> {
     pub(super) fn check_options(&self, ledger: &mut Ledger) {
         let hints = self.request.hints;
+        self.check_joined_marks(ledger);
+        check_chains(hints, |name| self.names_with_votes().any(|own| own == name), ledger);
+        for BallotSet { table, files, .. } in self.all {
+            let filters = files.filters(self.request.filters);
+            for (at, cell) in table.left_out.keys().filter(|(at, _)| table.columns[*at].hint != Some(Role::Voter)) {
+                check_left_out(filters.get(at).map_or(&[], Vec::as_slice), cell, ledger);
+            }
+        }
         let invalid = hints.invalid.iter().map(|word| (word, None));
         for (word, meant) in invalid.chain(hints.same.iter().map(|(word, meant)| (word, Some(meant)))) {
             let option =
@@ -27,9 +39,47 @@ impl LooseEnds<'_> {
                 ledger.remark(Remark::new(&text, [option]));
             }
             if !self.is_found(word.trim()) {
-                ledger.note(say!("{option} changes nothing: no ballot has this value.", option = option(word)));
+                let option = option(word);
+                match self.header_with(word.trim()) {
+                    Some(header) => ledger.warn(say!(
+                        "{option} changes nothing: this value is under “{header}”, and is not a ballot's choice"
+                    )),
+                    None => ledger.note(say!("{option} changes nothing: no ballot has this value.")),
+                }
             }
         }
+    }
+
+    /// Refuses a `--same` that gives a candidate two columns of marks: the count has one for each.
+    fn check_joined_marks(&self, ledger: &mut Ledger) {
+        for contest in self.election.contests.iter().filter(|_| !self.request.hints.same.is_empty()) {
+            let choices = contest.parts.iter().map(|part| &self.all[part.table].table.columns[part.choice]);
+            for choice in choices.filter(|choice| matches!(choice.at, ColumnSource::Marks(_))) {
+                let names = choice.values.iter().filter_map(|header| match contest.meanings.get(header) {
+                    Some(Meaning::Name(name)) if !header.is_empty() => Some(name.as_str()),
+                    _ => None,
+                });
+                if let Some(name) = repeated(names).pop_first() {
+                    let question = say!("“{}” has several columns of marks. Is it one candidate?", visible(name));
+                    let advice = say!("If so, move the votes under one heading, and delete the other columns.");
+                    return ledger.ask(&self.asking.file, question, [Answer::advice(advice)]);
+                }
+            }
+        }
+    }
+
+    /// The header of a column that has this cell, or is named so.
+    fn header_with(&self, cell: &str) -> Option<String> {
+        let mut columns = self.all.iter().flat_map(|read| &read.table.columns[..read.table.file()]);
+        // Stations and ballots have the same numbers as candidates.
+        let is_number = |column: &Column| has_digit(cell) && column.hint.is_some_and(|role| role != Role::Option);
+        columns
+            .find(|column| {
+                !cell.is_empty()
+                    && !is_number(column)
+                    && (column.header == cell || column.values.iter().any(|value| value == cell))
+            })
+            .map(Column::display_name)
     }
 
     fn counts_as_mark(&self, word: &String) -> bool {
@@ -46,16 +96,18 @@ impl LooseEnds<'_> {
     fn other_spelling(&self, word: &str) -> Option<&str> {
         let hints = self.request.hints;
         let key = Some(match_key(word)).filter(|key| !key.is_empty() && hints.renamed(word) != Some(word))?;
-        let papers = self.election.contests.iter().flat_map(|contest| &contest.names.votes);
-        let mut names =
-            papers.flat_map(|(names, _)| names).filter(|(_, votes)| *votes > 0).map(|(name, _)| name.as_str());
-        names.find(|name| {
+        self.names_with_votes().find(|name| {
             name.chars().count() == word.chars().count()
                 && match_key(name) == key
                 && *name != word
                 && !self.asking.paper.has(name)
                 && hints.same.iter().all(|(_, meant)| match_key(meant) != key)
         })
+    }
+
+    fn names_with_votes(&self) -> impl Iterator<Item = &str> {
+        let papers = self.election.contests.iter().flat_map(|contest| &contest.names.votes);
+        papers.flat_map(|(names, _)| names).filter(|(_, votes)| *votes > 0).map(|(name, _)| name.as_str())
     }
 
     fn is_found(&self, cell: &str) -> bool {

@@ -1,23 +1,26 @@
 //! Finds ballots that count for somebody although a remark or their status calls them invalid.
 
 use saylau_columns::words::Word;
+use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::LooseEnds;
+use crate::ask::common::counted_in_favour;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::table::Column;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_CATEGORIES;
-use crate::words::choices::heads_status;
+use crate::words::choices::{heads_status, is_sentence};
 use crate::words::{self, Spoilt};
 
 impl LooseEnds<'_> {
     pub(super) fn check_remarks(&self, table: usize, position: usize, ledger: &mut Ledger) {
-        let read @ BallotSet { roles, .. } = &self.all[table];
+        let read = &self.all[table];
         let column = &read.table.columns[position];
-        let is_remark =
-            column.header.is_empty() || words::has(&column.header, "remarks") || Word::Notes.heads(&column.header);
+        let is_remark = has_remarks(column);
         let calls_invalid = |(cell, spoilt): (&String, &Option<Spoilt>)| {
             spoilt.or_else(|| Spoilt::from_cell(cell).filter(|_| read.survey.is_some())) == Some(Spoilt::Invalid)
         };
@@ -28,14 +31,9 @@ impl LooseEnds<'_> {
             column.values.iter().zip(&column.spoilt).filter(|_| is_remark).map(calls_invalid).collect()
         });
         if !invalid.contains(&true) {
-            return;
+            return self.check_notes(table, position, ledger);
         }
-        let is_disputed = |group: usize| {
-            let mut choices = roles.choices.iter().map(|at| &read.table.columns[*at]);
-            invalid[column.code(group)]
-                && !read.is_spoilt(group)
-                && choices.all(|choice| choice.spoilt[choice.code(group)].is_none())
-        };
+        let is_disputed = |group: usize| invalid[column.code(group)] && read.has_vote(group);
         let rows: u64 =
             read.table.groups().filter(|group| is_disputed(*group)).map(|group| read.table.rows[group]).sum();
         let (header, at) = (column.display_name(), column.option());
@@ -75,6 +73,96 @@ impl LooseEnds<'_> {
             );
             ledger.warn(Remark::new(&text, [Argument::column("status", at)]));
         }
+    }
+
+    /// Warns if the outcome depends on the few ballots that have a note, since no list has all words for a ruling. A note
+    /// may name a voter, and is not quoted.
+    fn check_notes(&self, table: usize, at: usize, ledger: &mut Ledger) {
+        let read = &self.all[table];
+        let column = &read.table.columns[at];
+        if column.is_told || !column.varies() || !Word::Notes.heads(&column.header) || !self.asking.choices.decides() {
+            return;
+        }
+        let is_open = |note: &String| {
+            note.contains(char::is_alphabetic)
+                && !["counts", "manner", "proxy"].iter().any(|meaning| words::is_all(note, meaning))
+        };
+        let open: Vec<bool> = column.values.iter().map(is_open).collect();
+        let has_note = |group: usize| open[column.code(group)] && read.has_vote(group);
+        let rows: u64 = read.table.groups().filter(|group| has_note(*group)).map(|group| read.table.rows[group]).sum();
+        let decides = |code: usize| self.changes_outcome(table, &|group| column.code(group) == code && has_note(group));
+        if 2 * rows < read.table.rows.iter().sum()
+            && (self.changes_outcome(table, &has_note) || (0..open.len()).take(MAX_CATEGORIES).any(decides))
+        {
+            let (header, option) = (column.display_name(), Argument::column("none", column.option()));
+            let text = say!(
+                "ballots with a note under “{header}” are counted, and the outcome depends on them; if no note makes a ballot invalid, add {option}"
+            );
+            ledger.remark(Remark::new(&text, [option]));
+        }
+    }
+}
+
+/// Warns of votes in a file or a box that is named after ballots that do not count. Under the law, `against` beside a
+/// name is such a sign too.
+pub(super) fn check_piles(
+    read @ BallotSet { table, roles, .. }: &BallotSet,
+    choices: &DraftChoices,
+    ledger: &mut Ledger,
+) {
+    let is_by_law = choices.kind != DraftKind::Custom && !choices.answers();
+    for (at, column) in table.columns.iter().enumerate().take(table.file() + 2) {
+        let is_other = column.is_told
+            || roles.choices.contains(&at)
+            || heads_status(&column.header)
+            || (at < table.file() && has_remarks(column));
+        if is_other || column.values.len() < 2 || (at < table.file() && column.values.len() > MAX_CATEGORIES) {
+            continue;
+        }
+        let rules_out = |value: &String| {
+            let name = value.rsplit_once('.').filter(|_| at == table.file()).map_or(value.as_str(), |(stem, _)| stem);
+            let name = name.replace(char::is_numeric, "");
+            words::consists_of(&name, "spoilt", &["papers", "station"])
+                || (at >= table.file() && words::is_all(&name, "void"))
+                || (is_by_law && words::is_all(&name, "opposes") && roles.choices.iter().all(|own| *own < table.file()))
+        };
+        for (code, value) in column.values.iter().enumerate().filter(|(_, value)| rules_out(value)).take(MAX_CATEGORIES)
+        {
+            if table.groups().any(|group| column.code(group) == code && read.has_vote(group)) {
+                ledger.remark(say!("the ballots of “{}” count for the choices on them; if they must not, write “invalid” in place of those", visible(value)));
+            }
+        }
+    }
+}
+
+/// Warns of a title which says that marks are strikes, and of a sentence about invalid ballots where no ballot is one.
+pub(super) fn check_legends(read @ BallotSet { files, table, .. }: &BallotSet, ledger: &mut Ledger) {
+    let explains_mark = |title: &&String| {
+        words::has(title, "struck") && title.split([' ', '=']).next().and_then(words::is_marked) == Some(true)
+    };
+    if let Some(title) = files.titles.iter().flatten().find(explains_mark) {
+        ledger.remark(counted_in_favour(&visible(title)));
+    }
+    let is_ruling = |cell: &String| {
+        is_sentence(cell) && words::has(cell, "spoilt") && cell.contains(|sign| ('1'..='9').contains(&sign))
+    };
+    if files.strays.iter().flat_map(|stray| &stray.row).chain(files.titles.iter().flatten()).any(is_ruling)
+        && table.groups().all(|group| read.has_vote(group))
+    {
+        ledger.remark(say!(
+            "a note speaks of invalid ballots, and all are counted as valid; write “invalid” in place of their choices"
+        ));
+    }
+}
+
+fn has_remarks(column: &Column) -> bool {
+    column.header.is_empty() || words::has(&column.header, "remarks") || Word::Notes.heads(&column.header)
+}
+
+impl BallotSet {
+    fn has_vote(&self, group: usize) -> bool {
+        let mut choices = self.roles.choices.iter().map(|at| &self.table.columns[*at]);
+        !self.is_spoilt(group) && choices.all(|choice| choice.spoilt[choice.code(group)].is_none())
     }
 }
 

@@ -27,7 +27,8 @@ impl LooseEnds<'_> {
         let column = &read.table.columns[at];
         if column.hint.is_none() && !read.is_export() && read.looks_weighted(at, values) {
             ledger.warn(may_be_weights(&column.display_name(), at + 1));
-        } else if is_unused && self.decides_as_weights(table, column) {
+        } else if is_unused && (words::is_all(&column.header, "bundle-size") || self.decides_as_weights(table, column))
+        {
             ledger.remark(may_be_weights(&column.display_name(), at + 1));
         }
     }
@@ -35,7 +36,8 @@ impl LooseEnds<'_> {
     /// Whether the unexplained numbers beside named voters would give another outcome as their weights.
     fn decides_as_weights(&self, table: usize, column: &Column) -> bool {
         let voters = &self.all[table].files.voters;
-        if column.hint.is_some() || !column.varies() || voters.columns.is_empty() || voters.weight.is_some() {
+        let has_role = column.hint.is_some() && !words::has(&column.header, "district-or-area");
+        if has_role || !column.varies() || voters.columns.is_empty() || voters.weight.is_some() {
             return false;
         }
         let weights: Option<Vec<u64>> = column.values.iter().map(|value| weight_in(value)).collect();

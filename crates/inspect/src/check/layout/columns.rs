@@ -9,14 +9,16 @@ use saylau_tally::message::say;
 
 use super::Layout;
 use crate::Role;
-use crate::ask::common::counted_as_vote;
+use crate::ask::common::{counted_as_vote, counted_in_favour};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::sample::cells::{is_answer, takes_no_side};
 use crate::propose::sample::questions::heads_vote;
-use crate::request::choices::DraftChoices;
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::words::address::addresses_voter;
 use crate::words::choices::{are_people, is_personal_name, is_written_as_name, names_the_choice};
+use crate::words::votes::heads_rejection;
 use crate::words::wording::{quoted_names, range};
 use crate::words::{has, has_digit, is, is_all, is_flag, is_marked, suggested_role};
 
@@ -62,14 +64,46 @@ impl Layout<'_> {
         Err(DraftError::ask(self.file.clone(), say!("Are {names} the candidates of one vote?"), ways))
     }
 
-    /// Warns of a further vote that may rule on the ballot or correct it: its header says so, or the other is a bare `Vote`.
+    /// Doubts a vote that is headed by what its voters reject. A society may well vote on whom to drop, and gets a warning.
+    pub(super) fn check_negations(&self, choices: &DraftChoices, ledger: &mut Ledger) {
+        let is_open = |at: &usize| {
+            !self.settled.contains(at)
+                && heads_rejection(&self.headers[*at])
+                && !self.cells(*at).any(|cell| is_all(cell, "opposes"))
+        };
+        let Some(at) = self.single_votes().find(is_open).filter(|_| self.votes.len() == 1) else { return };
+        let header = visible(&self.headers[at]);
+        if choices.kind == DraftKind::Custom {
+            ledger.remark(counted_in_favour(&header));
+        } else {
+            let advice = say!("If so, write what each voter chose in its place, under the header “choice”.");
+            let ways = [
+                Answer::advice(advice),
+                Answer::new([Argument::column("choice", at + 1)], say!("no, it is their choice")),
+            ];
+            ledger.ask(&self.file, say!("Does “{header}” say what the voters rejected?"), ways);
+        }
+    }
+
+    /// Warns of a further vote that may rule on the ballot or correct it: its header says so, or the other has no title.
     pub(super) fn check_rulings(&self, ledger: &mut Ledger) {
         let is_bare = |at: usize| is(&self.headers[at], "chosen");
+        let is_untitled = |own: &Vec<usize>| {
+            own.len() > 1
+                && own.iter().all(|at| is_personal_name(&self.headers[*at]) && !self.headers[*at].contains(['[', '(']))
+        };
         let has_bare = self.single_votes().any(is_bare);
+        let is_unexplained = |header: &str| {
+            self.votes.iter().any(is_untitled)
+                && !(header.ends_with('?')
+                    || Word::Office.is_in(header)
+                    || has(header, "opinion")
+                    || has(header, "agenda"))
+        };
         let further: BTreeSet<usize> =
             self.single_votes().filter(|at| !is_bare(*at) && !self.settled.contains(at)).collect();
         for at in further.into_iter().filter(|at| self.votes.iter().any(|own| !own.contains(at))) {
-            if has_bare || is_all(&self.headers[at], "admits") {
+            if has_bare || is_unexplained(&self.headers[at]) || is_all(&self.headers[at], "admits") {
                 ledger.remark(counted_as_vote(&self.headers[at], &range(&[at])));
             }
         }
@@ -94,8 +128,9 @@ impl Layout<'_> {
     }
 
     /// Warns of answers beside counted answers, and of people beside elected people, that are passed over for a word in
-    /// their header: `Party budget`, `Ward councillor`.
-    pub(super) fn check_uncounted(&self, ledger: &mut Ledger) {
+    /// their header: `Party budget`, `Ward councillor`, `Preferred date`. If only questions about the voter count, any column
+    /// may be the vote.
+    pub(super) fn check_uncounted(&self, choices: &DraftChoices, ledger: &mut Ledger) {
         let has_answers = |at: usize| {
             self.values(at).is_some_and(|all| {
                 all.iter().all(|cell| is_answer(cell)) && all.iter().filter(|cell| !takes_no_side(cell)).count() > 1
@@ -113,6 +148,16 @@ impl Layout<'_> {
         };
         // Beside a bare `Vote`, all else describes the voter.
         let titled = || self.single_votes().filter(|at| !names_the_choice(&self.headers[*at]));
+        let has_options = |at: usize| {
+            self.values(at).is_some_and(|all| {
+                (2..=self.cells(at).filter(|cell| !cell.is_empty()).count() / 2).contains(&all.len())
+            })
+        };
+        let lacks_vote = !choices.answers()
+            && titled()
+                .filter(|at| !self.settled.contains(at) && has_answers(*at) && is_about_voter(&self.headers[*at]))
+                .count()
+                == self.votes.len();
         let is_lost = |at: &usize| {
             let (header, role) = (&self.headers[*at], suggested_role(&self.headers[*at]));
             let heads_office = || {
@@ -122,7 +167,11 @@ impl Layout<'_> {
             };
             !(self.is_counted(*at) || self.settled.contains(at) || is_flag(header) || role == Some(Role::Status))
                 && ((role.is_some() && !is_all(header, "manner") && titled().any(has_answers) && has_answers(*at))
-                    || (heads_office() && titled().any(has_people) && has_people(*at)))
+                    || (heads_office() && titled().any(has_people) && has_people(*at))
+                    || (!choices.answers()
+                        && titled().next().is_some()
+                        && (lacks_vote || asks_for_choice(header))
+                        && has_options(*at)))
         };
         for at in (0..self.headers.len()).filter(is_lost) {
             let all: BTreeSet<usize> = self.single_votes().chain([at]).collect();
@@ -139,4 +188,18 @@ impl Layout<'_> {
             }
         }
     }
+}
+
+fn is_about_voter(header: &str) -> bool {
+    addresses_voter(header) && !has(header, "opinion") && !has(header, "elects")
+}
+
+fn asks_for_choice(header: &str) -> bool {
+    // In Kazakh, an office has an ending after the name of its place: `Аудан әкімі`.
+    let ends_in_office = header
+        .rsplit_once(' ')
+        .is_some_and(|(_, last)| Word::Office.is(last.trim_end_matches(['ы', 'і']).trim_end_matches('с')));
+    ends_in_office
+        || (has(header, "opinion")
+            && !["part-beside", "free-text", "shown-order", "person"].iter().any(|meaning| has(header, meaning)))
 }

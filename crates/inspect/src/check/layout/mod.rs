@@ -1,6 +1,7 @@
 //! Checks, whichever reader took them, that rows are ballots and that each vote has all of its columns.
 
 mod columns;
+mod motions;
 mod parts;
 mod totals;
 
@@ -20,7 +21,7 @@ use crate::propose::ballots::contests::{Election, Part};
 use crate::propose::sample::questions::UNTITLED;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::choices::DraftKind;
 use crate::state::columns::role_of;
 use crate::words::choices::names_the_choice;
 
@@ -42,6 +43,8 @@ pub(crate) struct Layout<'l> {
     votes: Vec<Vec<usize>>,
     /// The columns that an option names, and that of the weights.
     settled: BTreeSet<usize>,
+    /// The columns that a reader took for votes, and that are left out for having no yes or no.
+    not_motions: Vec<usize>,
 }
 
 impl<'l> Layout<'l> {
@@ -60,8 +63,11 @@ impl<'l> Layout<'l> {
                 let head = Head::open(&files.paths[0], &open::wanted("", &request.look).ok()?).ok()??;
                 (head.headers.len() == files.headers.len()).then_some(())?;
                 (rows, sampled) = (head.sample().ok()?.0.into(), 1);
-                let columns =
-                    |contest| (0..table.file()).filter(|at| is_titled(contest, &files.headers[*at])).take(1).collect();
+                let columns = |contest: &FileContest| {
+                    let marks =
+                        || (0..table.file()).filter(|at| contest.choices.contains(&files.headers[*at])).collect();
+                    files.headers.iter().position(|header| is_titled(contest, header)).map_or_else(marks, |at| vec![at])
+                };
                 survey.export.contests.iter().map(columns).collect()
             }
             (_, None) => {
@@ -74,12 +80,27 @@ impl<'l> Layout<'l> {
         };
         let told = (0..table.file()).filter(|at| files.told[*at].is_some());
         let settled = told.chain(files.voters.weight.map(|weight| weight.column.0)).collect();
-        Some(Self { file: files.display_name.clone(), headers: &files.headers, rows, files: sampled, votes, settled })
+        let not_motions = read
+            .survey
+            .iter()
+            .flat_map(|survey| &survey.not_motions)
+            .filter_map(|contest| files.headers.iter().position(|header| is_titled(contest, header)))
+            .collect();
+        Some(Self {
+            not_motions,
+            file: files.display_name.clone(),
+            headers: &files.headers,
+            rows,
+            files: sampled,
+            votes,
+            settled,
+        })
     }
 
     pub(crate) fn of_table(TableReading { open, table, reading, .. }: &'l TableReading) -> Option<Self> {
         let row = |row| table.columns.iter().map(|column| column.text(row).to_owned()).collect();
         (reading.facts.ballots && open.headers.len() == table.columns.len()).then(|| Self {
+            not_motions: Vec::new(),
             file: open.called(),
             headers: &open.headers,
             rows: (0..table.rows()).step_by(1 + table.rows() / MAX_ROWS).map(row).collect(),
@@ -90,19 +111,22 @@ impl<'l> Layout<'l> {
     }
 
     /// A question comes alone, since any other would rest on the doubted reading.
-    pub(crate) fn check(&self, choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
+    pub(crate) fn check(&self, request: &Request, ledger: &mut Ledger) -> Result<(), DraftError> {
+        let choices = &request.choices;
         if !choices.decides() || choices.counts_rounds() || self.headers.len() > MAX_COLUMNS {
             return Ok(());
         }
         self.check_totals(choices, ledger)?;
         self.check_parts(choices, ledger)?;
-        self.check_further_votes(choices)?;
+        self.check_further_votes(choices, ledger)?;
         self.check_marks(choices, ledger)?;
         if choices.kind == DraftKind::Custom {
             self.check_rulings(ledger);
         }
-        self.check_uncounted(ledger);
+        self.check_uncounted(choices, ledger);
         self.check_uncounted_marks(ledger);
+        self.check_negations(choices, ledger);
+        self.check_beside_motions(request, ledger);
         Ok(())
     }
 

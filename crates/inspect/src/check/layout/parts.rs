@@ -9,10 +9,11 @@ use saylau_tally::message::say;
 use super::{Layout, MAX_ROWS};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::named_votes::name_different_votes;
-use crate::propose::sample::cells::is_answer;
+use crate::propose::sample::cells::{is_answer, is_one_name};
 use crate::propose::sample::header::titled_names;
+use crate::propose::sample::questions::numbers_vote;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::votes::{are_parts_of_vote, may_name_vote};
 use crate::words::wording::{quoted_names, range};
@@ -108,15 +109,16 @@ impl Layout<'_> {
         Err(DraftError::ask(self.file.clone(), say!("Are {names} parts of one vote?"), [together, apart]))
     }
 
-    /// Asks about columns that would each fill all seats, although they have the same names and a voter's names differ.
-    pub(super) fn check_further_votes(&self, choices: &DraftChoices) -> Result<(), DraftError> {
+    /// Doubts columns that would each fill all seats, although a voter's names differ. Numbered ones that have different
+    /// names, and more of them than seats, get only a warning.
+    pub(super) fn check_further_votes(&self, choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
         if choices.rule != Some(DraftRule::Plurality) || choices.seats < Some(2) || choices.describe_votes() {
             return Ok(());
         }
         let names = |at: usize| {
             let header = &self.headers[at];
-            let is_open =
-                has(header, "elects") && !may_name_vote(header) && (self.is_counted(at) || !self.settled.contains(&at));
+            let is_open = (numbers_vote(header) || (has(header, "elects") && !may_name_vote(header)))
+                && (self.is_counted(at) || !self.settled.contains(&at));
             let mut all = self.values(at).filter(|_| is_open).unwrap_or_default();
             all.retain(|cell| {
                 cell.contains(char::is_alphabetic) && !is_answer(cell) && Spoilt::from_cell(cell).is_none()
@@ -126,9 +128,13 @@ impl Layout<'_> {
         let Some((first, own)) = self.single_votes().map(|at| (at, names(at))).find(|(_, own)| own.len() > 1) else {
             return Ok(());
         };
+        let shares_names = |at: &usize| 2 * names(*at).intersection(&own).count() >= own.len();
+        let is_numbered = |at: usize| {
+            numbers_vote(&self.headers[at]) && !names(at).is_empty() && names(at).iter().all(|cell| is_one_name(cell))
+        };
         let is_further = |at: &usize| {
             *at == first
-                || (2 * names(*at).intersection(&own).count() >= own.len()
+                || ((shares_names(at) || (is_numbered(first) && is_numbered(*at)))
                     && self.cells(first).zip(self.cells(*at)).all(|(one, other)| one != other || !own.contains(one)))
         };
         let columns: Vec<usize> = (0..self.headers.len()).filter(is_further).collect();
@@ -136,11 +142,20 @@ impl Layout<'_> {
             return Ok(());
         }
         let together = [Argument::column("choice", range(&columns)), Argument::new("votes-each", columns.len())];
+        let may_be_apart =
+            !columns.iter().all(shares_names) && columns.iter().all(|at| Some(names(*at).len() as u64) > choices.seats);
+        let names = quoted_names(columns.iter().map(|at| self.headers[*at].as_str()));
+        if may_be_apart {
+            let text =
+                say!("{names} are not added up; if they are parts of one vote, add {}", Argument::typed(&together));
+            ledger.remark(Remark::new(&text, together));
+            return Ok(());
+        }
         let ways = [
             Answer::new(together, say!("yes, add them up")),
             Answer::new(columns.iter().map(|at| Argument::column("choice", at + 1)), say!("no, each stands alone")),
         ];
-        let names = quoted_names(columns.iter().map(|at| self.headers[*at].as_str()));
+
         Err(DraftError::ask(self.file.clone(), say!("Are {names} parts of one vote?"), ways))
     }
 }

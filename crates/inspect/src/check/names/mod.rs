@@ -2,6 +2,7 @@
 //! votes from a real candidate.
 
 mod alike;
+mod forms;
 mod odd;
 mod several;
 mod short;
@@ -150,6 +151,7 @@ impl<'n> Names<'n> {
             self.check_slips(&near, ledger);
             self.warn_of_short_names(&short, ledger);
             self.warn_of_worded_names(ledger);
+            self.warn_of_other_forms(ledger);
         }
     }
 
@@ -252,6 +254,13 @@ impl<'n> Names<'n> {
             }
             self.law.differs(&paper.names, (&paper.votes, paper.invalid), (&votes, invalid))
         })
+    }
+
+    /// Whether one vote for a further `name` changes the outcome.
+    pub(crate) fn depends_on_vote_for(&self, name: &str) -> bool {
+        self.papers
+            .iter()
+            .any(|Figures { names, votes, invalid }| self.law.differs_with_rival(names, (votes, *invalid), (name, 1)))
     }
 
     /// Whether the outcome changes if the names of each pair are one.

@@ -138,7 +138,11 @@ impl Names<'_> {
             None if in_totals => return None,
             None => match self.unlike_the_others(name, usual) {
                 Some(why) => (why, is_lenient),
-                None if choices.decides() && may_choose_nobody(name) => (say!("it sounds like a spoilt ballot"), true),
+                None if choices.decides()
+                    && (may_choose_nobody(name) || (self.people.len() > 2 && words::is_all(name, "stays-out"))) =>
+                {
+                    (say!("it sounds like a spoilt ballot"), true)
+                }
                 None => return None,
             },
         };

@@ -160,8 +160,10 @@ impl Names<'_> {
         let lists = all.iter().filter(|(_, parts)| combined.contains(&parts.iter().copied().collect::<BTreeSet<_>>()));
         let later: BTreeSet<&str> = lists.clone().flat_map(|(_, parts)| &parts[1..]).copied().collect();
         let mut mixed = all.iter().filter(|(_, parts)| parts.first().is_some_and(|first| later.contains(first)));
-        // People who share names have fewer combinations than there are words.
-        let is_dense = combined.len() + usize::from(has_joiners) > members.len();
+        // People who share names have fewer combinations than there are words. All pairs of three names are as many.
+        let is_dense = combined.len()
+            + usize::from(has_joiners || (combined.len() == sets.len() && later.len() < members.len()))
+            > members.len();
         let are_lists = combined.len() > 1 && mixed.any(|(_, parts)| is_dense || (has_joiners && parts.len() == 1));
         lists.filter(|_| are_lists).map(|(name, _)| *name).collect()
     }

@@ -73,9 +73,10 @@ impl Names<'_> {
 }
 
 /// The words of a name in a `cell` that has a number, a title or a word such as `for` too.
-fn name_in(cell: &str) -> Option<BTreeSet<String>> {
+pub(super) fn name_in(cell: &str) -> Option<BTreeSet<String>> {
     let is_own = |word: &&str| word.len() == "I.".len() && word.ends_with('.') || !is_all(word, "beside-name");
-    let name = bare_name(cell).split(' ').filter(is_own).collect::<Vec<_>>().join(" ");
+    let is_factor = |word: &&str| word.strip_prefix(['x', 'х', '×']).is_some_and(|times| times.parse::<u8>().is_ok());
+    let name = bare_name(cell).split(' ').filter(|word| is_own(word) && !is_factor(word)).collect::<Vec<_>>().join(" ");
     Some(folded_words(&name)).filter(|words| name != cell && !words.is_empty())
 }
 

@@ -12,10 +12,12 @@ use saylau_tally::message::say;
 use super::papers::{Figure, Paper, PlaceResult};
 use super::{apart, slips, titles};
 use crate::Role;
+use crate::ask::common::counted_in_favour;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::column::LooseColumn;
 use crate::check::law::sum;
+use crate::check::options::check_left_out;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
@@ -24,19 +26,32 @@ use crate::state::columns::{column_word, role_of};
 use crate::state::headers::is_flag;
 use crate::state::rows::values;
 use crate::state::series::Series;
+use crate::words::choices::heads_status;
 use crate::words::header_role;
-use crate::words::rounds::round_named;
+use crate::words::votes::heads_rejection;
+
 use crate::words::wording::{range, sanitized, value_counts};
-use crate::words::{has, has_digit, is_address, is_all};
+use crate::words::{has, has_digit, is_address, is_all, is_marked};
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
 /// rows count.
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, open) = (taken.table, taken.open);
     let file = table.file_column().map(|column| column.at);
+    let names: Vec<[&str; 2]> = table.columns.iter().map(|column| [column.name.as_str(); 2]).collect();
+    for (position, cells) in &open.applied.skipped {
+        let filters: Vec<_> =
+            request.filters.iter().filter(|filter| filter.find(&names) == Some(position - 1)).collect();
+        for cell in cells {
+            check_left_out(&filters, cell, ledger);
+        }
+    }
     for (column, (role, _)) in table.columns.iter().zip(taken.roles().columns) {
         if Some(column.at) == file && role_of(&open.given, column.at).is_none() {
             titles::check_files(column, role, request, ledger);
+        }
+        if request.choices.decides() && !open.applied.filtered.contains(&column.at) && role != Role::Beside {
+            check_ticks(column, ledger);
         }
         if role == Role::Beside && open.applied.filtered.contains(&column.at) {
             check_rulings(column, request, ledger);
@@ -73,6 +88,20 @@ fn check_rulings(column: &Column, request: &Request, ledger: &mut Ledger) {
     }
 }
 
+/// Warns of ticks under a header such as `Valid`: they rule on their rows, and are no numbers of ballots.
+fn check_ticks(column: &Column, ledger: &mut Ledger) {
+    let are_ticks = || column.texts.iter().all(|text| !has_digit(text) && is_marked(text).is_some());
+    if heads_status(&column.name)
+        && are_ticks()
+        && column.texts.iter().any(|text| is_marked(text) == Some(true))
+        && let all = &values(column)
+        && all.iter().any(|(value, _)| is_marked(value) == Some(false))
+    {
+        let (header, values) = (visible(&column.name), value_counts(all));
+        ledger.remark(say!("all rows are counted, although “{header}” has {values}"));
+    }
+}
+
 /// Checks the `role` that a column has in an election. Its header may have `stated` one.
 fn check_role(
     taken @ TableReading { open, table, .. }: &TableReading,
@@ -105,11 +134,17 @@ fn check_role(
     if stated.is_none() && !matches!(role, Role::Votes | Role::Option) {
         check_series(taken, column, request, ledger);
     }
-    if role == Role::Beside && !(request.choices.describe_votes() || taken.is_chosen) {
-        check_later_count(taken, column, ledger);
-    }
     if role == Role::Votes {
         slips::check_header(taken, column, ledger);
+        if taken.reading.roles.votes.len() == 1 && heads_rejection(&column.name) {
+            ledger.remark(counted_in_favour(&visible(&column.name)));
+        }
+        if has(&column.name, "thousands") {
+            ledger.remark(say!(
+                "the figures under “{}” are counted as single votes; if they are thousands, give the exact votes",
+                visible(&column.name)
+            ));
+        }
         if stated.is_none() && !taken.is_chosen {
             check_votes(taken, column, ledger);
         }
@@ -151,25 +186,6 @@ fn check_series(taken: &TableReading, column: &Column, request: &Request, ledger
         let (name, option) = (&column.name, Argument::column(role, range(&all)));
         let text = say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
         ledger.remark(Remark::new(&text, [option]));
-    }
-}
-
-/// Warns of unused figures that are headed as a recount or a runoff, and differ from the votes.
-fn check_later_count(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
-    let (table, name) = (taken.table, &column.name);
-    let [votes] = table.at(&taken.reading.roles.votes)[..] else { return };
-    let is_later = |header: &str| Word::Late.is_in(header) || has(header, "again") || round_named(header) == Some(true);
-    let differs = |row: usize| ![0, votes.number(row)].contains(&column.number(row));
-    if column.kind == Kind::Figure
-        && 2 * column.whole() > votes.whole()
-        && is_later(name)
-        && !is_later(&votes.name)
-        && (0..table.rows()).any(differs)
-    {
-        let option = Argument::column("votes", column_word(taken.open, column.at));
-        let text =
-            say!("“{name}” may be a later count or round, and is not counted; to count it instead, add {option}");
-        ledger.remark(Remark::new(&sanitized(&text), [option]));
     }
 }
 

@@ -8,6 +8,7 @@ pub(crate) mod further_tables;
 pub(crate) mod gaps;
 mod invalid;
 pub(crate) mod joined;
+mod labels;
 pub(crate) mod long;
 mod motions;
 mod names;
@@ -21,6 +22,7 @@ pub(crate) mod sheets;
 mod slips;
 pub(crate) mod sums;
 mod titles;
+mod unused;
 mod ways;
 pub(crate) mod weights;
 
@@ -75,7 +77,9 @@ pub(crate) fn check(
             further_tables::check_side_by_side(taken, ledger);
             owners::check(taken, &request.choices, ledger);
             weights::check_unused(taken, papers, ledger);
+            unused::check(taken, papers, request, ledger);
             ways::check(taken, ledger);
+            ways::check_counts(taken, request, ledger);
             ways::check_columns(taken, papers, request, ledger);
             super::transposed::check_totals(taken, request, ledger);
             invalid::check(taken, papers, request, ledger);
@@ -97,6 +101,7 @@ pub(crate) fn check(
     motions::check_everywhere(results, papers, request, ledger);
     sums::check_voters(papers, request, ledger);
     names::check(papers, request, ledger);
+    super::options::check_chains(request.hints, |name| papers.iter().any(|paper| paper.names.contains(&name)), ledger);
     let has_runoff = papers.iter().any(|paper| files::ask_about_runoff(paper, &request.choices, ledger));
     if !has_runoff && !are_places(results, &request.choices) {
         files::check_single_contest(results, together, &request.choices, ledger);

@@ -23,7 +23,7 @@ use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
 use crate::words::choices::{has_capitals, is_full_name, is_personal_name, is_verb_form, names_station, role};
 use crate::words::wording::{range, sanitized};
-use crate::words::{answer, has, header_role};
+use crate::words::{answer, has, header_role, is_all};
 
 /// Warns of a leader whose figures, wording or position suit a line of the protocol.
 pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger) {
@@ -87,13 +87,14 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
             && paper.votes[at] > 0
     };
     // Such lines stand before or after all candidates.
-    let is_odd_verb = |at: usize| {
-        let beside = |names: &[&str]| names.iter().all(|name| is_verb_form(name) || !is_person(name));
+    let is_odd_term = |at: usize| {
+        let is_term = |name: &str| is_verb_form(name) || is_all(name, "stock");
+        let beside = |names: &[&str]| names.iter().all(|name| is_term(name) || !is_person(name));
         request.choices.decides()
             && !paper.law.are_lists
             && paper.votes[at] > 0
             && is_person(&paper.names[at])
-            && is_verb_form(paper.names[at])
+            && is_term(paper.names[at])
             && beside(&paper.names[..at]) != beside(&paper.names[at..])
     };
     // Under the law every candidate has a full name, but a society may vote on anything.
@@ -108,7 +109,7 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
                 || (is_first_and_least && (request.choices.kind != DraftKind::Custom || is_odd_end(at))))
     };
     for (at, name) in paper.names.iter().enumerate() {
-        if (phrases.contains(name) || is_odd_word(at) || is_odd_end(at) || is_odd_verb(at))
+        if (phrases.contains(name) || is_odd_word(at) || is_odd_end(at) || is_odd_term(at))
             && !request.hints.explains(name)
             && let Some(option) = exclude_option(paper, at)
         {

@@ -159,6 +159,18 @@ impl<'p> Paper<'p> {
             && self.law.differs(&self.names, (votes, invalid), (&self.votes, self.invalid()))
     }
 
+    /// Whether the outcome would change if each figure of this table had these `other` votes.
+    pub(super) fn differs_with(&self, taken: &TableReading, other: impl Fn(&Figure) -> u64) -> bool {
+        let mut votes = vec![0; self.votes.len()];
+        for place in &self.places {
+            for figure in &place.figures {
+                let own = if std::ptr::eq(place.taken, taken) { other(figure) } else { figure.votes };
+                votes[figure.name] = sum([votes[figure.name], own]);
+            }
+        }
+        self.changes_outcome(&votes, self.invalid())
+    }
+
     /// Whether so many more `ballots` would change the outcome, as invalid ones or as votes for one name.
     pub(super) fn depends_on_missing(&self, ballots: u64) -> bool {
         let goes_to = |name: usize| {
@@ -171,9 +183,7 @@ impl<'p> Paper<'p> {
 
     /// Whether a further `name` with these `votes` would change the outcome.
     pub(super) fn depends_on_rival(&self, name: &str, votes: u64) -> bool {
-        let [without, with] = [0, votes].map(|own| [&self.votes[..], &[own]].concat());
-        let names = [&self.names[..], &[name]].concat();
-        self.law.differs(&names, (&without, self.invalid()), (&with, self.invalid()))
+        self.law.differs_with_rival(&self.names, (&self.votes, self.invalid()), (name, votes))
     }
 
     /// Whether the outcome would change without the figures that `is_meant` selects. False if no votes would remain.

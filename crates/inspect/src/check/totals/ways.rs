@@ -22,7 +22,10 @@ use crate::state::MAX_TYPED_ROWS;
 use crate::state::columns::role_of;
 use crate::words::votes::heads_way;
 use crate::words::wording::{quoted_names, range, sanitized};
-use crate::words::{has, is_all, suggested_role};
+use crate::words::{has, has_digit, is_all, suggested_role};
+
+/// Two counts of the same ballots differ by at most one vote in this many.
+const MISCOUNTED_ONE_IN: u64 = 10;
 
 /// Asks about such headings where the same candidates stand under each. They are added up only if all figures fit.
 pub(super) fn check(taken @ TableReading { open, table, reading, .. }: &TableReading, ledger: &mut Ledger) {
@@ -76,11 +79,11 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
     if !parts.is_empty() && !is_part(&counted[0]) {
         return ask(&wholes);
     }
-    let is_remote = |own: &Column| ["way", "proxy", "remote"].iter().any(|meaning| has(&own.name, meaning));
     let is_way = |own: &Column| is_remote(own) || heads_way(&own.name) || words::is_way(&own.name);
     let are_remote = counted.iter().all(|own| is_remote(own)) && !table.columns.iter().any(|own| says_total(&own.name));
-    let is_society = request.choices.kind == DraftKind::Custom && table.rows() <= MAX_TYPED_ROWS;
-    if !is_society && !table.columns.iter().any(is_way) {
+    // A society has its own words for further votes, such as `Zoom` or `Late`, and so may whoever counts by ways of voting.
+    let has_own_words = (request.choices.kind == DraftKind::Custom || are_remote) && table.rows() <= MAX_TYPED_ROWS;
+    if !has_own_words && !table.columns.iter().any(is_way) {
         return;
     }
     let others = figures_of_choices(taken);
@@ -93,33 +96,32 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
     };
     let ways =
         those(&|own| is_way(own) || (are_remote && (has(&own.name, "attending") || is_all(&own.name, "members"))));
-    // A society has its own words for further votes: `Zoom`, `Late`.
+    let are_parts = counted.len() > 1;
+
     let may_be_further = |own: &Column| {
-        is_society
-            && own.account.is_none()
+        // The number of members or of those present would be the same beside each name.
+        let names_voters = is_all(&own.name, "attending") || (are_parts && is_all(&own.name, "members"));
+        has_own_words
             && !own.numbering
-            && (are_remote || 2 * own.whole() < counted.whole())
-            && suggested_role(&own.name).is_none_or(|role| role == Role::Choice)
+            && (names_voters
+                || (own.account.is_none()
+                    && (are_remote || are_parts || 2 * own.whole() < counted.whole())
+                    && suggested_role(&own.name).is_none_or(|role| role == Role::Choice)))
     };
     let lost = if ways.is_empty() { those(&may_be_further) } else { ways.clone() };
     if lost.is_empty() || adds_up(&lost) || adds_up(&others) || others.iter().any(|own| adds_up(&[own])) {
         return;
     }
     let all = [&counted[..], &lost].concat();
-    let decides = |paper: &Paper| {
-        let mut votes = paper.votes.clone();
-        for figure in
-            paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken)).flat_map(|place| &place.figures)
-        {
-            votes[figure.name] = sum([votes[figure.name], lost.sum_in(figure.row)]);
-        }
-        paper.changes_outcome(&votes, paper.invalid())
-    };
+    let decides = |paper: &Paper| paper.differs_with(taken, |figure| sum([figure.votes, lost.sum_in(figure.row)]));
     // Under `Votes`, the postal ones may be included.
     if !ways.is_empty() && counted.iter().all(|own| is_way(own) && !is_part(own) && !says_total(&own.name)) {
         ask(&all);
     } else if !counted.iter().any(|own| says_total(&own.name))
-        && (papers.iter().any(decides) || !all_rows(&|row| ways.sum_in(row) <= counted.sum_in(row)))
+        && (papers.iter().any(decides)
+            || lost.iter().any(|own| has(&own.name, "attending") && own.whole() > counted.whole())
+            || (!ways.is_empty() && counted.iter().all(|own| is_all(&own.name, "papers")))
+            || !all_rows(&|row| ways.sum_in(row) <= counted.sum_in(row)))
     {
         let (names, options) = (names(&lost), options(&all));
         let text = say!(
@@ -130,8 +132,34 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
     }
 }
 
+/// Warns of two added columns that are headed as counts, and agree as two counts of the same ballots would.
+pub(super) fn check_counts(taken: &TableReading, request: &Request, ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let [one, other] = table.at(&roles.votes)[..] else { return };
+    let is_count = |own: &Column| (has(&own.name, "counting") && !has_digit(&own.name)) || has(&own.name, "teller");
+    let agree = |row| one.number(row).abs_diff(other.number(row)) <= 1 + one.number(row) / MISCOUNTED_ONE_IN;
+    if !taken.is_chosen
+        && !request.choices.describe_votes()
+        && (is_count(one) || is_count(other))
+        && !(is_remote(one) || is_remote(other))
+        && (0..table.rows()).all(agree)
+    {
+        let names = quoted_names([one.name.as_str(), other.name.as_str()]);
+        let options = [
+            Argument::column("choice", range(&roles.choices)),
+            Argument::column("votes", other.at + 1),
+            Argument::column("none", one.at + 1),
+        ];
+        let text = say!(
+            "{names} are added up; if they count the same ballots and the second holds, add {}",
+            Argument::typed(&options)
+        );
+        ledger.remark(Remark::new(&text, options));
+    }
+}
+
 /// The uncounted figures after the names that differ between the choices of a place, as its voters and ballots do not.
-fn figures_of_choices<'t>(TableReading { open, table, reading, .. }: &'t TableReading) -> Vec<&'t Column> {
+pub(super) fn figures_of_choices<'t>(TableReading { open, table, reading, .. }: &'t TableReading) -> Vec<&'t Column> {
     let roles = &reading.roles;
     let names = roles.choices.iter().copied().max().unwrap_or(0);
     let is_open = |own: &&Column| {
@@ -151,4 +179,8 @@ fn figures_of_choices<'t>(TableReading { open, table, reading, .. }: &'t TableRe
             || (!is_place && !places(own).determines(own, Tolerance::Exactly))
     };
     table.columns.iter().filter(is_open).filter(differs).collect()
+}
+
+fn is_remote(column: &Column) -> bool {
+    ["way", "proxy", "remote"].iter().any(|meaning| has(&column.name, meaning))
 }

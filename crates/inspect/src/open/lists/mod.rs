@@ -155,6 +155,14 @@ impl List {
     /// void.
     pub(crate) fn unused(&self, used: &[usize], has_header: bool, ledger: &mut Ledger) {
         let (file, rows) = (self.path.display().to_string(), &self.rows[usize::from(has_header)..]);
+        let cells = |at: usize| rows.iter().map(|row| &row[at]).collect::<BTreeSet<_>>();
+        let are_reordered = |code: usize, at: usize| {
+            used.get(1) == Some(&code)
+                && self.hint(used[0]).is_none_or(|role| !role.is_place())
+                && rows.iter().any(|row| row[code] != row[at])
+                && cells(code).len() == rows.len()
+                && cells(code) == cells(at)
+        };
         for at in self.columns().filter(|at| !used.contains(at) && rows.iter().any(|row| !row[*at].is_empty())) {
             let header = if has_header { visible(&self.rows[0][at]) } else { (at + 1).to_string() };
             let is_void = |row: &&Vec<String>| match words::is_marked(&row[at]).filter(|_| !row[at].is_empty()) {
@@ -172,6 +180,16 @@ impl List {
                     question,
                     [Answer::advice(say!("If not, take the row out of the table. If it does, take the column out."))],
                 );
+            } else if let Some(code) =
+                used.iter().find(|code| !is_code_beside(&self.rows[0][**code], &header) && are_reordered(**code, at))
+            {
+                ledger.remark(say!("the table of candidates numbers them in two ways, and column {} is used; if “{header}” has the numbers on the ballots, take the other column out", code + 1));
+            } else if words::has(&header, "supplementary")
+                && used.iter().any(|own| words::has(&self.rows[0][*own], "main"))
+                && !words::has(&header, "of-which")
+                && rows.iter().any(|row| words::whole_number(&row[at]) > Some(0))
+            {
+                ledger.remark(say!("the figures under “{header}” are not used; if they are further voters, add them to the others in the table"));
             } else if documented(&header).is_none() {
                 ledger.note(say!("{}: the column “{header}” is not used.", visible(&file)));
             }
@@ -259,7 +277,14 @@ impl List {
             .filter(|at| (self.among(*at, chosen) > 0 || is_shortened(at) || is_only(at)) && !facts.all().contains(at));
         let key = key
             .max_by_key(|at| {
-                (!is_placed(at), is_named(at) && !is_code(at), self.among(*at, chosen), is_code(at), Reverse(*at))
+                (
+                    !is_placed(at),
+                    is_named(at) && !is_code(at),
+                    self.among(*at, chosen),
+                    is_code(at),
+                    is_code_beside(&first[*at], &first[0]),
+                    Reverse(*at),
+                )
             })
             .ok_or_else(|| {
                 self.wrong(
@@ -318,6 +343,12 @@ impl CandidateColumns {
             .chain(self.facts.all())
             .collect()
     }
+}
+
+/// Whether a `header` is that of the numbers on the ballot paper, and the `other` only that of the table's own rows.
+fn is_code_beside(header: &str, other: &str) -> bool {
+    words::is(other, "row-sign")
+        && (words::is_all(header, "code") || (words::has(header, "papers") && words::has(header, "row-number")))
 }
 
 /// Fails on damage that would lose rows or shift figures: a stray quote, or a number beyond the table's `width`.

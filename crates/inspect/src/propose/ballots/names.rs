@@ -87,9 +87,9 @@ pub(super) struct PriorKnowledge<'k> {
 pub(super) struct Ids(BTreeMap<String, String>);
 
 impl Ids {
-    /// Returns the id for `name`, assigning one on first use.
-    fn id_for(&mut self, name: &str) -> String {
-        let id = if can_be_id(name) && !name.starts_with("option-") {
+    /// Returns the id for `name`, assigning one on first use. A name that `is_spelling` of another cannot be its own id.
+    fn id_for(&mut self, name: &str, is_spelling: bool) -> String {
+        let id = if can_be_id(name) && !is_spelling && !name.starts_with("option-") {
             name.to_owned()
         } else {
             format!("option-{}", self.0.len() + 1)
@@ -377,13 +377,18 @@ impl NameResolver<'_> {
     }
 
     /// In a yes/no vote, maps database booleans such as `t` and `0` to Yes and No, unless the header asks who is
-    /// against.
+    /// against or gives other codes.
     fn map_booleans(&mut self) -> Vec<Assumed> {
         let header = |part: &Part| &self.all[part.table].table.columns[part.choice].header;
         let mut titles = self.contest.parts.iter().map(header).chain([&self.contest.name]);
         let is_truth = |meaning: &Meaning| !matches!(meaning, Meaning::Name(name) if words::parse_boolean(name).or(words::answer(name)).is_none());
         if !self.asking.choices.answers()
-            || titles.any(|title| words::has(title, "opposes"))
+            || titles.any(|title| words::has(title, "opposes") || words::votes::reverses_codes(title))
+            || self
+                .all
+                .iter()
+                .flat_map(|read| read.files.titles.iter().flatten())
+                .any(|title| words::votes::reverses_codes(title))
             || !self.meanings.values().all(is_truth)
         {
             return Vec::new();
@@ -618,7 +623,11 @@ impl NameResolver<'_> {
             names.retain(|name| !self.is_written_in(name));
 
             let standing = |name: &str| BallotOption {
-                id: ids.id_for(name),
+                id: ids.id_for(
+                    name,
+                    !self.votes.contains_key(name)
+                        && matches!(self.meanings.get(name), Some(Meaning::Name(other)) if other != name),
+                ),
                 name: name.to_owned(),
                 role: self.role(name),
                 party: parties.get(name).cloned(),

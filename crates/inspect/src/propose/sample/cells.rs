@@ -166,6 +166,10 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
     }
 }
 
+pub(crate) fn is_one_name(cell: &str) -> bool {
+    !is_answer(cell) && !cell.contains([',', ';', '|', '\n'])
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

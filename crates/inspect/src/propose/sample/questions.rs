@@ -9,7 +9,7 @@ use saylau_cvr::votes_in;
 use saylau_sheets::form::{Holds, Marker, Position, Question};
 use saylau_statement::{DraftRule, Paper, says_total};
 
-use super::cells::{self, is_answer, takes_no_side};
+use super::cells::{self, is_answer, is_one_name, takes_no_side};
 use super::columns::{Column, Kind, Sample, Voter};
 use super::form::{FormContext, ONE_ROW_EACH_PERCENT};
 use super::grids::{self, Cell, Grid};
@@ -109,6 +109,11 @@ pub(super) fn find(
 /// Whether a heading asks a question, or names a choice or an office.
 pub(crate) fn heads_vote(heading: &str) -> bool {
     names_the_choice(heading) || heading.ends_with('?') || has(heading, "elects") || Word::Office.is_in(heading)
+}
+
+/// Whether a heading is like `Vote 2`, and so says nothing of what is voted on.
+pub(crate) fn numbers_vote(heading: &str) -> bool {
+    Numbered::parse(heading).is_some_and(|numbered| numbered.title.is_empty() || names_the_choice(&numbered.title))
 }
 
 /// Whether the heading or cells of `question` show that it is a vote, rather than some other survey question.
@@ -233,7 +238,8 @@ impl QuestionFinder<'_, '_> {
         }
     }
 
-    /// Whether `columns` are the slots of one contest: they share names, and a ballot rarely repeats one.
+    /// Whether `columns` are the slots of one contest: they share names or are numbered up to `--votes-each`, and a
+    /// ballot rarely repeats a name.
     fn are_one_vote(&self, columns: &[usize]) -> bool {
         // A teller may write `invalid` in place of each of a voter's votes.
         let are_slots = self.choices.votes_each == Some(columns.len() as u64);
@@ -245,8 +251,13 @@ impl QuestionFinder<'_, '_> {
         };
         let values = |at: &usize| &self.sample.columns[*at].values;
         let [first, second, ..] = columns else { return false };
+        let is_bare = |at: &usize| {
+            let column = &self.sample.columns[*at];
+            numbers_vote(&column.heading.text) && column.values.keys().all(|cell| is_one_name(cell))
+        };
         !self.sample.columns[*first].mostly(is_answer)
-            && values(first).keys().any(|cell| values(second).contains_key(cell) && !takes_no_side(cell))
+            && ((are_slots && self.choices.seats >= self.choices.votes_each && columns.iter().all(is_bare))
+                || values(first).keys().any(|cell| values(second).contains_key(cell) && !takes_no_side(cell)))
             && offices.len() < 2
             && REPEATS_ONE_IN * self.sample.rows.iter().filter(repeats).count() <= self.sample.rows.len()
     }
@@ -290,16 +301,13 @@ impl QuestionFinder<'_, '_> {
             let is_rank = || is_rank.unwrap_or_else(|| !several && self.are_one_vote(&columns));
             // No name stands in two of them if all voters begin with the same one.
             let is_constant = |at: &usize| self.sample.columns[*at].values.len() == 1;
-            let has_one_name = |at: &usize| {
-                self.sample.columns[*at].mostly(|cell| !is_answer(cell) && !cell.contains([',', ';', '|', '\n']))
-            };
             if is_ranking || (counts_up && first.filled > 0 && !first.mostly(is_answer) && is_rank()) {
                 self.add_names(title, &columns, Holds::Preferences);
             } else if self.are_one_vote(&columns)
                 || (are_votes
                     && counts_up
                     && (title.is_empty() || columns.iter().any(is_constant))
-                    && columns.iter().all(has_one_name))
+                    && columns.iter().all(|at| self.sample.columns[*at].mostly(is_one_name)))
             {
                 self.add_names(title, &columns, Holds::Names);
             }

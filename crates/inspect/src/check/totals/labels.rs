@@ -1,0 +1,141 @@
+//! Checks whether the label of a place says that its figures are no further votes.
+
+use rustc_hash::FxHashMap;
+use saylau_reading::column::Column;
+use saylau_reading::words;
+use saylau_statement::compile::visible;
+use saylau_tally::message::say;
+
+use super::papers::{Paper, PlaceResult};
+use super::places::{has_ballots, skip_option};
+use crate::ask::Remark;
+use crate::ask::ledger::Ledger;
+use crate::check::copies::{self, Suspicion};
+use crate::request::Request;
+use crate::state::MAX_CATEGORIES;
+use crate::words::{consists_of, has, has_digit, is_all};
+
+/// More labels unlike the others are no exceptions.
+const MAX_EXCEPTIONS: usize = 2;
+
+pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    check_running_totals(paper, ledger);
+    let places = paper.places.iter().filter(|place| place.votes() > 0);
+    let all: Vec<_> = places.filter_map(|place| Some((label(place)?, place))).collect();
+    let Some(usual) =
+        all.iter().map(|(label, _)| *label).filter(|label| has_digit(label)).min_by_key(|label| label.len())
+    else {
+        return;
+    };
+    let is_odd = |label: &str| !wording(label).eq(wording(usual)) && !request.hints.explains(label);
+    let odd: Vec<_> = all.iter().copied().filter(|(label, _)| is_odd(label)).collect();
+    check_amended(paper, &all, &odd, ledger);
+    let are_exceptions = odd.len() <= MAX_EXCEPTIONS && 2 * odd.len() < all.len() && request.is_unreconciled();
+    let is_doubtful = |label: &str, place: &PlaceResult| {
+        // A further number is a further station, and so is an amended protocol whose original is left out.
+        let repeats = |(other, _): &(&str, _)| label.strip_prefix(other).is_some_and(|rest| rest.starts_with(' '));
+        let is_known = || {
+            (has_digit(label) && !all.iter().any(repeats))
+                || words::is_way(label)
+                || ["way", "remote"].iter().any(|meaning| has(label, meaning))
+        };
+        are_exceptions
+            && !label.is_empty()
+            && !has_ballots(place)
+            && place.on_list.is_none()
+            && place.taken.total_rows().next().is_none()
+            && (describes_candidates(label, place)
+                || (!is_known() && paper.depends_on(|other, _| std::ptr::eq(other, place))))
+    };
+    let doubted = odd.iter().filter(|(label, place)| is_annulled(label, place) || is_doubtful(label, place));
+    for (label, place) in doubted.take(MAX_CATEGORIES) {
+        let label = visible(label);
+        match skip_option(paper, place) {
+            Some(option) => {
+                ledger
+                    .remark(Remark::new(&say!("“{label}” is counted as a station; {option} leaves it out"), [option]));
+            }
+            None => ledger.remark(say!("“{label}” is counted as a station; if it must not count, take it out")),
+        }
+    }
+}
+
+/// The station of a place, or else its file.
+fn label<'p>(PlaceResult { taken, row, .. }: &PlaceResult<'p>) -> Option<&'p str> {
+    let column = taken.station.last().map(|at| &taken.table.columns[*at]).or_else(|| taken.table.file_column())?;
+    Some(column.text(*row))
+}
+
+/// The words of a label, without its number and the letter that may follow it.
+fn wording(label: &str) -> impl Iterator<Item = char> {
+    let bare =
+        split(label).filter(|(_, rest)| rest.chars().count() < 2 && *rest != "*").map_or(label, |(bare, _)| bare);
+    bare.chars().filter(|sign| sign.is_alphabetic() || *sign == '*')
+}
+
+fn is_annulled(label: &str, place: &PlaceResult) -> bool {
+    let says_so = |text: &str| has(text, "annulled") || has(text, "uncounted") || is_all(text, "void");
+    split(label).is_some_and(|(_, remark)| {
+        says_so(remark) || (remark == "*" && place.taken.notes().iter().flatten().any(|note| says_so(note)))
+    })
+}
+
+/// Whether a row numbers the candidates, or is labelled as their ages, their observers or a part of their votes.
+fn describes_candidates(label: &str, place: &PlaceResult) -> bool {
+    let mut figures: Vec<u64> = place.figures.iter().map(|figure| figure.votes).collect();
+    figures.sort_unstable();
+    !has_digit(label)
+        && ((figures.len() > 2 && figures.iter().zip(1..).all(|(figure, rank)| *figure == rank))
+            || words::is_before(label)
+            || ["of-person", "onlookers", "of-which"].iter().any(|meaning| is_all(label, meaning)))
+}
+
+/// A label up to its last digit, and the remark after that.
+fn split(label: &str) -> Option<(&str, &str)> {
+    Some(label.split_at(label.rfind(|sign: char| sign.is_ascii_digit())? + 1))
+}
+
+/// Asks about `102 (amended)` beside `102`.
+fn check_amended(paper: &Paper, all: &[(&str, &PlaceResult)], odd: &[(&str, &PlaceResult)], ledger: &mut Ledger) {
+    let amended = odd.iter().filter_map(|(label, place)| {
+        Some((
+            split(label)
+                .filter(|(_, remark)| is_all(remark, "amended") || consists_of(remark, "amended", &["counting"]))?
+                .0,
+            *place,
+        ))
+    });
+    let amended: FxHashMap<_, _> = amended.collect();
+    let pairs = all.iter().filter_map(|(label, first)| {
+        let again = amended.get(label)?;
+        first
+            .station()
+            .iter()
+            .rev()
+            .skip(1)
+            .eq(again.station().iter().rev().skip(1))
+            .then_some([(paper, *first), (paper, *again)])
+    });
+    let pairs: Vec<_> = pairs.take(MAX_CATEGORIES).collect();
+    if !pairs.is_empty() {
+        copies::ask(&paper.file(), &pairs, Suspicion::Amended, ledger);
+    }
+}
+
+/// Warns of places whose votes only grow, where a header or a column of times speaks of a count in progress.
+fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
+    let [_, .., last] = &paper.places[..] else { return };
+    let grows = |pair: &[PlaceResult]| {
+        pair[0]
+            .figures
+            .iter()
+            .all(|one| pair[1].figures.iter().any(|next| next.name == one.name && next.votes >= one.votes))
+    };
+    let table = last.taken.table;
+    let is_progress = |column: &Column| column.time || has(&column.name, "progress");
+    let is_said =
+        || is_progress(&table.columns[0]) || last.taken.open.headers.iter().any(|header| has(header, "cumulative"));
+    if paper.places.windows(2).all(grows) && is_said() {
+        ledger.remark(say!("all figures are added up; if they are running totals, keep only the last ones"));
+    }
+}

@@ -1,0 +1,157 @@
+//! Checks the unused columns of a table that has a row for each choice, and those beside the voters.
+
+use std::collections::BTreeSet;
+
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::words::Word;
+use saylau_statement::compile::visible;
+use saylau_statement::says_total;
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::papers::Paper;
+use super::ways::figures_of_choices;
+use crate::Role;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::state::columns::{column_word, role_of};
+
+use crate::state::MAX_TYPED_ROWS;
+use crate::words::choices::is_mostly_known;
+use crate::words::rounds::round_named;
+use crate::words::wording::{quoted_names, range, sanitized};
+use crate::words::{answer, has, has_digit, is_all};
+
+pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let is_typed = table.rows() <= MAX_TYPED_ROWS;
+    let is_open = !(request.choices.describe_votes() || taken.is_chosen);
+    let of_choices = if is_typed && is_open { figures_of_choices(taken) } else { Vec::new() };
+    let all = table.columns.iter().zip(taken.roles().columns);
+    for (column, (role, _)) in all.filter(|(column, _)| role_of(&taken.open.given, column.at).is_none()) {
+        if is_typed && !matches!(role, Role::Choice | Role::Contest) {
+            check_names(taken, column, ledger);
+        }
+        if role != Role::Beside {
+            continue;
+        }
+        check_voters(taken, column, ledger);
+        if let [votes] = table.at(&roles.votes)[..] {
+            check_corrections(taken, column, papers, ledger);
+            let decides = || {
+                of_choices.iter().any(|own| own.at == column.at)
+                    && may_be_votes(column, votes)
+                    && papers.iter().any(|paper| paper.differs_with(taken, |figure| column.number(figure.row)))
+            };
+            if is_open {
+                check_other_count(taken, [votes, column], decides, ledger);
+            }
+        }
+    }
+}
+
+/// Whether the figures of a `column` are about as many as the `votes`, and not headed as something else.
+fn may_be_votes(column: &Column, votes: &Column) -> bool {
+    let name = &column.name;
+    // `Votes per seat` may have been taken for the votes.
+    (column.whole() < 2 * votes.whole() || !is_mostly_known(&votes.name))
+        && 5 * column.whole() > 4 * votes.whole()
+        && !column.numbering
+        && !Word::Share.is_in(name)
+        && !says_total(&votes.name)
+        && answer(name).is_none()
+        && (!has_digit(name) || has_digit(&votes.name))
+        && !["of-person", "seats", "members", "present", "way", "remote", "proxy", "of-which"]
+            .iter()
+            .any(|meaning| has(name, meaning))
+}
+
+/// Warns of figures that differ from the votes, and are headed as a later count or would give another outcome.
+fn check_other_count(
+    taken: &TableReading,
+    [votes, column]: [&Column; 2],
+    decides: impl Fn() -> bool,
+    ledger: &mut Ledger,
+) {
+    let name = &column.name;
+    let is_later = |header: &str| Word::Late.is_in(header) || has(header, "again") || round_named(header) == Some(true);
+    let differs = |row: usize| ![0, votes.number(row)].contains(&column.number(row));
+    if column.kind == Kind::Figure
+        && 2 * column.whole() > votes.whole()
+        && !is_later(&votes.name)
+        && (0..taken.table.rows()).any(differs)
+        && (is_later(name) || decides())
+    {
+        let option = Argument::column("votes", column_word(taken.open, column.at));
+        let text =
+            say!("“{name}” may be a later count or round, and is not counted; to count it instead, add {option}");
+        ledger.remark(Remark::new(&sanitized(&text), [option]));
+    }
+}
+
+/// Warns of figures that are headed as a correction of each row's votes, or as the invalid ones among them.
+fn check_corrections(taken: &TableReading, column: &Column, papers: &[Paper], ledger: &mut Ledger) {
+    let name = &column.name;
+    let places = || papers.iter().flat_map(|paper| &paper.places).filter(|place| std::ptr::eq(place.taken, taken));
+    let is_own = || {
+        places().any(|place| {
+            place
+                .figures
+                .iter()
+                .map(|figure| column.text(figure.row))
+                .filter(|cell| !cell.is_empty() || !has(name, "spoilt"))
+                .collect::<BTreeSet<_>>()
+                .len()
+                > 1
+        })
+    };
+    if (has(name, "spoilt") || has(name, "annulled") || is_all(name, "correction"))
+        && !name.contains('%')
+        && column.texts.iter().any(|text| has_digit(text))
+        && is_own()
+    {
+        ledger.remark(say!(
+            "the figures under “{}” do not change the votes; if they should, write the final votes in the file",
+            visible(name)
+        ));
+    }
+}
+
+/// Asks about a further column with the same names in another order: the figures after it belong to those.
+fn check_names(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let [names] = table.at(&roles.choices)[..] else { return };
+    let all = |column: &Column| (0..table.rows()).map(|row| column.text(row).to_owned()).collect::<BTreeSet<_>>();
+    let is_between = roles.votes.iter().any(|at| *at < column.at) && roles.votes.iter().any(|at| *at > column.at);
+    if is_between && all(names) == all(column) && (0..table.rows()).any(|row| names.text(row) != column.text(row)) {
+        let question = say!("Column {} has the names in another order. Whose are the votes after it?", column.at + 1);
+        let advice = say!("Give each candidate one row, with all of their votes.");
+        let unused = Answer::new([Argument::column("none", column.at + 1)], say!("only “{}” counts", names.name));
+        ledger.ask(&taken.open.called(), question, [Answer::advice(advice), unused]);
+    }
+}
+
+/// Doubts a supplementary list of voters that is left out. Unless the other is called the main one, it may include them.
+fn check_voters(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
+    let (name, Some(listed)) = (&column.name, taken.accounts.get(&Account::OnList)) else { return };
+    let is_list = has(name, "supplementary") && (has(name, "voters") || has(name, "lists")) && !has(name, "of-which");
+    if !is_list || column.whole() == 0 {
+        return;
+    }
+    let option =
+        Argument::column(Role::Account(Account::OnList).option(), range(&[&listed[..], &[column.at]].concat()));
+    let main = taken.table.at(listed).into_iter().find(|own| has(&own.name, "main"));
+    if let Some(main) = main {
+        let names = quoted_names([main.name.as_str(), name]);
+        let unused = Answer::new([Argument::column("none", column.at + 1)], say!("only “{}” counts", main.name));
+        ledger.ask(
+            &taken.open.called(),
+            say!("Are the voters the sum of {names}?"),
+            [Answer::new([option], say!("yes, add them up")), unused],
+        );
+    } else {
+        ledger.remark(say!("the figures under “{header}” are not used; if they are further voters, add them to the others in the table", header = visible(name)));
+    }
+}

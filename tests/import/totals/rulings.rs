@@ -1,0 +1,89 @@
+//! Labels, headers and notes which say that votes do not count as they stand.
+
+use super::blocks::QUESTION;
+use super::names::ballots;
+use super::{Election, MAJORITY, PRESIDENT};
+
+fn stations(row: &str) -> Election {
+    Election::of(&MAJORITY, &format!("station,Ash,Elm,Oak\n101,50,81,7\n102,94,28,9\n103,20,83,4\n{row}\n"))
+}
+
+#[test]
+fn an_amended_protocol_replaces_the_first() {
+    for label in ["102 (amended)", "102 испр.", "102 (қайта санау)"] {
+        let votes = stations(&format!("{label},92,30,9")).answered("once more", &["--skip", "station=102"]);
+        assert_eq!(votes, "Ash 162, Elm 194, Oak 20");
+    }
+}
+
+#[test]
+fn an_odd_row_gets_a_warning_if_it_decides_or_is_no_vote() {
+    for row in ["104 (annulled),3,9,1", "102 v2,92,30,9", "Exit poll,61,30,9", "Ballot position,1,2,3"] {
+        stations(row).finds(&[], "is counted as a station");
+    }
+    assert_eq!(stations("Abroad,61,30,9").votes(&[]), "Ash 225, Elm 222, Oak 29");
+    assert_eq!(stations("Hospital,3,9,1").votes(&[]), "Ash 167, Elm 201, Oak 21");
+}
+
+#[test]
+fn running_totals_get_a_warning() {
+    let table = "Time,Ash,Elm,Oak\n21:00,90,31,7\n22:00,150,112,13\n23:00,171,220,22\n";
+    Election::of(&PRESIDENT, table).finds(&["--candidates=Ash,Elm,Oak"], "running totals");
+}
+
+#[test]
+fn a_column_beside_the_votes_may_change_them() {
+    for (header, [ash, elm], warning) in [
+        ("Verified", ["41", "68"], "--column votes=Verified"),
+        ("of which rejected", ["9", "1"], "do not change the votes"),
+        ("Correction", ["-4", "+4"], "do not change the votes"),
+    ] {
+        let table = format!("Candidate,Votes,{header}\nAsh,60,{ash}\nElm,55,{elm}\n");
+        Election::of(&PRESIDENT, &table).finds(&[], warning);
+    }
+    assert_eq!(Election::of(&MAJORITY, "Candidate,Votes,Age\nAsh,60,41\nElm,55,68\n").votes(&[]), "Ash 60, Elm 55");
+}
+
+#[test]
+fn a_file_of_invalid_ballots_gets_a_warning() {
+    let with = |choice: &str| {
+        Election::of(&PRESIDENT, &ballots("Choice", &[("Ash", 11), ("Elm", 10)]))
+            .and("invalid.csv", &format!("Ballot,Choice\n22,{choice}\n23,{choice}\n"))
+    };
+    with("Elm").finds(&[], "of “invalid” count for the choices");
+    with("invalid").ends_in(&[], "Spoilt 2", "Ash 11, Elm 10");
+}
+
+#[test]
+fn a_note_above_the_ballots_may_reject_some() {
+    let sheet = "Ballots 3 and 7 were rejected\n".to_owned() + &ballots("Choice", &[("Ash", 11), ("Elm", 10)]);
+    Election::of(&PRESIDENT, &sheet).finds(&[], "speaks of invalid ballots");
+}
+
+#[test]
+fn what_voters_reject_is_not_their_choice() {
+    let sheet = ballots("Struck out", &[("Ash", 14), ("Elm", 7)]);
+    assert_eq!(
+        Election::of(&PRESIDENT, &sheet).answered("voters rejected?", &["--column", "choice=2"]),
+        "Ash 14, Elm 7"
+    );
+    Election::of(&MAJORITY, &sheet).finds(&[], "count in favour");
+    let marks = "X = struck out,,\n".to_owned() + &ballots("Ash,Elm", &[("X,", 14), (",X", 7)]);
+    Election::of(&PRESIDENT, &marks).finds(&[], "count in favour");
+}
+
+#[test]
+fn a_legend_may_make_zero_a_yes() {
+    let election =
+        |legend: &str| Election::of(&QUESTION, &ballots(&format!("Answer ({legend})"), &[("0", 21), ("1", 9)]));
+    election("0=Yes 1=No").asks(&[], "--same 0=Yes");
+    assert_eq!(election("0=Yes 1=No").votes(&["--same=0=Yes", "--same=1=No"]), "No 9, Yes 21");
+    assert_eq!(election("Yes=1 No=0").votes(&[]), "No 21, Yes 9");
+}
+
+#[test]
+fn two_bodies_are_not_elected_together() {
+    let table = |red, blue| format!("party,votes\nRed,{red}\nBlue,{blue}\n");
+    let files = [("Мажилис.csv", &*table(511, 210)), ("Маслихат.csv", &*table(470, 264))];
+    Election::of_files(&["--kind=maslikhat", "--seats=10", "--date=2024-05-01"], &files).asks(&[], "different votes");
+}
