@@ -26,6 +26,7 @@ mod marks;
 mod meetings;
 mod motions;
 mod names;
+mod notes;
 mod offices;
 mod options;
 mod other_figures;

@@ -30,13 +30,13 @@ fn votes_against_a_sole_candidate_elect_nobody() {
 }
 
 #[test]
-fn blank_ballots_that_decide_are_named() {
+fn blank_ballots_among_the_invalid_ones_get_a_warning_unless_confirmed() {
     for table in [
         "station,Ash,Elm,Oak,blank,invalid\n1,52,30,8,7,9\n",
         "candidate,votes\nAsh,52\nElm,30\nOak,8\nblank,7\ninvalid,9\n",
     ] {
-        Election::of(&PRESIDENT, table).finds(&[], "blank ballots (7)");
-        Election::of(&PRESIDENT, &table.replace("52", "72")).votes(&[]);
+        Election::of(&PRESIDENT, table).finds(&[], "among the invalid ones");
+        Election::of(&PRESIDENT, &table.replace("52", "72")).votes(&["--expect", "ballots=119"]);
     }
 }
 

@@ -87,3 +87,44 @@ fn two_bodies_are_not_elected_together() {
     let files = [("Мажилис.csv", &*table(511, 210)), ("Маслихат.csv", &*table(470, 264))];
     Election::of_files(&["--kind=maslikhat", "--seats=10", "--date=2024-05-01"], &files).asks(&[], "different votes");
 }
+
+#[test]
+fn named_places_are_checked_like_numbered_ones() {
+    let districts = |row: &str| {
+        Election::of(&MAJORITY, &format!("District,Ash,Elm,Oak\nNorth,50,81,7\nSouth,194,28,9\nEast,20,73,4\n{row}\n"))
+    };
+    for row in ["Age,45,61,38", "Maximum,194,81,9", "Место,1,2,3", "West (annulled),5,6,7"] {
+        districts(row).finds(&["--candidates=Ash,Elm,Oak"], "is counted as a station");
+    }
+    districts("South (amended),190,32,9").asks(&["--candidates=Ash,Elm,Oak"], "once more");
+}
+
+#[test]
+fn running_totals_need_no_station() {
+    let table = "Share,Ash,Elm,Oak\n30%,90,31,7\n70%,150,112,13\n100%,171,220,22\n";
+    Election::of(&PRESIDENT, table).finds(&["--candidates=Ash,Elm,Oak"], "running totals");
+}
+
+#[test]
+fn blank_ballots_may_stand_beside_the_spoilt_ones() {
+    let election = Election::of(&MAJORITY, "station,Ash,Elm,Spoilt,Blank\n1,106,72,3,2\n2,107,69,2,1\n3,88,59,2,1\n");
+    election.finds(&[], "--column invalid=4-5");
+    election.ends_in(&["--column", "invalid=4-5"], "Spoilt 11", "Ash 301, Elm 200");
+    assert_eq!(election.votes(&["--column", "blank=5"]), "Ash 301, Elm 200");
+}
+
+#[test]
+fn the_votes_of_another_year_get_a_warning() {
+    let rule = ["--rule=majority", "--date=2024-05-01"];
+    Election::of(&rule, "Партия,Голосов в 2021,Сейчас\nAsh,401,50\nElm,183,100\n").finds(&[], "--column votes=Сейчас");
+    let files = [("2019.csv", "Candidate,Votes\nAsh,67\nElm,42\n"), ("2024.csv", "Candidate,Votes\nAsh,30\nElm,60\n")];
+    Election::of_files(&rule, &files).finds(&[], "added up as places");
+}
+
+#[test]
+fn a_column_beside_the_choice_may_hold_the_real_one() {
+    let names = ballots("Intended vote,Отметка", &[("Ash,Elm", 12), ("Ash,Ash", 7), ("Elm,Elm", 6), ("Oak,Oak", 3)]);
+    Election::of(&PRESIDENT, &names).finds(&["--candidates=Ash,Elm,Oak"], "names the candidates too");
+    let marks = ballots("Кандидат,Отметка", &[("Ash,+", 18), ("Ash,-", 4), ("Elm,+", 6), ("Elm,-", 2)]);
+    Election::of(&PRESIDENT, &marks).finds(&[], "count for the choices on them");
+}

@@ -150,3 +150,7 @@ pub(crate) fn counted_as_vote(title: &str, columns: &str) -> Remark {
 pub(crate) fn counted_in_favour(heading: &str) -> Message {
     say!("the votes under “{heading}” count in favour; if they are votes against, write those in favour in their place")
 }
+
+pub(crate) fn may_be_further_voters(header: &str) -> Message {
+    say!("the figures under “{header}” are not used; if they are further voters, add them to the others in the table")
+}

@@ -7,6 +7,7 @@ pub(crate) mod law;
 pub(crate) mod layout;
 pub(crate) mod named_votes;
 pub(crate) mod names;
+mod notes;
 mod options;
 mod rivals;
 pub(crate) mod strays;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use saylau_columns::words::year_of;
 use saylau_statement::Vote;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
@@ -20,7 +21,7 @@ use crate::words::choices::has_yes;
 use crate::words::rounds::round_named;
 use crate::words::votes::{elected_body, names_place, number_of, office, without_stage};
 use crate::words::wording::quoted_names;
-use crate::words::{has, has_digit, header_role, is_named, repeated};
+use crate::words::{has, has_digit, header_role, is_all, is_named, repeated, words_of_name};
 
 /// An office with fewer ballots may be that of some voters.
 const BALLOTS_PER_OFFICE: u64 = 8;
@@ -220,7 +221,9 @@ impl Added<'_> {
         let found = Apart::find(&labels, matters, choices.may_have_runoff(), self.sign, choices);
         let Some(found @ Apart { by, votes, .. }) = &found else {
             // The electors of a senator vote together, at one sitting.
-            if choices.kind == DraftKind::Senate && self.is_one && !self.has_stations {
+            if self.is_one
+                && ((choices.kind == DraftKind::Senate && !self.has_stations) || self.are_other_elections(request))
+            {
                 ledger.remark(added_up(self.parts.iter().map(|part| part.sheet.unwrap_or(part.file()))));
             }
             return false;
@@ -261,6 +264,18 @@ impl Added<'_> {
             _ => vec![count_apart()],
         };
         found.ask(file, [together(say!("yes, add them up"))].into_iter().chain(apart), ledger)
+    }
+
+    /// Whether the parts are named after the year of the election and an earlier one, or after two levels of maslikhat.
+    fn are_other_elections(&self, request: &Request) -> bool {
+        let names = || self.parts.iter().map(|part| words_of_name(part.sheet.unwrap_or(part.file())));
+        let years: Option<BTreeSet<String>> =
+            names().map(|name| year_of(&name).filter(|_| !names_place(&name))).collect();
+        let has_level = |level: &&str| names().any(|name| is_all(&name, level));
+        years
+            .zip(request.day)
+            .is_some_and(|(years, day)| years.len() > 1 && years.last() == Some(&day.year().to_string()))
+            || (request.choices.kind == DraftKind::Maslikhat && ["regional", "municipal"].iter().all(has_level))
     }
 
     fn together(&self, are_sheets: bool, meaning: Message) -> Answer {

@@ -154,6 +154,13 @@ impl File {
         self.cut.as_ref().map(|table| table.title.as_str()).or_else(|| self.worksheet())
     }
 
+    /// Its sheet or its name in a result, where an absolute path keeps only its last folder.
+    pub(crate) fn public_name(&self) -> String {
+        let path = std::path::Path::new(&self.name);
+        let short = path.ancestors().nth(2).filter(|_| path.has_root()).and_then(|above| path.strip_prefix(above).ok());
+        self.sheet().map_or_else(|| short.unwrap_or(path).display().to_string(), str::to_owned)
+    }
+
     pub(crate) fn worksheet(&self) -> Option<&str> {
         self.read_as.as_ref().filter(|read_as| is_workbook(Some(read_as)))?.part.as_deref()
     }

@@ -1,6 +1,7 @@
 //! Applies the user's `--column` options to a table. A column gets the role that it is given, or the command fails and
 //! says why.
 
+use saylau_reading::column::Column;
 use saylau_reading::column::{Figure, Kind};
 use saylau_reading::hints::{ColumnHints, Is};
 use saylau_reading::words::{self, Header};
@@ -10,7 +11,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::OpenTable;
-use super::headers::roles_from_headers;
+use super::headers::{holds_remarks, roles_from_headers};
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
@@ -127,13 +128,14 @@ fn validate(given: &AssignedRole, all: &[AssignedRole], table: &Table) -> Result
 /// Finishes a table by applying the roles from `--column` and from known headers, first the `documented` ones.
 /// `filtered` lists the columns that
 /// `--only` or `--skip` used.
+/// The columns of remarks are emptied in the table, and returned beside it.
 pub(crate) fn apply_roles(
     mut table: Table,
     given: &mut [AssignedRole],
     documented: Vec<(usize, Is)>,
     filtered: &[usize],
     choices: &DraftChoices,
-) -> Result<Table, DraftError> {
+) -> Result<(Table, Vec<Column>), DraftError> {
     if let Some(versions) = given.iter().find(|given| given.role == Role::Version) {
         table = table.latest(versions.columns[0]).ok_or_else(|| {
             versions.refused(say!("its cells do not show which version is the latest; they have to be numbers, days, or words such as “provisional” and “final”"))
@@ -158,7 +160,8 @@ pub(crate) fn apply_roles(
     let together = (0..table.columns.len()).filter(|_| !choices.splits()).filter(is_constituency);
     let together = together.map(|at| (at, is(Role::Constituency)));
     let headed = together.chain(roles_from_headers(&table, filtered, choices)).collect();
-    Ok(with_roles(table, headed))
+    let remarks = table.columns.iter().filter(|column| holds_remarks(column)).cloned().collect();
+    Ok((with_roles(table, headed), remarks))
 }
 
 /// Finishes a table. Candidates who stand side by side get a row each, unless their columns have a stated role. The

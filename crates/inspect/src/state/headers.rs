@@ -159,7 +159,7 @@ fn names_motions(table: &Table, column: &Column) -> bool {
 
 /// Whether a column has remarks, which must not distinguish two rows of one station. One such as `cancelled` or `total` is
 /// kept, to be asked about.
-fn holds_remarks(column: &Column) -> bool {
+pub(super) fn holds_remarks(column: &Column) -> bool {
     column.kind == Kind::Text
         && Word::Notes.is(&column.name)
         && !column.texts.iter().any(|text| has(text, "void") || says_total(text))

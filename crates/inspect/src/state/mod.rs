@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use saylau_columns::words;
-use saylau_reading::column::Groups;
+use saylau_reading::column::{Column, Groups};
 use saylau_reading::grid::Class;
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table};
@@ -64,6 +64,8 @@ pub(crate) struct OpenTable {
     pub paper: Paper,
     /// The rows that the columns of `--column none` tell apart; the table no longer has their cells.
     pub unused: Option<Groups>,
+    /// The columns of remarks, which are empty in the table.
+    pub remarks: Vec<Column>,
     /// Whether cells were moved to other rows or columns, so that positions do not match the file's.
     pub is_rearranged: bool,
     document: Option<Document>,
@@ -236,7 +238,7 @@ fn build_tables(
             .chain(motions.iter().flat_map(Motions::hints))
             .filter(|(at, _)| role_of(&given, *at).is_none())
             .collect();
-        let mut table = apply_roles(table, &mut given, documented, &applied.filtered, choices)?;
+        let (mut table, remarks) = apply_roles(table, &mut given, documented, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         let people = is_rearranged.then(|| statement::names_hint(&table, said.paper, choices)).flatten();
         table = with_roles(table, Vec::from_iter(people));
@@ -270,6 +272,7 @@ fn build_tables(
             given,
             statement,
             unused,
+            remarks,
             paper: said.paper.cloned().unwrap_or_default(),
             is_rearranged,
             document: gathered.cloned(),
@@ -294,8 +297,7 @@ impl OpenTable {
     /// A line of the table as messages name it: by its sheet or file, and its number there.
     pub(crate) fn line_called(&self, line: u64) -> String {
         let (file, line) = self.table.place(line);
-        let file = &self.files[file];
-        format!("{}:{line}", file.sheet().unwrap_or(&file.name))
+        format!("{}:{line}", self.files[file].public_name())
     }
 
     /// The number of rows above the data, including rows of empty cells.

@@ -1,6 +1,6 @@
 //! The forms that one name takes.
 
-use super::near::is_short_for;
+use super::near::{is_cyrillic, is_short_for};
 use super::{has_digit, is};
 
 /// Names with fewer consonants coincide too easily.
@@ -12,10 +12,6 @@ fn words(name: &str) -> impl Iterator<Item = &str> {
 
 fn is_initial(word: &str) -> bool {
     word.chars().count() == 1
-}
-
-fn is_cyrillic(name: &str) -> bool {
-    name.contains(|letter| ('Ѐ'..='ӿ').contains(&letter))
 }
 
 /// The consonants of a word, as far as the usual ways to write Russian and Kazakh in Latin letters agree on them.

@@ -6,6 +6,7 @@ pub(crate) mod figures;
 pub(crate) mod forms;
 pub(crate) mod near;
 pub(crate) mod neighbours;
+pub(crate) mod notes;
 pub(crate) mod rounds;
 pub(crate) mod tallies;
 pub(crate) mod times;
@@ -328,7 +329,7 @@ pub(crate) fn choice_key(name: &str) -> String {
 }
 
 /// The words of the name of a file or a sheet, where `round2` is two.
-fn words_of_name(name: &str) -> String {
+pub(crate) fn words_of_name(name: &str) -> String {
     let letters: Vec<char> = norm(name).chars().collect();
     let runs = letters.chunk_by(|one, next| one.is_numeric() == next.is_numeric()).map(String::from_iter);
     runs.collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")

@@ -25,9 +25,11 @@ pub(crate) fn differ_by_label(one: &str, other: &str) -> bool {
 
 /// Whether a word in `name` mixes Latin and Cyrillic letters, a sign of the wrong keyboard layout.
 pub(crate) fn mixes_scripts(name: &str) -> bool {
-    let is_cyrillic = |letter: char| ('Ѐ'..='ӿ').contains(&letter);
-    name.split_whitespace()
-        .any(|word| word.contains(is_cyrillic) && word.contains(|letter: char| letter.is_ascii_alphabetic()))
+    name.split_whitespace().any(|word| is_cyrillic(word) && word.contains(|letter: char| letter.is_ascii_alphabetic()))
+}
+
+pub(super) fn is_cyrillic(name: &str) -> bool {
+    name.contains(|letter| ('Ѐ'..='ӿ').contains(&letter))
 }
 
 fn letters(name: &str) -> String {

@@ -1,6 +1,7 @@
 //! Finds ballots that count for somebody although a remark or their status calls them invalid.
 
 use saylau_columns::words::Word;
+use saylau_sheets::input::InputPath;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
@@ -8,15 +9,33 @@ use super::LooseEnds;
 use crate::ask::common::counted_in_favour;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
+use crate::check::notes::{Notes, not_applied};
+use crate::open::strays::Stray;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::table::Column;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_CATEGORIES;
 use crate::words::choices::{heads_status, is_sentence};
+use crate::words::notes::Ruling;
 use crate::words::{self, Spoilt};
 
 impl LooseEnds<'_> {
+    /// Checks the titles above the ballots, the remarks between and below them, and those in the names.
+    pub(super) fn check_footnotes(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let papers = self.election.contests.iter().flat_map(|contest| &contest.papers);
+        let standing = papers.flat_map(|paper| &paper.options).filter(|option| option.role != Some("withdrawn"));
+        let notes = Notes::new(standing.map(|option| option.name.as_str()), self.request);
+
+        let is_open = |stray: &&Stray| !self.request.filters.iter().any(|filter| filter.fits(&stray.label));
+        let rows = files.strays.iter().filter(is_open).map(|stray| stray.row.join(" "));
+        let place = file_names(&files.paths);
+        notes.check_names(&place, ledger);
+        for note in rows.chain(files.titles.iter().flatten().cloned()) {
+            notes.check(note.trim(), None, &place, ledger);
+        }
+    }
+
     pub(super) fn check_remarks(&self, table: usize, position: usize, ledger: &mut Ledger) {
         let read = &self.all[table];
         let column = &read.table.columns[position];
@@ -99,6 +118,15 @@ impl LooseEnds<'_> {
                 "ballots with a note under “{header}” are counted, and the outcome depends on them; if no note makes a ballot invalid, add {option}"
             );
             ledger.remark(Remark::new(&text, [option]));
+        } else {
+            let is_ruling = |note: &String| {
+                words::has(note, "defect")
+                    || Ruling::all(note).any(|own| matches!(own, Ruling::Withdrawal | Ruling::Exclusion))
+            };
+            let rulings: Vec<bool> = column.values.iter().map(is_ruling).collect();
+            if read.table.groups().any(|group| rulings[column.code(group)] && read.has_vote(group)) {
+                ledger.remark(not_applied(&file_names(&read.files.paths)));
+            }
         }
     }
 }
@@ -119,12 +147,18 @@ pub(super) fn check_piles(
         if is_other || column.values.len() < 2 || (at < table.file() && column.values.len() > MAX_CATEGORIES) {
             continue;
         }
+        let rejects = |value: &str| {
+            let is_mark = words::is_all(&column.header, "tick") || column.values.iter().any(|own| own == "+");
+            words::is_all(value, "struck") || (is_mark && !value.is_empty() && words::is_marked(value) == Some(false))
+        };
         let rules_out = |value: &String| {
             let name = value.rsplit_once('.').filter(|_| at == table.file()).map_or(value.as_str(), |(stem, _)| stem);
             let name = name.replace(char::is_numeric, "");
             words::consists_of(&name, "spoilt", &["papers", "station"])
                 || (at >= table.file() && words::is_all(&name, "void"))
-                || (is_by_law && words::is_all(&name, "opposes") && roles.choices.iter().all(|own| *own < table.file()))
+                || (is_by_law
+                    && (words::is_all(&name, "opposes") || rejects(value))
+                    && roles.choices.iter().all(|own| *own < table.file()))
         };
         for (code, value) in column.values.iter().enumerate().filter(|(_, value)| rules_out(value)).take(MAX_CATEGORIES)
         {
@@ -146,13 +180,25 @@ pub(super) fn check_legends(read @ BallotSet { files, table, .. }: &BallotSet, l
     let is_ruling = |cell: &String| {
         is_sentence(cell) && words::has(cell, "spoilt") && cell.contains(|sign| ('1'..='9').contains(&sign))
     };
-    if files.strays.iter().flat_map(|stray| &stray.row).chain(files.titles.iter().flatten()).any(is_ruling)
+    if files
+        .strays
+        .iter()
+        .chain(&files.doubtful)
+        .flat_map(|stray| &stray.row)
+        .chain(files.titles.iter().flatten())
+        .any(is_ruling)
         && table.groups().all(|group| read.has_vote(group))
     {
         ledger.remark(say!(
             "a note speaks of invalid ballots, and all are counted as valid; write “invalid” in place of their choices"
         ));
     }
+}
+
+/// The first and the last of these files, without the folders, which must not appear in a result.
+fn file_names(paths: &[InputPath]) -> String {
+    let ends = paths.iter().take(1).chain(paths.iter().skip(1).next_back());
+    ends.map(|path| path.file_name().unwrap_or_default().to_string_lossy()).collect::<Vec<_>>().join(" … ")
 }
 
 fn has_remarks(column: &Column) -> bool {

@@ -109,6 +109,29 @@ impl Layout<'_> {
         }
     }
 
+    /// Warns of an unused column that has the candidates too, unless the counted one is headed as the choice and no more.
+    pub(super) fn check_same_names(&self, ledger: &mut Ledger) {
+        let [counted] = self.votes.concat()[..] else { return };
+        let header = &self.headers[counted];
+        let is_open = !(self.settled.contains(&counted) || is(header, "chosen") || documented(header).is_some());
+        let Some(names) = self.values(counted).filter(|_| is_open) else { return };
+        let has_names = |at: &usize| {
+            let own = self.values(*at).unwrap_or_default();
+            let shared = own.intersection(&names).filter(|name| is_written_as_name(name) && !is_answer(name));
+            !self.settled.contains(at)
+                && shared.count() > 1
+                && !self.cells(*at).eq(self.cells(counted))
+                && !["teller", "proxy", "shown-order", "person"].iter().any(|meaning| has(&self.headers[*at], meaning))
+                && 2 * own.difference(&names).count() < own.len()
+        };
+        if let Some(at) = (0..self.headers.len()).find(has_names) {
+            let (title, option) = (visible(&self.headers[at]), Argument::column("choice", at + 1));
+            let text =
+                say!("“{title}” names the candidates too, and is not counted; to count it instead, add {option}");
+            ledger.remark(Remark::new(&text, [option]));
+        }
+    }
+
     /// Warns of marks beside those of the candidates that are passed over for a surname such as `Box`.
     pub(super) fn check_uncounted_marks(&self, ledger: &mut Ledger) {
         let is_person = |at: &usize| is_personal_name(&self.headers[*at]);

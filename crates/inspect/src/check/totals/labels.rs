@@ -1,7 +1,7 @@
 //! Checks whether the label of a place says that its figures are no further votes.
 
 use rustc_hash::FxHashMap;
-use saylau_reading::column::Column;
+use saylau_reading::column::Kind;
 use saylau_reading::words;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
@@ -11,26 +11,31 @@ use super::places::{has_ballots, skip_option};
 use crate::ask::Remark;
 use crate::ask::ledger::Ledger;
 use crate::check::copies::{self, Suspicion};
+use crate::check::notes::not_applied;
 use crate::request::Request;
-use crate::state::MAX_CATEGORIES;
+use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
+use crate::words::notes::split_remark;
 use crate::words::{consists_of, has, has_digit, is_all};
 
 /// More labels unlike the others are no exceptions.
 const MAX_EXCEPTIONS: usize = 2;
 
+/// Votes of 1, 2 and 3 are taken for ranks if every other place has this many times more.
+const VOTES_PER_RANK: u64 = 4;
+
 pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     check_running_totals(paper, ledger);
     let places = paper.places.iter().filter(|place| place.votes() > 0);
     let all: Vec<_> = places.filter_map(|place| Some((label(place)?, place))).collect();
-    let Some(usual) =
-        all.iter().map(|(label, _)| *label).filter(|label| has_digit(label)).min_by_key(|label| label.len())
-    else {
-        return;
+    let usual = all.iter().map(|(label, _)| *label).filter(|label| has_digit(label)).min_by_key(|label| label.len());
+    // Among names, any label may be the odd one.
+    let is_odd = |label: &str| {
+        usual.map_or(all.len() <= MAX_TYPED_ROWS, |usual| !wording(label).eq(wording(usual)))
+            && !request.hints.explains(label)
     };
-    let is_odd = |label: &str| !wording(label).eq(wording(usual)) && !request.hints.explains(label);
     let odd: Vec<_> = all.iter().copied().filter(|(label, _)| is_odd(label)).collect();
     check_amended(paper, &all, &odd, ledger);
-    let are_exceptions = odd.len() <= MAX_EXCEPTIONS && 2 * odd.len() < all.len() && request.is_unreconciled();
+    let are_exceptions = odd.len() <= MAX_EXCEPTIONS && 2 * odd.len() < all.len();
     let is_doubtful = |label: &str, place: &PlaceResult| {
         // A further number is a further station, and so is an amended protocol whose original is left out.
         let repeats = |(other, _): &(&str, _)| label.strip_prefix(other).is_some_and(|rest| rest.starts_with(' '));
@@ -39,18 +44,20 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
                 || words::is_way(label)
                 || ["way", "remote"].iter().any(|meaning| has(label, meaning))
         };
-        are_exceptions
+        (are_exceptions || all.len() <= MAX_TYPED_ROWS)
+            && request.is_unreconciled()
             && !label.is_empty()
             && !has_ballots(place)
             && place.on_list.is_none()
             && place.taken.total_rows().next().is_none()
-            && (describes_candidates(label, place)
-                || (!is_known() && paper.depends_on(|other, _| std::ptr::eq(other, place))))
+            && (describes_candidates(label, place, paper)
+                || (are_exceptions && !is_known() && paper.depends_on(|other, _| std::ptr::eq(other, place))))
     };
     let doubted = odd.iter().filter(|(label, place)| is_annulled(label, place) || is_doubtful(label, place));
     for (label, place) in doubted.take(MAX_CATEGORIES) {
         let label = visible(label);
         match skip_option(paper, place) {
+            _ if place.taken.lists_motions() => ledger.remark(not_applied(&place.called())),
             Some(option) => {
                 ledger
                     .remark(Remark::new(&say!("“{label}” is counted as a station; {option} leaves it out"), [option]));
@@ -74,25 +81,30 @@ fn wording(label: &str) -> impl Iterator<Item = char> {
 }
 
 fn is_annulled(label: &str, place: &PlaceResult) -> bool {
-    let says_so = |text: &str| has(text, "annulled") || has(text, "uncounted") || is_all(text, "void");
+    let says_so = |text: &str| {
+        has(text, "annulled") || has(text, "uncounted") || is_all(text, "void") || is_all(text, "practice")
+    };
     split(label).is_some_and(|(_, remark)| {
         says_so(remark) || (remark == "*" && place.taken.notes().iter().flatten().any(|note| says_so(note)))
     })
 }
 
 /// Whether a row numbers the candidates, or is labelled as their ages, their observers or a part of their votes.
-fn describes_candidates(label: &str, place: &PlaceResult) -> bool {
+fn describes_candidates(label: &str, place: &PlaceResult, paper: &Paper) -> bool {
     let mut figures: Vec<u64> = place.figures.iter().map(|figure| figure.votes).collect();
     figures.sort_unstable();
+    let is_tiny = || paper.places.iter().filter(|other| other.votes() < VOTES_PER_RANK * place.votes()).count() == 1;
     !has_digit(label)
-        && ((figures.len() > 2 && figures.iter().zip(1..).all(|(figure, rank)| *figure == rank))
+        && ((figures.len() > 2 && figures.iter().zip(1..).all(|(figure, rank)| *figure == rank) && is_tiny())
             || words::is_before(label)
-            || ["of-person", "onlookers", "of-which"].iter().any(|meaning| is_all(label, meaning)))
+            || ["of-person", "onlookers", "of-which", "statistic"].iter().any(|meaning| is_all(label, meaning)))
 }
 
-/// A label up to its last digit, and the remark after that.
+/// A label, and the remark that follows it in brackets or after its last digit.
 fn split(label: &str) -> Option<(&str, &str)> {
-    Some(label.split_at(label.rfind(|sign: char| sign.is_ascii_digit())? + 1))
+    let (own, rest) = label.split_at(label.rfind(|sign: char| sign.is_ascii_digit()).map_or(0, |at| at + 1));
+    let bracketed = if rest.is_empty() { None } else { split_remark(label) };
+    bracketed.or((!own.is_empty()).then_some((own, rest)))
 }
 
 /// Asks about `102 (amended)` beside `102`.
@@ -124,18 +136,18 @@ fn check_amended(paper: &Paper, all: &[(&str, &PlaceResult)], odd: &[(&str, &Pla
 
 /// Warns of places whose votes only grow, where a header or a column of times speaks of a count in progress.
 fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
-    let [_, .., last] = &paper.places[..] else { return };
-    let grows = |pair: &[PlaceResult]| {
-        pair[0]
-            .figures
-            .iter()
-            .all(|one| pair[1].figures.iter().any(|next| next.name == one.name && next.votes >= one.votes))
-    };
-    let table = last.taken.table;
-    let is_progress = |column: &Column| column.time || has(&column.name, "progress");
-    let is_said =
-        || is_progress(&table.columns[0]) || last.taken.open.headers.iter().any(|header| has(header, "cumulative"));
-    if paper.places.windows(2).all(grows) && is_said() {
+    let taken = paper.places[0].taken;
+    let first = &taken.table.columns[0];
+    let is_said = first.time
+        || has(&first.name, "progress")
+        || (first.kind == Kind::Share && first.text(taken.table.rows() - 1).starts_with("100"))
+        || taken.open.headers.iter().any(|header| has(header, "cumulative"));
+    let mut figures = paper.places.iter().flat_map(|place| &place.figures);
+    let mut before = vec![0; paper.names.len()];
+    if is_said
+        && figures.clone().count() > 2 * before.len()
+        && figures.all(|own| std::mem::replace(&mut before[own.name], own.votes) <= own.votes)
+    {
         ledger.remark(say!("all figures are added up; if they are running totals, keep only the last ones"));
     }
 }

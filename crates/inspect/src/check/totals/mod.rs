@@ -12,6 +12,7 @@ mod labels;
 pub(crate) mod long;
 mod motions;
 mod names;
+mod notes;
 mod outsiders;
 mod owners;
 pub(crate) mod papers;
@@ -86,6 +87,7 @@ pub(crate) fn check(
             long::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, papers, request, ledger);
+            notes::check(taken, papers, request, ledger);
             super::strays::check_table(taken, papers, request, ledger);
             motions::check(taken, papers, request, ledger);
             rows::check_text_rows(taken, ledger);

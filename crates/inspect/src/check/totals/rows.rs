@@ -24,7 +24,7 @@ use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
 use crate::words::figures::is_figure;
 use crate::words::wording::sanitized;
-use crate::words::{Spoilt, has, is_address};
+use crate::words::{Spoilt, has, has_digit, is_address};
 
 /// The most rows for which options are suggested.
 const MAX_OFFERED: usize = 6;
@@ -161,11 +161,19 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
 
 /// Doubts invalid ballots that only a title or a note gives.
 pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    let mut accounts = taken.accounts.keys().chain(taken.account_rows.values());
+    let notes = LazyCell::new(|| taken.notes());
+    // A note in the column of names passes for a line without its figure.
+    let is_note = |label: &String| {
+        has_digit(label)
+            && notes.iter().flatten().any(|note| note == label)
+            && Paper::of_table(papers, taken).all(|paper| paper.invalid() == 0)
+    };
+    let lines = taken.account_rows.iter().filter(|(label, _)| !is_note(label)).map(|(_, account)| account);
+    let mut accounts = taken.accounts.keys().chain(lines);
     if accounts.any(|account| *account == Account::Invalid) || taken.elsewhere.has_invalid() {
         return;
     }
-    let ballots = |cells: Vec<String>| {
+    let ballots = |cells: &Vec<String>| {
         let note = cells.join(" ");
         let is_spoilt = |cell: &String| {
             cell.contains(char::is_alphabetic) && Spoilt::from_cell(cell).is_some() && !has(cell, "present")
@@ -174,7 +182,7 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
         let ballots = numbers.filter(|number| *number > 0).min();
         ballots.filter(|_| has(&note, "spoilt") || cells.iter().any(is_spoilt)).map(|ballots| (note, ballots))
     };
-    if let Some((note, ballots)) = taken.notes().into_iter().find_map(ballots) {
+    if let Some((note, ballots)) = notes.iter().find_map(ballots) {
         let doubt = say!("the invalid ballots in “{}” are not counted", visible(&note));
         let advice = say!("give their number a row of its own below the votes, or a column beside them");
         let decides = |paper: &Paper| paper.changes_outcome(&paper.votes, sum([paper.invalid(), ballots]));

@@ -14,13 +14,14 @@ use super::places::skip_option;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
+use crate::propose::totals::accounts::adds_up;
 use crate::propose::totals::reading::{self, TableReading};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
-use crate::state::columns::column_word;
-use crate::words::has_digit;
-use crate::words::wording::sanitized;
+use crate::state::columns::{column_word, role_of};
+use crate::words::wording::{range, sanitized};
+use crate::words::{has, has_digit};
 
 /// Asks about a total that is below the votes of its place: it may stand where a candidate's name should. One
 /// above them may include other ballots, and is only doubted.
@@ -241,13 +242,32 @@ pub(super) fn check_column_numbers(paper: &Paper, ledger: &mut Ledger) {
     }
 }
 
-/// Warns if the outcome depends on whether the blank ballots are among the invalid ones, and no sum shows it.
+/// Warns if the blank ballots are taken to be among the invalid ones, and no sum shows it.
 pub(super) fn check_blank(paper: &Paper, ledger: &mut Ledger) {
     let lacks_sum = |place: &&PlaceResult| !place.taken.has_boxes();
     let blank = sum(paper.places.iter().filter(|place| place.blank > 0).filter(lacks_sum).map(|place| place.blank));
-    if blank > 0 && paper.changes_outcome(&paper.votes, sum([paper.invalid(), blank])) {
-        ledger.remark(say!("the blank ballots ({blank}) are taken to be among the invalid ones, and the outcome depends on it; if they are not, add them to the invalid ones"));
+    let Some(taken) = paper.places.iter().find(|place| place.blank > 0).map(|place| place.taken).filter(|_| blank > 0)
+    else {
+        return;
+    };
+    let is_open = paper.law.request.is_unreconciled() && !has_blank_as_part(taken);
+    if is_open || paper.changes_outcome(&paper.votes, sum([paper.invalid(), blank])) {
+        ledger.remark(match [Account::Invalid, Account::Blank].map(|account| taken.accounts.get(&account)) {
+[Some(invalid), Some(blank)] if is_open && !taken.table.turned => {
+let option = Argument::column("invalid", range(&[&invalid[..], blank].concat()));
+Remark::new(&say!("the blank ballots are taken to be among the invalid ones; if they are not, add {option}"), [option])
+}
+_ => say!("the blank ballots are taken to be among the invalid ones; if they are not, add them to the invalid ones").into(),
+});
     }
+}
+
+/// Whether a label, an option or a sum shows that the blank ballots are a part of the invalid ones.
+fn has_blank_as_part(TableReading { open, table, reading, accounts, account_rows, .. }: &TableReading) -> bool {
+    let is_part = |at: &usize| role_of(&open.given, *at).is_some() || has(&table.columns[*at].name, "of-which");
+    accounts.get(&Account::Blank).into_iter().flatten().any(is_part)
+        || account_rows.iter().any(|(label, line)| *line == Account::Blank && has(label, "of-which"))
+        || (!accounts.contains_key(&Account::Valid) && adds_up(table, reading, accounts))
 }
 
 /// Warns of a row whose votes are not the sum of its ways of voting, where most rows' are.
@@ -265,9 +285,8 @@ pub(super) fn check_ways(taken: &TableReading, ledger: &mut Ledger) {
         .filter(|row| ways.sum_in(*row) > 0)
         .partition(|row| ways.sum_in(*row) == table.columns[at].number(*row));
     if let Some(&row) = others.first().filter(|_| same.len() > 2 * others.len()) {
-        let ((file, line), votes, parts) =
-            (table.place(table.lines[row]), table.columns[at].number(row), ways.sum_in(row));
-        let place = format!("{}:{line}", taken.open.files[file].name);
+        let (votes, parts) = (table.columns[at].number(row), ways.sum_in(row));
+        let place = taken.open.line_called(table.lines[row]);
         ledger.remark(sanitized(&say!(
             "the row in {place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})",
             others.len()

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use saylau_columns::words::{Word, year_of};
 use saylau_reading::column::{Column, Kind};
-use saylau_reading::words::Word;
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
 use saylau_tally::count::Account;
@@ -12,13 +12,13 @@ use saylau_tally::message::say;
 use super::papers::Paper;
 use super::ways::figures_of_choices;
 use crate::Role;
+use crate::ask::common::may_be_further_voters;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::state::columns::{column_word, role_of};
-
 use crate::state::MAX_TYPED_ROWS;
+use crate::state::columns::{column_word, role_of};
 use crate::words::choices::is_mostly_known;
 use crate::words::rounds::round_named;
 use crate::words::wording::{quoted_names, range, sanitized};
@@ -42,14 +42,25 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
             check_corrections(taken, column, papers, ledger);
             let decides = || {
                 of_choices.iter().any(|own| own.at == column.at)
-                    && may_be_votes(column, votes)
-                    && papers.iter().any(|paper| paper.differs_with(taken, |figure| column.number(figure.row)))
+                    && (is_outdated(votes, column, request)
+                        || (may_be_votes(column, votes)
+                            && papers
+                                .iter()
+                                .any(|paper| paper.differs_with(taken, |figure| column.number(figure.row)))))
             };
             if is_open {
                 check_other_count(taken, [votes, column], decides, ledger);
             }
         }
     }
+}
+
+/// Whether the `votes` are headed by an earlier year than the election's, and the `other` figures are not.
+fn is_outdated(votes: &Column, other: &Column, request: &Request) -> bool {
+    let is_past = |column: &Column| {
+        year_of(&column.name).zip(request.day).is_some_and(|(year, day)| year < day.year().to_string())
+    };
+    is_past(votes) && !is_past(other) && !has(&other.name, "seats") && !Word::Share.is_in(&other.name)
 }
 
 /// Whether the figures of a `column` are about as many as the `votes`, and not headed as something else.
@@ -79,10 +90,9 @@ fn check_other_count(
     let is_later = |header: &str| Word::Late.is_in(header) || has(header, "again") || round_named(header) == Some(true);
     let differs = |row: usize| ![0, votes.number(row)].contains(&column.number(row));
     if column.kind == Kind::Figure
-        && 2 * column.whole() > votes.whole()
         && !is_later(&votes.name)
         && (0..taken.table.rows()).any(differs)
-        && (is_later(name) || decides())
+        && ((is_later(name) && 2 * column.whole() > votes.whole()) || decides())
     {
         let option = Argument::column("votes", column_word(taken.open, column.at));
         let text =
@@ -152,6 +162,6 @@ fn check_voters(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
             [Answer::new([option], say!("yes, add them up")), unused],
         );
     } else {
-        ledger.remark(say!("the figures under “{header}” are not used; if they are further voters, add them to the others in the table", header = visible(name)));
+        ledger.remark(may_be_further_voters(&visible(name)));
     }
 }

@@ -83,7 +83,7 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
     let are_remote = counted.iter().all(|own| is_remote(own)) && !table.columns.iter().any(|own| says_total(&own.name));
     // A society has its own words for further votes, such as `Zoom` or `Late`, and so may whoever counts by ways of voting.
     let has_own_words = (request.choices.kind == DraftKind::Custom || are_remote) && table.rows() <= MAX_TYPED_ROWS;
-    if !has_own_words && !table.columns.iter().any(is_way) {
+    if !has_own_words && !table.columns.iter().any(|own| is_way(own) || is_all(&own.name, "supplementary")) {
         return;
     }
     let others = figures_of_choices(taken);
@@ -101,7 +101,7 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
     let may_be_further = |own: &Column| {
         // The number of members or of those present would be the same beside each name.
         let names_voters = is_all(&own.name, "attending") || (are_parts && is_all(&own.name, "members"));
-        has_own_words
+        (has_own_words || is_all(&own.name, "supplementary"))
             && !own.numbering
             && (names_voters
                 || (own.account.is_none()

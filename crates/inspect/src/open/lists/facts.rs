@@ -102,6 +102,15 @@ impl FactColumns {
     }
 }
 
+impl List {
+    /// The names and other cells of the candidates who withdrew.
+    pub(crate) fn withdrawn(&self) -> Vec<String> {
+        let Some(at) = FactColumns::find(self).withdrawal else { return Vec::new() };
+        let rows = self.rows[1..].iter().filter(|row| withdrawal(&self.rows[0][at], &row[at]).is_some());
+        rows.flatten().cloned().collect()
+    }
+}
+
 /// The earliest day that a cell can mean. Only dates with slashes may have the month first.
 fn earliest_day(cell: &str) -> Option<Date> {
     if cell.contains('/') { days_in(cell).min() } else { days_in(cell).next() }

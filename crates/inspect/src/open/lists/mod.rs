@@ -14,13 +14,14 @@ use saylau_sheets::opening::read_whole;
 use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_statement::compile::{CsvDialect, visible};
-use saylau_statement::{Paper, documented};
+use saylau_statement::{Paper, documented, says_total};
 use saylau_tally::message::{Message, say};
 
 use self::facts::{FactColumns, Facts};
 use super::files;
 use super::heads::{self, Head};
 use crate::ask::Answer;
+use crate::ask::common::may_be_further_voters;
 use crate::ask::error::{stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
 use crate::request::opening::InspectOptions;
@@ -185,11 +186,14 @@ impl List {
             {
                 ledger.remark(say!("the table of candidates numbers them in two ways, and column {} is used; if “{header}” has the numbers on the ballots, take the other column out", code + 1));
             } else if words::has(&header, "supplementary")
-                && used.iter().any(|own| words::has(&self.rows[0][*own], "main"))
+                && used.iter().any(|own| {
+                    ["main", "voters"].iter().any(|meaning| words::has(&self.rows[0][*own], meaning))
+                        && !says_total(&self.rows[0][*own])
+                })
                 && !words::has(&header, "of-which")
                 && rows.iter().any(|row| words::whole_number(&row[at]) > Some(0))
             {
-                ledger.remark(say!("the figures under “{header}” are not used; if they are further voters, add them to the others in the table"));
+                ledger.remark(may_be_further_voters(&header));
             } else if documented(&header).is_none() {
                 ledger.note(say!("{}: the column “{header}” is not used.", visible(&file)));
             }

@@ -21,6 +21,7 @@ use self::looks::{
 use self::pattern::Pattern;
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, is_sentence, role};
+use crate::words::notes::Ruling;
 use crate::words::rounds::round_named;
 use crate::words::times::names_day;
 use crate::words::votes::{may_name_vote, names_place, number_of, office};
@@ -45,7 +46,7 @@ pub(crate) struct Stray {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
-    /// It is left out, and the result does not quote it: it names one who signed, or who was absent.
+    /// It is left out, and the result does not quote it: it names one who signed or was absent, or a ruling on a voter.
     Signature,
     /// It is left out, and the result names it.
     Remark,
@@ -404,7 +405,13 @@ impl<'s> Sheet<'s> {
         let is_total = self.pattern.adds_marks(row) || filled(row).take(1).any(|(_, label)| says_total(label));
         let is_heading =
             self.replaces_key(row) && (self.pattern.sums(row) > 0 || filled(row).all(|(_, cell)| has_digit(cell)));
-        if is_text || is_total || is_heading || names_winner(row) { Kind::Remark } else { Kind::Unlikely }
+        if is_text && filled(row).any(|(_, note)| Ruling::all(note).next().is_some()) {
+            Kind::Signature
+        } else if is_text || is_total || is_heading || names_winner(row) {
+            Kind::Remark
+        } else {
+            Kind::Unlikely
+        }
     }
 
     /// Whether a row says that it is a total before any column of choices, and names nobody.
@@ -474,7 +481,9 @@ impl<'s> Sheet<'s> {
             () if is_out_of_place && (signs(row) || is_all(label, "seal")) => Some(Kind::Signature),
             () if is_apart && is_signed(row) && !is_signed(&self.rows[self.end - 1]) => Some(Kind::Signature),
             () if !is_alone(row) && !is_apart && !is_out_of_place && is_all(label, "elected") => Some(Kind::Unlikely),
-            () if is_alone(row) && is_spoilt(label) => None,
+            () if is_alone(row) && is_spoilt(label) => {
+                (is_out_of_place && is_sentence(label)).then_some(Kind::Doubtful)
+            }
             () if above == 0 && self.is_like_ballot(row) => {
                 (is_suspect || is_formal(row) || (is_apart && evident > 0)).then_some(Kind::Doubtful)
             }

@@ -1,0 +1,159 @@
+//! Finds the notes above, below and beside the figures of a table. No list has every word for a ruling, so an unknown
+//! note gets a warning too if the outcome depends on the votes that it speaks of.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::grid::Class;
+use saylau_reading::words::Word;
+use saylau_tally::message::say;
+
+use super::papers::{Figure, Paper, PlaceResult};
+use crate::Role;
+use crate::ask::ledger::Ledger;
+use crate::ask::{Argument, Remark};
+use crate::check::notes::{Notes, not_applied};
+use crate::open::Row;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::state::columns::role_of;
+use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
+use crate::words::choices::is_sentence;
+use crate::words::notes::{Ruling, is_routine, mentioned};
+use crate::words::{has, has_digit, whole_number};
+
+pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let papers: Vec<&Paper> = Paper::of_table(papers, taken).collect();
+    let notes = Notes::new(papers.iter().flat_map(|paper| paper.names.iter().copied()), request);
+    notes.check_names(&taken.open.files[0].public_name(), ledger);
+    let annotated = Annotated { taken, papers, notes };
+    annotated.check_lines(request, ledger);
+
+    let all = taken.table.columns.iter().zip(taken.roles().columns);
+    let others = all.filter(|(column, (role, _))| {
+        *role == Role::Beside || (role.is_place() && column.header.is_none() && column.at > 0)
+    });
+    for column in others.map(|(column, _)| column).chain(&taken.open.remarks) {
+        let may_have_notes =
+            taken.table.rows() <= MAX_TYPED_ROWS || column.filled < taken.table.rows() || heads_notes(column);
+        if column.kind == Kind::Text && may_have_notes && role_of(&taken.open.given, column.at).is_none() {
+            annotated.check_column(column, ledger);
+        }
+    }
+}
+
+fn heads_notes(column: &Column) -> bool {
+    column.name.is_empty()
+        || Word::Notes.heads(&column.name)
+        || has(&column.name, "remarks")
+        || has(&column.name, "verdict")
+}
+
+struct Annotated<'a> {
+    taken: &'a TableReading<'a>,
+    papers: Vec<&'a Paper<'a>>,
+    notes: Notes<'a>,
+}
+
+impl Annotated<'_> {
+    fn check_lines(&self, request: &Request, ledger: &mut Ledger) {
+        let TableReading { open, table, .. } = self.taken;
+        for column in table.columns.iter().filter(|column| column.kind == Kind::Empty && column.name.contains(' ')) {
+            self.notes.check(&column.name, None, &open.files[0].public_name(), ledger);
+        }
+        for (place, Row { cells, .. }) in self.lines() {
+            let filled: Vec<&str> = cells.iter().map(String::as_str).filter(|cell| !cell.is_empty()).collect();
+            let is_skipped = request.filters.iter().any(|filter| filled.iter().any(|cell| filter.fits(cell)));
+            if is_skipped || filled.iter().skip(1).any(|cell| whole_number(cell).is_some()) || filled.len() > 2 {
+                continue;
+            }
+            let note = filled.join(" ");
+            if !self.notes.check(&note, None, &place, ledger) && self.speaks_of_deciding_votes(&note) {
+                ledger.remark(not_applied(&place));
+            }
+        }
+    }
+
+    /// The rows that may be titles or footnotes, each with its file and line. A small table may have been gathered or
+    /// turned, so all rows of its file are taken.
+    fn lines(&self) -> Vec<(String, Row)> {
+        let TableReading { open, table, .. } = self.taken;
+        if table.rows() > MAX_TYPED_ROWS {
+            let notes = table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
+            let rows = open.rows(notes.map(|(line, _)| *line).chain(table.lines.last().copied()));
+            return rows.into_iter().map(|(line, row)| (open.line_called(line), row)).collect();
+        }
+        let mut all = Vec::new();
+        for file in &open.files {
+            let rows = file.rows(&(1..=memchr::memchr_iter(b'\n', &file.beginning).count() as u64 + 1).collect());
+            let name = file.public_name();
+            let others = rows.into_iter().filter(|(_, row)| !table.head.contains(&row.cells));
+            all.extend(others.map(|(line, row)| (format!("{name}:{line}"), row)));
+        }
+        all
+    }
+
+    /// Whether a sentence names one candidate or numbered station, without whose votes the outcome is another.
+    fn speaks_of_deciding_votes(&self, note: &str) -> bool {
+        if !is_sentence(note) || is_routine(note) {
+            return false;
+        }
+        let numbers: BTreeSet<&str> = digits(note).filter(|_| has(note, "station")).collect();
+        let has_station = |place: &PlaceResult, _: &Figure| {
+            place.station().last().is_some_and(|label| *label != note && digits(label).any(|own| numbers.contains(own)))
+        };
+        let has_one_place = self.papers.iter().all(|paper| paper.places.len() <= self.taken.open.files.len());
+        self.papers.iter().any(|paper| {
+            let names_one = !paper.law.request.choices.answers()
+                && matches!(mentioned(&paper.names, note)[..], [only]
+                    if only != note && paper.depends_on(|_, figure| paper.names[figure.name] == only));
+            names_one || (!has_one_place && !numbers.is_empty() && paper.depends_on(has_station))
+        })
+    }
+
+    fn check_column(&self, column: &Column, ledger: &mut Ledger) {
+        let TableReading { open, table, .. } = self.taken;
+        let (mut noted, mut unknown) = (BTreeMap::new(), BTreeSet::new());
+        for paper in &self.papers {
+            let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, self.taken));
+            for figure in
+                places.flat_map(|place| &place.figures).filter(|own| own.votes > 0 && column.cells[own.row] > 0)
+            {
+                let name = (!self.taken.is_wide()).then_some(paper.names[figure.name]);
+                noted.entry((column.cells[figure.row], name)).or_insert(figure.row);
+            }
+        }
+        noted.extend(
+            self.taken.total_rows().filter(|row| column.cells[*row] > 0).map(|row| ((column.cells[row], None), row)),
+        );
+        for ((code, name), row) in noted {
+            let (note, place) = (column.text(row), open.line_called(table.lines[row]));
+            if self.notes.check(note, name, &place, ledger) {
+                continue;
+            }
+            if has_digit(note) && Ruling::all(note).next().is_some() {
+                ledger.remark(not_applied(&place));
+            } else if !is_routine(note) {
+                unknown.insert(code);
+            }
+        }
+        let decides = |code: &u32| {
+            let has_note = |place: &PlaceResult, figure: &Figure| {
+                std::ptr::eq(place.taken, self.taken) && column.cells[figure.row] == *code
+            };
+            self.papers.iter().any(|paper| paper.depends_on(has_note))
+        };
+        let is_exception = 2 * column.cells.iter().filter(|code| unknown.contains(code)).count() <= table.rows();
+        if heads_notes(column) && is_exception && unknown.iter().take(MAX_CATEGORIES).any(decides) {
+            let (at, option) = (column.at + 1, Argument::column("none", column.at + 1));
+            let text = say!(
+                "the outcome depends on votes that have a note in column {at}; if no note changes them, add {option}"
+            );
+            ledger.remark(Remark::new(&text, [option]));
+        }
+    }
+}
+
+fn digits(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty())
+}
