@@ -116,3 +116,11 @@ fn a_warning_names_no_local_folder() {
     let findings = Election::of_files(&MAJORITY, &[]).certify(&[&north, &south]).findings;
     assert!(findings.contains("votes.csv:6") && !findings.contains("private"), "{findings}");
 }
+
+#[test]
+fn many_notes_get_a_few_warnings() {
+    let rows: Vec<_> =
+        (1..=30).map(|at| format!("{at},{},{},recount {at}\n", 70 + at * 7 % 31, 40 + at * 5 % 23)).collect();
+    let findings = Election::of(&MAJORITY, &format!("station,Ash,Elm,Notes\n{}", rows.concat())).certify(&[]).findings;
+    assert_eq!(findings.lines().filter(|line| line.contains("is not applied")).count(), 5, "{findings}");
+}

@@ -18,7 +18,13 @@ fn an_amended_protocol_replaces_the_first() {
 
 #[test]
 fn an_odd_row_gets_a_warning_if_it_decides_or_is_no_vote() {
-    for row in ["104 (annulled),3,9,1", "102 v2,92,30,9", "Exit poll,61,30,9", "Ballot position,1,2,3"] {
+    for row in [
+        "104 (annulled),3,9,1",
+        "104 annulled (court),3,9,1",
+        "102 v2,92,30,9",
+        "Exit poll,61,30,9",
+        "Ballot position,1,2,3",
+    ] {
         stations(row).finds(&[], "is counted as a station");
     }
     assert_eq!(stations("Abroad,61,30,9").votes(&[]), "Ash 225, Elm 222, Oak 29");
@@ -127,4 +133,22 @@ fn a_column_beside_the_choice_may_hold_the_real_one() {
     Election::of(&PRESIDENT, &names).finds(&["--candidates=Ash,Elm,Oak"], "names the candidates too");
     let marks = ballots("Кандидат,Отметка", &[("Ash,+", 18), ("Ash,-", 4), ("Elm,+", 6), ("Elm,-", 2)]);
     Election::of(&PRESIDENT, &marks).finds(&[], "count for the choices on them");
+}
+
+#[test]
+fn files_of_two_levels_of_maslikhat_get_a_warning() {
+    let files =
+        [("областной.csv", "party,votes\nRed,511\nBlue,210\n"), ("городской.csv", "party,votes\nRed,470\nBlue,264\n")];
+    Election::of_files(&["--kind=maslikhat", "--seats=10", "--date=2024-05-01"], &files)
+        .finds(&[], "added up as places");
+}
+
+#[test]
+fn supplementary_figures_get_a_warning() {
+    Election::of(&PRESIDENT, "Candidate,Votes at stations,Дополнительно\nAsh,67,4\nElm,52,38\nOak,11,3\n")
+        .finds(&[], "further votes");
+    let voters = "station,Избирателей,Дополнительный список\n1,100,22\n2,110,17\n";
+    Election::of(&QUESTION, "station,Yes,No\n1,40,14\n2,38,19\n")
+        .and("--voters=voters.csv", voters)
+        .finds(&[], "further voters");
 }

@@ -275,7 +275,8 @@ impl Added<'_> {
         years
             .zip(request.day)
             .is_some_and(|(years, day)| years.len() > 1 && years.last() == Some(&day.year().to_string()))
-            || (request.choices.kind == DraftKind::Maslikhat && ["regional", "municipal"].iter().all(has_level))
+            || ((request.choices.kind == DraftKind::Maslikhat || request.choices.vote() == Vote::Lists)
+                && ["regional", "municipal"].iter().all(has_level))
     }
 
     fn together(&self, are_sheets: bool, meaning: Message) -> Answer {

@@ -1,7 +1,7 @@
 //! Warns of titles, footnotes and remarks that overrule the votes. A note never changes the count. It may name a voter,
 //! so no warning quotes it.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
@@ -12,16 +12,20 @@ use crate::request::Request;
 use crate::words::notes::{Ruling, is_about_unnamed, mentioned, split_remark};
 use crate::words::{has_digit, match_key};
 
+/// More warnings about one table would only repeat these.
+const MAX_WARNINGS: usize = 5;
+
 /// The names that a note may speak of.
 pub(super) struct Notes<'n> {
     names: Vec<&'n str>,
     request: &'n Request<'n>,
     withdrawn: OnceCell<Vec<String>>,
+    warnings: Cell<usize>,
 }
 
 impl<'n> Notes<'n> {
     pub(super) fn new(names: impl Iterator<Item = &'n str>, request: &'n Request) -> Self {
-        Self { names: names.collect(), request, withdrawn: OnceCell::new() }
+        Self { names: names.collect(), request, withdrawn: OnceCell::new(), warnings: Cell::new(0) }
     }
 
     /// Checks names that carry their own note, such as `Ann Ash (withdrew)`.
@@ -31,44 +35,60 @@ impl<'n> Notes<'n> {
             remark.and_then(|(_, remark)| Ruling::of(remark)) == Some(Ruling::Withdrawal)
         };
         if self.names.iter().filter(has_left).any(|name| self.stands(name)) {
-            ledger.remark(withdrawal(place));
+            self.warn(withdrawal(place), ledger);
         }
     }
 
-    /// Checks a `note` at this `place` in a file. It may stand `beside` a name. Returns whether it is understood.
+    /// Checks a `note` at this `place` in a file. It may stand `beside` a name. Returns whether it needs no further check.
     pub(super) fn check(&self, note: &str, beside: Option<&str>, place: &str, ledger: &mut Ledger) -> bool {
+        if self.warnings.get() >= MAX_WARNINGS {
+            return true;
+        }
         let mut is_understood = false;
         for ruling in Ruling::all(note) {
-            let mut named = mentioned(&self.names, note);
+            // The table may be that of the recount.
+            if ruling == Ruling::Recount && !has_digit(note) {
+                continue;
+            }
+            let may_name = beside.is_none() || note.contains(' ');
+            let mut named = if may_name { mentioned(&self.names, note) } else { Vec::new() };
             named.extend(beside.filter(|_| named.is_empty()));
             match ruling {
                 Ruling::Withdrawal if !self.request.choices.answers() && !named.is_empty() => {
                     if named.iter().any(|name| self.stands(name)) {
-                        ledger.remark(withdrawal(place));
+                        self.warn(withdrawal(place), ledger);
                     }
                 }
                 // Whoever left in time has no votes in the file.
                 Ruling::Withdrawal if !is_about_unnamed(note) => {}
-                // The table may be that of the recount.
-                Ruling::Recount if named.is_empty() || !has_digit(note) => continue,
+                Ruling::Recount if named.is_empty() => continue,
                 Ruling::Correction if named.is_empty() && !has_digit(note) => continue,
-                _ => ledger.remark(not_applied(place)),
+                _ => self.warn(not_applied(place), ledger),
             }
             is_understood = true;
         }
         is_understood
     }
 
-    fn stands(&self, name: &str) -> bool {
-        self.withdrawn().iter().all(|gone| match_key(gone) != match_key(name))
+    pub(super) fn warn(&self, warning: Message, ledger: &mut Ledger) {
+        self.warnings.set(self.warnings.get() + 1);
+        ledger.remark(warning);
     }
 
-    /// Those who the user says withdrew. An unreadable table is reported where it is applied.
+    fn stands(&self, name: &str) -> bool {
+        !self.withdrawn().contains(&match_key(name))
+    }
+
+    /// The keys of those who the user says withdrew. An unreadable table is reported where it is applied.
     fn withdrawn(&self) -> &[String] {
         let Request { hints, look, .. } = self.request;
         self.withdrawn.get_or_init(|| {
             let list = hints.candidates.as_ref().and_then(|path| List::read(path, look).ok());
-            list.iter().flat_map(List::withdrawn).chain(hints.withdrawn.iter().cloned()).collect()
+            list.iter()
+                .flat_map(List::withdrawn)
+                .chain(hints.withdrawn.iter().cloned())
+                .map(|name| match_key(&name))
+                .collect()
         })
     }
 }

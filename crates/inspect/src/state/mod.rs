@@ -238,7 +238,7 @@ fn build_tables(
             .chain(motions.iter().flat_map(Motions::hints))
             .filter(|(at, _)| role_of(&given, *at).is_none())
             .collect();
-        let (mut table, remarks) = apply_roles(table, &mut given, documented, &applied.filtered, choices)?;
+        let (mut table, mut remarks) = apply_roles(table, &mut given, documented, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         let people = is_rearranged.then(|| statement::names_hint(&table, said.paper, choices)).flatten();
         table = with_roles(table, Vec::from_iter(people));
@@ -263,6 +263,7 @@ fn build_tables(
         let apart = spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));
         let table = with_roles(table, apart.into_iter().collect());
 
+        remarks.retain(|column| column.cells.len() == table.rows());
         Ok(OpenTable {
             has_derived: files.iter().any(|file| sheets[&file.name].has_derived()),
             has_motions: motions.is_some(),

@@ -38,7 +38,10 @@ impl Ruling {
             () if says(&["inquorate"]) => Some(Self::Exclusion),
             () if is_denial(sentence) => None,
             () if says(&["barred", "withdrawn"]) && !is_all(sentence, "complaint") => Some(Self::Withdrawal),
-            () if says(&["annulled", "uncounted"]) || (says(&["omitted"]) && !says(&["complaint"])) => {
+            () if says(&["annulled", "uncounted"])
+                || (says(&["practice"]) && says(&["station"]))
+                || (says(&["omitted"]) && !says(&["complaint"])) =>
+            {
                 (!is_of_no_votes()).then_some(Self::Exclusion)
             }
             () if says(&["erratum"]) => Some(Self::Correction),

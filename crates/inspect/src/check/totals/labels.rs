@@ -84,7 +84,7 @@ fn is_annulled(label: &str, place: &PlaceResult) -> bool {
     let says_so = |text: &str| {
         has(text, "annulled") || has(text, "uncounted") || is_all(text, "void") || is_all(text, "practice")
     };
-    split(label).is_some_and(|(_, remark)| {
+    readings(label).any(|(_, remark)| {
         says_so(remark) || (remark == "*" && place.taken.notes().iter().flatten().any(|note| says_so(note)))
     })
 }
@@ -100,19 +100,22 @@ fn describes_candidates(label: &str, place: &PlaceResult, paper: &Paper) -> bool
             || ["of-person", "onlookers", "of-which", "statistic"].iter().any(|meaning| is_all(label, meaning)))
 }
 
-/// A label, and the remark that follows it in brackets or after its last digit.
+/// A label up to its last digit, and the remark after that.
 fn split(label: &str) -> Option<(&str, &str)> {
-    let (own, rest) = label.split_at(label.rfind(|sign: char| sign.is_ascii_digit()).map_or(0, |at| at + 1));
-    let bracketed = if rest.is_empty() { None } else { split_remark(label) };
-    bracketed.or((!own.is_empty()).then_some((own, rest)))
+    Some(label.split_at(label.rfind(|sign: char| sign.is_ascii_digit())? + 1))
+}
+
+/// Each way to read a label as a station and a remark.
+fn readings(label: &str) -> impl Iterator<Item = (&str, &str)> {
+    split(label).into_iter().chain(split_remark(label))
 }
 
 /// Asks about `102 (amended)` beside `102`.
 fn check_amended(paper: &Paper, all: &[(&str, &PlaceResult)], odd: &[(&str, &PlaceResult)], ledger: &mut Ledger) {
     let amended = odd.iter().filter_map(|(label, place)| {
         Some((
-            split(label)
-                .filter(|(_, remark)| is_all(remark, "amended") || consists_of(remark, "amended", &["counting"]))?
+            readings(label)
+                .find(|(_, remark)| is_all(remark, "amended") || consists_of(remark, "amended", &["counting"]))?
                 .0,
             *place,
         ))

@@ -69,7 +69,7 @@ impl Annotated<'_> {
             }
             let note = filled.join(" ");
             if !self.notes.check(&note, None, &place, ledger) && self.speaks_of_deciding_votes(&note) {
-                ledger.remark(not_applied(&place));
+                self.notes.warn(not_applied(&place), ledger);
             }
         }
     }
@@ -132,7 +132,7 @@ impl Annotated<'_> {
                 continue;
             }
             if has_digit(note) && Ruling::all(note).next().is_some() {
-                ledger.remark(not_applied(&place));
+                self.notes.warn(not_applied(&place), ledger);
             } else if !is_routine(note) {
                 unknown.insert(code);
             }
