@@ -97,7 +97,7 @@ pub(crate) fn spoilt_in_sentence(text: &str) -> impl Iterator<Item = u64> {
 
 /// The number in a name such as `Station 12 (school 3)`.
 pub(crate) fn first_number(name: &str) -> Option<u64> {
-    name.split(|sign: char| !sign.is_ascii_digit()).find_map(|digits| digits.parse().ok())
+    digit_runs(name).find_map(|digits| digits.parse().ok())
 }
 
 /// The number of the station that a title names, as in `Polling station no. 62`. A day elsewhere in it is none.
@@ -144,4 +144,9 @@ pub(crate) fn could_weigh(header: &str, cells: &[&str]) -> bool {
         && 2 * cells.windows(2).filter(|pair| follows(pair[0], pair[1])).count() < filled
         && BTreeSet::from_iter(cells).len() <= MAX_WEIGHTS
         && !["of-person", "serial", "other-day"].iter().any(|meaning| super::has(header, meaning))
+}
+
+/// The numbers in a text, as they are written.
+pub(crate) fn digit_runs(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty())
 }

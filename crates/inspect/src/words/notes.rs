@@ -59,12 +59,21 @@ fn is_denial(sentence: &str) -> bool {
         || (words.next_back().is_some_and(is_nil) && !has(sentence, "erratum"))
 }
 
+/// Whether a column with this header may have notes. One without a header often does.
+pub(crate) fn heads_remarks(header: &str) -> bool {
+    header.is_empty() || has(header, "remarks") || Word::Notes.heads(header)
+}
+
+/// Whether a note has no words, or says only that a vote counts or how it was cast.
+pub(crate) fn is_trivial(note: &str) -> bool {
+    !note.contains(char::is_alphabetic) || ["counts", "manner", "proxy"].iter().any(|meaning| is_all(note, meaning))
+}
+
 /// Whether a note only declares the outcome, describes a candidate, or says who signed or watched.
 pub(crate) fn is_routine(note: &str) -> bool {
-    !note.contains(char::is_alphabetic)
+    is_trivial(note)
         || is_signature(note)
         || is_denial(note)
-        || ["counts", "manner", "proxy"].iter().any(|meaning| is_all(note, meaning))
         || ["elected", "outcome", "round", "teller", "unanimous", "routine"].iter().any(|meaning| has(note, meaning))
         || [Word::Winner, Word::Unopposed].iter().any(|word| word.is_in(note))
 }
@@ -98,8 +107,8 @@ pub(crate) fn mentioned<'n>(names: &[&'n str], note: &str) -> Vec<&'n str> {
     };
     let hits = |name: &str| -> BTreeSet<&str> {
         let name = norm(name);
-        let own = || name.split(' ').filter(|own| own.chars().count() > 1 && !is(own, "particle"));
-        words.iter().copied().filter(|word| own().any(|own| is_form(word, own))).collect()
+        let own: Vec<_> = name.split(' ').filter(|own| own.chars().count() > 1 && !is(own, "particle")).collect();
+        words.iter().copied().filter(|word| own.iter().any(|own| is_form(word, own))).collect()
     };
     let mark = &note[..note.len() - note.trim_start_matches(FOOTNOTE_MARKS).len()];
     let has_mark = |name: &str| !mark.is_empty() && name[name.trim_end_matches(FOOTNOTE_MARKS).len()..] == *mark;

@@ -12,12 +12,11 @@ use crate::ask::{Answer, Argument, Remark};
 use crate::check::notes::{Notes, not_applied};
 use crate::open::strays::Stray;
 use crate::propose::ballots::BallotSet;
-use crate::propose::ballots::table::Column;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_CATEGORIES;
 use crate::words::choices::{heads_status, is_sentence};
-use crate::words::notes::Ruling;
+use crate::words::notes::{Ruling, heads_remarks, is_trivial};
 use crate::words::{self, Spoilt};
 
 impl LooseEnds<'_> {
@@ -39,7 +38,7 @@ impl LooseEnds<'_> {
     pub(super) fn check_remarks(&self, table: usize, position: usize, ledger: &mut Ledger) {
         let read = &self.all[table];
         let column = &read.table.columns[position];
-        let is_remark = has_remarks(column);
+        let is_remark = heads_remarks(&column.header);
         let calls_invalid = |(cell, spoilt): (&String, &Option<Spoilt>)| {
             spoilt.or_else(|| Spoilt::from_cell(cell).filter(|_| read.survey.is_some())) == Some(Spoilt::Invalid)
         };
@@ -102,11 +101,7 @@ impl LooseEnds<'_> {
         if column.is_told || !column.varies() || !Word::Notes.heads(&column.header) || !self.asking.choices.decides() {
             return;
         }
-        let is_open = |note: &String| {
-            note.contains(char::is_alphabetic)
-                && !["counts", "manner", "proxy"].iter().any(|meaning| words::is_all(note, meaning))
-        };
-        let open: Vec<bool> = column.values.iter().map(is_open).collect();
+        let open: Vec<bool> = column.values.iter().map(|note| !is_trivial(note)).collect();
         let has_note = |group: usize| open[column.code(group)] && read.has_vote(group);
         let rows: u64 = read.table.groups().filter(|group| has_note(*group)).map(|group| read.table.rows[group]).sum();
         let decides = |code: usize| self.changes_outcome(table, &|group| column.code(group) == code && has_note(group));
@@ -143,12 +138,12 @@ pub(super) fn check_piles(
         let is_other = column.is_told
             || roles.choices.contains(&at)
             || heads_status(&column.header)
-            || (at < table.file() && has_remarks(column));
+            || (at < table.file() && heads_remarks(&column.header));
         if is_other || column.values.len() < 2 || (at < table.file() && column.values.len() > MAX_CATEGORIES) {
             continue;
         }
+        let is_mark = words::is_all(&column.header, "tick") || column.values.iter().any(|own| own == "+");
         let rejects = |value: &str| {
-            let is_mark = words::is_all(&column.header, "tick") || column.values.iter().any(|own| own == "+");
             words::is_all(value, "struck") || (is_mark && !value.is_empty() && words::is_marked(value) == Some(false))
         };
         let rules_out = |value: &String| {
@@ -199,10 +194,6 @@ pub(super) fn check_legends(read @ BallotSet { files, table, .. }: &BallotSet, l
 fn file_names(paths: &[InputPath]) -> String {
     let ends = paths.iter().take(1).chain(paths.iter().skip(1).next_back());
     ends.map(|path| path.file_name().unwrap_or_default().to_string_lossy()).collect::<Vec<_>>().join(" … ")
-}
-
-fn has_remarks(column: &Column) -> bool {
-    column.header.is_empty() || words::has(&column.header, "remarks") || Word::Notes.heads(&column.header)
 }
 
 impl BallotSet {

@@ -114,7 +114,7 @@ impl Layout<'_> {
         let [counted] = self.votes.concat()[..] else { return };
         let header = &self.headers[counted];
         let is_open = !(self.settled.contains(&counted) || is(header, "chosen") || documented(header).is_some());
-        let Some(names) = self.values(counted).filter(|_| is_open) else { return };
+        let Some(names) = is_open.then(|| self.values(counted)).flatten() else { return };
         let has_names = |at: &usize| {
             let own = self.values(*at).unwrap_or_default();
             let shared = own.intersection(&names).filter(|name| is_written_as_name(name) && !is_answer(name));

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::words::Word;
+
 use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
@@ -19,7 +19,8 @@ use crate::request::Request;
 use crate::state::columns::role_of;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::is_sentence;
-use crate::words::notes::{Ruling, is_routine, mentioned};
+use crate::words::figures::digit_runs;
+use crate::words::notes::{Ruling, heads_remarks, is_routine, mentioned};
 use crate::words::{has, has_digit, whole_number};
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
@@ -43,10 +44,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
 }
 
 fn heads_notes(column: &Column) -> bool {
-    column.name.is_empty()
-        || Word::Notes.heads(&column.name)
-        || has(&column.name, "remarks")
-        || has(&column.name, "verdict")
+    heads_remarks(&column.name) || has(&column.name, "verdict")
 }
 
 struct Annotated<'a> {
@@ -98,9 +96,12 @@ impl Annotated<'_> {
         if !is_sentence(note) || is_routine(note) {
             return false;
         }
-        let numbers: BTreeSet<&str> = digits(note).filter(|_| has(note, "station")).collect();
+        let numbers: BTreeSet<&str> = digit_runs(note).filter(|_| has(note, "station")).collect();
         let has_station = |place: &PlaceResult, _: &Figure| {
-            place.station().last().is_some_and(|label| *label != note && digits(label).any(|own| numbers.contains(own)))
+            place
+                .station()
+                .last()
+                .is_some_and(|label| *label != note && digit_runs(label).any(|own| numbers.contains(own)))
         };
         let has_one_place = self.papers.iter().all(|paper| paper.places.len() <= self.taken.open.files.len());
         self.papers.iter().any(|paper| {
@@ -152,8 +153,4 @@ impl Annotated<'_> {
             ledger.remark(Remark::new(&text, [option]));
         }
     }
-}
-
-fn digits(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty())
 }

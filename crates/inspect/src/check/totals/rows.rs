@@ -22,7 +22,7 @@ use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
-use crate::words::figures::is_figure;
+use crate::words::figures::{digit_runs, is_figure};
 use crate::words::wording::sanitized;
 use crate::words::{Spoilt, has, has_digit, is_address};
 
@@ -178,7 +178,7 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
         let is_spoilt = |cell: &String| {
             cell.contains(char::is_alphabetic) && Spoilt::from_cell(cell).is_some() && !has(cell, "present")
         };
-        let numbers = note.split(|sign: char| !sign.is_ascii_digit()).filter_map(|digits| digits.parse::<u64>().ok());
+        let numbers = digit_runs(&note).filter_map(|digits| digits.parse::<u64>().ok());
         let ballots = numbers.filter(|number| *number > 0).min();
         ballots.filter(|_| has(&note, "spoilt") || cells.iter().any(is_spoilt)).map(|ballots| (note, ballots))
     };

@@ -1,5 +1,6 @@
 //! Checks the unused columns of a table that has a row for each choice, and those beside the voters.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use saylau_columns::words::{Word, year_of};
@@ -28,7 +29,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     let (table, roles) = (taken.table, &taken.reading.roles);
     let is_typed = table.rows() <= MAX_TYPED_ROWS;
     let is_open = !(request.choices.describe_votes() || taken.is_chosen);
-    let of_choices = if is_typed && is_open { figures_of_choices(taken) } else { Vec::new() };
+    let of_choices = LazyCell::new(|| figures_of_choices(taken));
     let all = table.columns.iter().zip(taken.roles().columns);
     for (column, (role, _)) in all.filter(|(column, _)| role_of(&taken.open.given, column.at).is_none()) {
         if is_typed && !matches!(role, Role::Choice | Role::Contest) {
@@ -41,7 +42,8 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if let [votes] = table.at(&roles.votes)[..] {
             check_corrections(taken, column, papers, ledger);
             let decides = || {
-                of_choices.iter().any(|own| own.at == column.at)
+                is_typed
+                    && of_choices.iter().any(|own| own.at == column.at)
                     && (is_outdated(votes, column, request)
                         || (may_be_votes(column, votes)
                             && papers
