@@ -50,6 +50,8 @@ mod tellers;
 mod twins;
 mod typed;
 mod uncounted;
+mod uneven;
+mod unlike_files;
 mod weights;
 mod workbooks;
 

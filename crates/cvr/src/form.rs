@@ -190,7 +190,7 @@ impl<'f> FormReader<'f> {
         if last >= names.len() && header.is_empty() && is_wider() {
             names.resize(last + 1, String::new());
         }
-        let sheet = table::open(bytes, form.delimiter, above)?.with_headers(&names, 1);
+        let sheet = table::open(bytes, form.delimiter, above)?.with_min_cells(form.min_cells).with_headers(&names, 1);
         if last >= names.len() {
             let message =
                 say!("the form is read from column {}, and the file has {} {1|column|columns}", last + 1, names.len());

@@ -12,6 +12,7 @@ use super::redaction::{RedactedBallots, RedactionRule};
 use super::rows::{AnswerCache, Rows};
 use super::words::{is_marked, is_total, merged_ballot_count};
 use super::{SAMPLE_BYTES, System, clear_ballot, ess, lists, mark_rows, ranks};
+
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::opening::{MOST_TEXT, Wanted, read_whole};
@@ -158,7 +159,11 @@ fn check_header_width(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
     };
     let named = header.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
     let most = ballots.iter().map(Vec::len).max().unwrap_or(named);
-    if named <= most {
+    // A typist leaves out an empty remark, and a program would end the row in an empty cell.
+    let filled = ballots.iter().filter(|row| row.last().is_some_and(|cell| !cell.is_empty())).count();
+    let lacks_remarks =
+        named == most + 1 && crate::words::is_remarks_header(&header[most]) && 2 * filled > ballots.len();
+    if named <= most || (lacks_remarks && !ballots.iter().any(|row| header.starts_with(row))) {
         return Ok(());
     }
     let message = say!("the header has {named} {named|cell|cells}, and no row has more than {most}");

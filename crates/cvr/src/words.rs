@@ -126,7 +126,12 @@ fn list_words(sort: &str) -> impl Iterator<Item = &'static str> {
 /// Whether `header` consists only of words for ballot or voter metadata, as `Voter Name` and `Email Address` do. An
 /// empty header does not.
 pub fn is_beside(header: &str) -> bool {
-    !header.is_empty() && is_concatenation(&normalised(&header.replace('/', " ")), &["record", "voter", "beside"])
+    !header.is_empty()
+        && is_concatenation(&normalised(&header.replace('/', " ")), &["record", "voter", "beside", "remarks"])
+}
+
+pub(crate) fn is_remarks_header(header: &str) -> bool {
+    is_concatenation(&normalised(header), &["remarks"])
 }
 
 /// Whether `header` names a ballot status such as `Spoiled`, whose marks fall in rows where no candidate is marked.

@@ -110,6 +110,9 @@ pub struct BallotRules {
     /// The revision of the readers by which an export, a form or a described table is read; the first where absent.
     #[doc(hidden)]
     pub revision: Option<u64>,
+    /// The cells that a row needs, if it may lack the last ones or have further ones that are empty.
+    #[doc(hidden)]
+    pub min_cells: Option<usize>,
     /// What the columns hold, where the ballots are the answers of a form.
     #[doc(hidden)]
     pub form: Option<Form>,

@@ -210,7 +210,8 @@ impl Inputs {
     /// Parses an in-memory file for one usage, with the reader for its source's layout.
     fn read_use(&self, scope: &Scope, bytes: &Bytes, usage: usize, known: &MappingCache) -> Result<SourceRows, Error> {
         let source = &scope.settings.sources[self.usages[usage].source];
-        let mut sheet = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file)?;
+        let mut sheet =
+            Sheet::open_by(bytes, source.shape(), &source.rules, scope.file)?.with_min_cells(source.ballots.min_cells);
         let mut reading = SourceRows { usage, ..SourceRows::default() };
         match &source.layout {
             Layout::Wide(_) => match scope.parts.get(&self.usages[usage].source) {

@@ -222,7 +222,27 @@ impl Grid {
         let columns = (0..coded.dictionaries().len()).into_par_iter();
         grid.stores = columns.map(|column| ColumnBuilder::of_coded(&coded, column, &firsts)).collect();
         grid.lacks_line_end = grid.last_line() > coded.line_ends();
+        grid.drop_spare_cells();
         Ok((grid, coded))
+    }
+
+    /// Drops the empty columns at the end that only some rows have, as a typist's stray delimiters make them.
+    fn drop_spare_cells(&mut self) {
+        let used = self.stores.iter().rposition(|store| store.texts.len() > 1).map_or(0, |last| last + 1);
+        if used > 1 && used < self.stores.len() && self.often_ends_early(used) {
+            self.stores.truncate(used);
+            let used = u16::try_from(used).unwrap_or(u16::MAX);
+            self.widths.iter_mut().for_each(|width| *width = used.min(*width));
+        }
+    }
+
+    /// Whether rows with `least` cells or more lack the last ones by habit: half do, or some between the widest rows. A
+    /// title, a signature or a last row that is cut off shows none.
+    pub(crate) fn often_ends_early(&self, least: usize) -> bool {
+        let widths = self.widths.iter().map(|width| usize::from(*width)).filter(|width| *width >= least);
+        let is_short: Vec<bool> = widths.map(|width| width < self.stores.len()).collect();
+        2 * is_short.iter().filter(|is_short| **is_short).count() >= is_short.len()
+            || is_short.chunk_by(bool::eq).filter(|run| !run[0]).count() > 1
     }
 
     /// Whether the last row has no line end, as in a file that is cut short.

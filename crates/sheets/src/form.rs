@@ -15,6 +15,8 @@ pub struct Form {
     /// How many rows stand above the header, and how many that has.
     pub skip_rows: usize,
     pub header_rows: usize,
+    /// With it, a row may have further empty cells. Without it too, a row may end early.
+    pub min_cells: Option<usize>,
     /// The columns that together tell one voter from another.
     pub voter: Vec<Position>,
     /// What counts of a voter who stands in several rows; a question where absent.

@@ -50,6 +50,8 @@ pub struct Sheet<'a> {
     width: Option<usize>,
     /// How many it has at least, where some of the last may be missing.
     least: Option<usize>,
+    /// Whether a row may have further cells that are empty.
+    may_be_longer: bool,
     /// Whether all bytes are UTF-8 text, so that no row needs a check of its own.
     all_utf8: bool,
     /// Whether the file goes on behind these bytes, so that a quote open at their end may be closed later.
@@ -236,6 +238,13 @@ impl<'a> Sheet<'a> {
         self
     }
 
+    /// The same, in which a row may end after so many `cells`, or have further ones that are empty.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_min_cells(self, cells: Option<usize>) -> Self {
+        Self { least: cells.or(self.least), may_be_longer: cells.is_some(), ..self }
+    }
+
     /// The same, in which cells are written in another form.
     #[must_use]
     pub fn with_cells(mut self, form: Cells) -> Self {
@@ -270,6 +279,7 @@ impl<'a> Sheet<'a> {
             header_at: RowPlace::default(),
             width: None,
             least: None,
+            may_be_longer: false,
             all_utf8: std::str::from_utf8(content).is_ok(),
             goes_on,
             exact: false,
@@ -471,10 +481,14 @@ impl<'a> Sheet<'a> {
         if self.record.is_open() {
             return Some(Malformed::QuoteUnclosed);
         }
-        match self.width {
-            Some(expected) if !(self.least.unwrap_or(expected)..=expected).contains(&self.record.len()) => {
-                Some(Malformed::Length { cells: self.record.len(), expected })
+        let fits = |width: usize| match self.record.len() {
+            cells if cells > width => {
+                self.may_be_longer && self.record.iter().skip(width).all(|cell| cell.trim_ascii().is_empty())
             }
+            cells => cells >= self.least.unwrap_or(width),
+        };
+        match self.width {
+            Some(expected) if !fits(expected) => Some(Malformed::Length { cells: self.record.len(), expected }),
             _ if self.all_utf8 || std::str::from_utf8(raw).is_ok() => None,
             _ => Some(Malformed::NotUtf8),
         }

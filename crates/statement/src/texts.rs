@@ -1,6 +1,12 @@
 //! What this crate says of its assumptions: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "rows of uneven length differ only in empty cells at their end"
+        "ұзындығы әртүрлі жолдар тек соңындағы бос ұяшықтармен ерекшеленеді"
+        "строки разной длины различаются только пустыми ячейками в конце"
+    "the table of totals is only compared with the ballots, and is not added to them"
+        "қорытынды кесте бюллетеньдермен тек салыстырылады, оларға қосылмайды"
+        "таблица итогов только сверяется с бюллетенями и к ним не прибавляется"
     "not counted, as they are totals, notes or headers"
         "қосынды, ескертпе немесе тақырып болғандықтан есептелмейді"
         "не учитываются как итоги, примечания или заголовки"

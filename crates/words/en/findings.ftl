@@ -145,7 +145,7 @@ finding-row-length = The row has { $cells } { $cells-plural ->
    *[other] cells
 } instead of { $expected }.
     .heading = Wrong number of cells in the row
-    .help = Look for a separator inside a cell that is not in quotes, or for a missing cell.
+    .help = Look for a separator inside a cell that is not in quotes, or for a missing cell. If only empty cells at the end differ, save the file from a spreadsheet.
 finding-row-not-utf8 = The row is not UTF-8 text.
     .heading = Row is not UTF-8 text
     .help = Save the file again as UTF-8, or name its encoding: --encoding windows-1251 beside the files, or encoding = "windows-1251" in election.toml.

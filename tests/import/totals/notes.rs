@@ -1,7 +1,7 @@
 //! Titles, footnotes and remarks that overrule the votes, in every shape of file.
 
 use super::names::ballots;
-use super::{Election, MAJORITY};
+use super::{Election, MAJORITY, PRESIDENT};
 
 const LONG: &str = "Candidate,Votes\nAsh,67\nElm,42\nOak,21\n";
 const WIDE: &str = "station,Ash,Elm,Oak\n101,50,81,7\n102,194,28,9\n103,20,73,4\n";
@@ -123,4 +123,39 @@ fn many_notes_get_a_few_warnings() {
         (1..=30).map(|at| format!("{at},{},{},recount {at}\n", 70 + at * 7 % 31, 40 + at * 5 % 23)).collect();
     let findings = Election::of(&MAJORITY, &format!("station,Ash,Elm,Notes\n{}", rows.concat())).certify(&[]).findings;
     assert_eq!(findings.lines().filter(|line| line.contains("is not applied")).count(), 5, "{findings}");
+}
+
+#[test]
+fn an_unknown_note_on_deciding_votes_gets_a_warning() {
+    let places = "station,Ash,Elm\nNorth,50,81\nHarbour,194,28\nHill,20,73\n";
+    let swapped = format!("{WIDE}\nThe figures of Ash and Elm were swapped by mistake\n");
+    let sheets = [swapped, format!("{places}\nThe box in Harbour was found open\n")];
+    for election in around("Ash has not paid her dues").chain(sheets.map(|sheet| Election::of(&MAJORITY, &sheet))) {
+        election.finds(&[], "may change which votes count");
+    }
+}
+
+#[test]
+fn the_result_quotes_no_sentence_from_among_the_ballots() {
+    let sheet = ballots("Choice", &[("Ash", 15), ("Elm", 10)]) + "\nMrs Doe asked for help with her ballot\n";
+    let result = Election::of(&MAJORITY, &sheet).certify(&[]);
+    assert_eq!(result.votes, "Ash 15, Elm 10");
+    assert!(!result.findings.contains("Doe") && result.run.stderr.contains("Doe"), "{}", result.findings);
+}
+
+#[test]
+fn a_footnote_among_the_names_can_be_left_out() {
+    let election = Election::of(&PRESIDENT, &format!("{LONG}Checked against the paper protocol,\n"));
+    let skip = "Candidate=Checked against the paper protocol";
+    election.stops(&[], skip);
+    assert_eq!(election.certify(&["--skip", skip]).votes, "Ash 67, Elm 42, Oak 21");
+}
+
+#[test]
+fn ballots_that_are_not_counted_may_be_invalid() {
+    for label in ["Не учтено", "Not counted"] {
+        let election = Election::of(&MAJORITY, &format!("{LONG}{label},4\n"));
+        election.finds(&[], "is not taken for invalid ballots");
+        assert_eq!(election.votes(&["--invalid", label, "--expect", "invalid=4"]), "Ash 67, Elm 42, Oak 21");
+    }
 }

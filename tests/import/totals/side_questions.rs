@@ -1,6 +1,7 @@
 //! The questions that a form asks beside the vote.
 
-use super::{CLUB, Election};
+use super::blocks::QUESTION;
+use super::{CLUB, Election, MAJORITY};
 
 const VOTES: &str = "Ann Ash 14, Bo Elm 7";
 
@@ -69,4 +70,18 @@ fn a_skipped_question_has_a_warning_where_blank_ballots_count() {
     Election::of(&rule, form).ends_in(&["--invalid="], "Adopted: 1 of 2", "No 2, Yes 5");
     let with_absentee = Election::of(&rule, &format!("{form}e@x.kz,absent,\n"));
     assert_eq!(with_absentee.votes(&["--invalid=", "--expect=ballots=4"]), "No 2, Yes 5");
+}
+
+#[test]
+fn a_column_that_may_have_another_role_gets_a_warning() {
+    for (kind, header, rows, warning) in [
+        (QUESTION, "Position,Vote", ["Teacher,for", "Nurse,against", "Teacher,against"], "has a result of its own"),
+        (QUESTION, "Will you attend?,Approve the budget?", ["Yes,Yes", "No,No", "Yes,No"], "is counted as a vote"),
+        (MAJORITY, "Chair,Способ управления", ["Al Fir,ОСИ", "Jo Oak,КСК", "Al Fir,КСК"], "are not counted"),
+    ] {
+        let rows: Vec<String> = (0..15).map(|at| format!("m{at}@example.org,{}\n", rows[at % 3])).collect();
+        Election::of(&kind, &format!("Email,{header}\n{}", rows.concat())).finds(&[], warning);
+    }
+    let delegates = "Member,Membership,Vote\nAl Fir,120,Yes\nJo Oak,35,No\nCy Elm,40,No\nDi Ash,95,Yes\nEd Yew,20,No\n";
+    Election::of(&QUESTION, delegates).finds(&[], "weight=2");
 }

@@ -66,7 +66,8 @@ fn fields_and_remarks_around_ballots_are_no_ballots() {
         {
             shows(&CLUB, &padded(&text), &["Ann Ash 8", "Bo Elm 4", "Spoilt 0 Ballots 12"]);
         }
-        Election::of(&CLUB, &padded(&format!("{table}{REMARKS}"))).finds(&[], "экземплярах");
+        Election::of(&CLUB, &padded(&format!("{table}{REMARKS}")))
+            .says("certify a.csv --rule plurality --seats 1 --date 1999-01-10 --out o", "экземплярах");
     }
 }
 

@@ -39,6 +39,8 @@ pub struct Grouping {
     pub header_rows: u64,
     /// How many cells a row has. A row with another number is grouped only with rows that are the same to the byte.
     pub width: usize,
+    /// With it, a row that has so many cells and only empty ones beyond the width is made as wide as the others.
+    pub min_cells: Option<usize>,
     /// The column of the ballot's number. In the row of a group it holds `0`, unless it was empty.
     pub number: Option<usize>,
     /// Whether a number without a digit stays as it is too, so that the `Total` of a row can be seen.

@@ -25,6 +25,7 @@ fn by_number(number: usize, left_out: Vec<usize>) -> Grouping {
         delimiter: b',',
         header_rows: 1,
         width: 4,
+        min_cells: None,
         number: Some(number),
         keeps_words: true,
         left_out,

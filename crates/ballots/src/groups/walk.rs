@@ -274,10 +274,17 @@ impl Walker {
     /// Takes one row, whatever it is like, and gives its end.
     #[inline(never)]
     fn by_the_book(&mut self, block: &Block, cutter: &Cutter, from: usize, each: &mut dyn Visit) -> usize {
-        let (data, Grouping { delimiter, width, number, weight, .. }) = (block.data.as_slice(), &cutter.grouping);
+        let (data, Grouping { delimiter, width, min_cells, number, weight, .. }) =
+            (block.data.as_slice(), &cutter.grouping);
         let Some(record) = next_record(data, from, block.rows.end, *delimiter, &mut self.cells) else {
             return block.rows.end;
         };
+        let is_short = self.cells.len() < *width;
+        if min_cells.is_some_and(|least| self.cells.len() >= least)
+            && self.cells.iter().skip(*width).all(|cell| unquote(&data[cell.clone()]).trim_ascii().is_empty())
+        {
+            self.cells.resize(*width, record.end..record.end);
+        }
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
         self.has_long_rows |= data[bytes.clone()].contains(&b'\n');
         let is_readable =
@@ -297,7 +304,7 @@ impl Walker {
         // Beside an odd number, the weight may be the figure of a total.
         let plain = weight.and_then(|weight| weight.of(&data[cell(weight.column)])).filter(|_| odd_number.is_none());
         let odd_weight = weight.filter(|_| plain.is_none()).map(|weight| &data[cell(weight.column)]);
-        let key = if odd_number.or(odd_weight).is_some() {
+        let key = if is_short || odd_number.or(odd_weight).is_some() {
             cutter.join(data, cell, [odd_number, odd_weight].map(|odd| odd.unwrap_or(STAND_IN)), &mut self.room);
             Key::new(block.input, true, &self.room)
         } else {

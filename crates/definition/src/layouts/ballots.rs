@@ -23,6 +23,7 @@ layout! {
         #[serde(default)]
         choices: Spellings,
         marks: Option<Spanned<NoChoice>>,
+        min_cells: Option<usize>,
         #[serde(default)]
         trim: bool,
         #[serde(default)]
@@ -59,6 +60,7 @@ pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<Sour
     refuse_two_meanings((reading, at), &[&marks.blank, &marks.invalid, &marks.overvoted])?;
     let ballots = BallotRules {
         trim: format.trim,
+        min_cells: format.min_cells,
         number_optional: format.number_optional,
         within: many(format.columns.get_mut().ballot_within.take()),
         places: take(&mut format.places),
@@ -78,6 +80,7 @@ layout! {
     struct Marked {
         options: Option<ColumnOfOption>,
         marks: Option<Spanned<MarkCells>>,
+        min_cells: Option<usize>,
         #[serde(default)]
         number_optional: bool,
         #[serde(default)]
@@ -103,6 +106,7 @@ pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<Sourc
     refuse_two_meanings((reading, at), &[&marked, &unmarked])?;
     let ballots = BallotRules {
         trim: true,
+        min_cells: format.min_cells,
         number_optional: format.number_optional,
         within: many(format.columns.get_mut().ballot_within.take()),
         places: take(&mut format.places),

@@ -26,6 +26,7 @@ layout! {
         voter: Vec<Position>,
         keep: Option<Spanned<Keep>>,
         revision: Option<Spanned<u64>>,
+        min_cells: Option<usize>,
         weight: Option<Weight>,
         without_contest: Option<WithoutContest>,
         #[serde(default)]
@@ -86,6 +87,7 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
         delimiter: source.opening.delimiter,
         skip_rows: rows(skip_rows),
         header_rows: rows(source.header_rows),
+        min_cells: format.min_cells,
         voter: format.voter,
         keep: format.keep.map(Spanned::into_inner),
         weight: format.weight,
@@ -95,6 +97,7 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
     let ballots = BallotRules {
         revision: reading.revision(format.revision)?,
         trim: false,
+        min_cells: format.min_cells,
         number_optional: format.number_optional,
         distinct_numbers: format.distinct_numbers,
         within: many(format.columns.into_inner().ballot_within),

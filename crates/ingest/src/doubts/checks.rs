@@ -1,8 +1,8 @@
-//! Compares the count with the cross-check sources, station by station.
+//! Compares the count with the cross-check sources, station by station or as a whole.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_tally::count::Account;
+use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
@@ -27,7 +27,9 @@ pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
             }
             let comparison = Comparison { scope, contest, inputs };
             let counted = assembled.stations.get(&(SourceGroup::Count, contest)).map_or(&[][..], Vec::as_slice);
-            findings.extend(comparison.stations(counted, checked.map_or(&[][..], Vec::as_slice)));
+            let checked = checked.map_or(&[][..], Vec::as_slice);
+            let whole = (source.ballots.revision > Some(2)).then(|| comparison.summary(counted, checked)).flatten();
+            findings.extend(whole.unwrap_or_else(|| comparison.stations(counted, checked)));
         }
     }
     findings
@@ -41,6 +43,19 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
+    /// Compares the sum of all stations with a single protocol; `None` if there are more, or if it is that of a station.
+    fn summary(&self, counted: &[StationEntry], checked: &[StationEntry]) -> Option<Vec<Finding>> {
+        let [summary] = checked else { return None };
+        let mut sum = Count::empty(summary.count.count.votes.len());
+        for StationEntry { count, .. } in counted {
+            if count.station == summary.count.station || count.constituency != summary.count.constituency {
+                return None;
+            }
+            sum.add(&count.count).ok()?;
+        }
+        Some(self.figures(&sum, summary))
+    }
+
     fn stations(&self, counted: &[StationEntry], checked: &[StationEntry]) -> Vec<Finding> {
         let mut findings = Vec::new();
         let index: BTreeMap<(&Id, &Id), &StationEntry> =
@@ -49,7 +64,7 @@ impl Comparison<'_> {
         for entry in counted {
             let station = &entry.count.station;
             match index.get(&(station, &entry.count.constituency)) {
-                Some(check) => findings.extend(self.figures(entry, check)),
+                Some(check) => findings.extend(self.figures(&entry.count.count, check)),
                 None if names.contains(station) => {
                     findings.push(
                         self.finding(Code::ConstituencyDiffers, Severity::Blocking, station, None)
@@ -71,10 +86,10 @@ impl Comparison<'_> {
     }
 
     /// Returns a finding for each option's votes, and each account that both report, that differs.
-    fn figures(&self, counted: &StationEntry, checked: &StationEntry) -> Vec<Finding> {
+    fn figures(&self, ours: &Count, checked: &StationEntry) -> Vec<Finding> {
         let mut differences = Vec::new();
-        let options = self.options(&counted.count.constituency);
-        let (ours, theirs) = (&counted.count.count, &checked.count.count);
+        let options = self.options(&checked.count.constituency);
+        let theirs = &checked.count.count;
         for ((option, ours), theirs) in options.iter().zip(&ours.votes).zip(&theirs.votes) {
             differences.push((Value::Option(option.clone()), *ours, *theirs));
         }
@@ -83,7 +98,7 @@ impl Comparison<'_> {
                 differences.push((Value::Text(account.name().to_owned()), ours, theirs));
             }
         }
-        let station = &counted.count.station;
+        let station = &checked.count.station;
         differences
             .into_iter()
             .filter(|(_, ours, theirs)| ours != theirs)

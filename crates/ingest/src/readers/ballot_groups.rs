@@ -79,7 +79,8 @@ fn with_content(head: &Bytes, content: Vec<u8>) -> Bytes {
 
 /// Opens a file's first bytes as a sheet. Without a header, the first row is read to learn the column count.
 fn open<'h>(scope: &Scope, source: &SourceSettings, head: &'h Bytes) -> Result<Sheet<'h>, Error> {
-    let mut sheet = Sheet::open_by(head, source.shape(), &source.rules, scope.file)?;
+    let mut sheet =
+        Sheet::open_by(head, source.shape(), &source.rules, scope.file)?.with_min_cells(source.ballots.min_cells);
     if source.header_rows == 0 {
         sheet.next_row()?;
     }
@@ -119,14 +120,15 @@ fn grouping<'s>(
             }
         }
         let header_rows = source.rules.skip_rows.saturating_add(source.header_rows);
-        shapes.insert((source.opening.delimiter, header_rows, width, number, within));
+        shapes.insert((source.opening.delimiter, header_rows, width, source.ballots.min_cells, number, within));
         length = length.max(head.content.len() - sheet.unread());
     }
-    let (Some((delimiter, header_rows, width, number, _)), true) = (shapes.pop_first(), shapes.is_empty()) else {
+    let (Some((delimiter, header_rows, width, min_cells, number, _)), true) = (shapes.pop_first(), shapes.is_empty())
+    else {
         return Ok(None);
     };
     let left_out = (0..width).filter(|column| !needed.contains(column) && Some(*column) != number).collect();
-    let grouping = Grouping { delimiter, header_rows, width, number, keeps_words, left_out, weight: None };
+    let grouping = Grouping { delimiter, header_rows, width, min_cells, number, keeps_words, left_out, weight: None };
     Ok(number.is_none_or(|number| !needed.contains(&number)).then_some((grouping, length)))
 }
 
@@ -135,6 +137,7 @@ fn is_reusable(made: &Grouping, needed: &Grouping) -> bool {
     let mut lost = made.left_out.iter().chain(made.number.iter().filter(|_| needed.number.is_none()));
     (made.delimiter, made.header_rows, made.width) == (needed.delimiter, needed.header_rows, needed.width)
         && (needed.number.is_none() || made.number == needed.number)
+        && made.min_cells == needed.min_cells
         && made.weight.is_none()
         && (made.keeps_words || !needed.keeps_words)
         && lost.all(|column| needed.left_out.contains(column))

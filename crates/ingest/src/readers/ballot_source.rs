@@ -128,6 +128,7 @@ fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Pla
         || !source.only.is_empty()
         || source.leaves_out_others
         || source.ballots.trim
+        || source.ballots.min_cells.is_some()
         || !source.ballots.places.is_empty()
         || source.ballots.number_optional
         || !source.ballots.within.is_empty()

@@ -154,3 +154,8 @@ pub(crate) fn counted_in_favour(heading: &str) -> Message {
 pub(crate) fn may_be_further_voters(header: &str) -> Message {
     say!("the figures under “{header}” are not used; if they are further voters, add them to the others in the table")
 }
+
+pub(crate) fn may_be_summary(file: &str) -> Remark {
+    let options = leave_out("file", file).arguments;
+    Remark::new(&say!("If “{}” is the summary of the other files, add {}", visible(file), options[0]), options)
+}

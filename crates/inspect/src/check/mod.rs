@@ -10,6 +10,7 @@ pub(crate) mod names;
 mod notes;
 mod options;
 mod rivals;
+mod same_choices;
 pub(crate) mod strays;
 pub(crate) mod totals;
 mod transposed;

@@ -266,15 +266,18 @@ impl Added<'_> {
         found.ask(file, [together(say!("yes, add them up"))].into_iter().chain(apart), ledger)
     }
 
-    /// Whether the parts are named after the year of the election and an earlier one, or after two levels of maslikhat.
+    /// Whether the parts are named after the year of the election and an earlier one, after two terms of a body, or after
+    /// two levels of maslikhat.
     fn are_other_elections(&self, request: &Request) -> bool {
         let names = || self.parts.iter().map(|part| words_of_name(part.sheet.unwrap_or(part.file())));
         let years: Option<BTreeSet<String>> =
             names().map(|name| year_of(&name).filter(|_| !names_place(&name))).collect();
+        let terms: BTreeSet<u64> = names().filter_map(|name| number_of(&name, "convocation")).collect();
         let has_level = |level: &&str| names().any(|name| is_all(&name, level));
         years
             .zip(request.day)
             .is_some_and(|(years, day)| years.len() > 1 && years.last() == Some(&day.year().to_string()))
+            || terms.len() > 1
             || ((request.choices.kind == DraftKind::Maslikhat || request.choices.vote() == Vote::Lists)
                 && ["regional", "municipal"].iter().all(has_level))
     }

@@ -9,11 +9,18 @@ use saylau_tally::message::{Message, say};
 use crate::ask::ledger::Ledger;
 use crate::open::lists::List;
 use crate::request::Request;
-use crate::words::notes::{Ruling, is_about_unnamed, mentioned, split_remark};
+use crate::state::MAX_CATEGORIES;
+use crate::words::choices::is_sentence;
+use crate::words::notes::{
+    Ruling, is_about_unnamed, is_routine, mentioned, mentioned_places, names_another, split_remark,
+};
 use crate::words::{has_digit, match_key};
 
 /// More warnings about one table would only repeat these.
 const MAX_WARNINGS: usize = 5;
+
+/// Each is compared with all places, and a file may have a heading for each of thousands.
+const MAX_UNKNOWN: usize = 200;
 
 /// The names that a note may speak of.
 pub(super) struct Notes<'n> {
@@ -21,11 +28,18 @@ pub(super) struct Notes<'n> {
     request: &'n Request<'n>,
     withdrawn: OnceCell<Vec<String>>,
     warnings: Cell<usize>,
+    unknown: Cell<usize>,
 }
 
 impl<'n> Notes<'n> {
     pub(super) fn new(names: impl Iterator<Item = &'n str>, request: &'n Request) -> Self {
-        Self { names: names.collect(), request, withdrawn: OnceCell::new(), warnings: Cell::new(0) }
+        Self {
+            names: names.collect(),
+            request,
+            withdrawn: OnceCell::new(),
+            warnings: Cell::new(0),
+            unknown: Cell::new(0),
+        }
     }
 
     /// Checks names that carry their own note, such as `Ann Ash (withdrew)`.
@@ -68,6 +82,41 @@ impl<'n> Notes<'n> {
             is_understood = true;
         }
         is_understood
+    }
+
+    /// Checks a sentence in unknown words. It is a warning if the outcome `depends_on` the votes of a candidate or of one
+    /// of the `stations` that it names. A title may well name several candidates, or a place in words.
+    pub(super) fn check_unknown(
+        &self,
+        note: &str,
+        is_title: bool,
+        stations: &[&str],
+        depends_on: impl Fn(&str) -> bool,
+        place: &str,
+        ledger: &mut Ledger,
+    ) {
+        if self.unknown.get() >= MAX_UNKNOWN
+            || !is_sentence(note)
+            || is_routine(note)
+            || self.names.contains(&note)
+            || stations.contains(&note)
+        {
+            return;
+        }
+        self.unknown.set(self.unknown.get() + 1);
+        let mut subjects = mentioned(&self.names, note);
+        subjects.retain(|name| !names_another(note, name));
+        subjects.sort_unstable();
+        subjects.dedup();
+        if self.request.choices.answers() || (is_title && subjects.len() > 1) {
+            subjects.clear();
+        }
+        subjects.extend(mentioned_places(stations, note).into_iter().filter(|own| !is_title || has_digit(own)));
+        if subjects.iter().take(MAX_CATEGORIES).any(|subject| depends_on(subject)) {
+            self.warn(not_applied(place), ledger);
+        } else if !subjects.is_empty() {
+            ledger.tell(say!("A note in {} names a candidate or a place, and is not applied.", visible(place)));
+        }
     }
 
     pub(super) fn warn(&self, warning: Message, ledger: &mut Ledger) {

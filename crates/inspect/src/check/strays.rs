@@ -24,6 +24,7 @@ use crate::propose::sample::questions::heads_vote;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option, leaves_out};
+use crate::state::MAX_CATEGORIES;
 use crate::words::choices::is_personal_name;
 use crate::words::wording::range;
 use crate::words::{Spoilt, answer, has, is_marked, suggested_role};
@@ -35,6 +36,10 @@ type Decides<'d> = &'d dyn Fn(&[&Stray]) -> bool;
 impl LooseEnds<'_> {
     pub(super) fn check_strays(&self, read: &BallotSet, ledger: &mut Ledger) {
         self.check_first_answers(read, ledger);
+        let sentences = read.files.strays.iter().filter(|stray| stray.kind == Kind::Remark && !stray.is_public());
+        for stray in sentences.take(MAX_CATEGORIES) {
+            ledger.tell(say!("rows with “{}” are no ballots, and are not counted", visible(&stray.label)));
+        }
         if !read.is_export() {
             self.check_ballots(read, ledger);
             self.check_first_line(read, ledger);

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::words::year_of;
 use saylau_reading::letterhead::heads_figures;
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
@@ -11,10 +12,12 @@ use super::law::{Law, sum};
 use crate::ask::Answer;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
+use crate::propose::totals::sheets::is_summary;
+use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::is_personal_name;
-use crate::words::figures::station_number;
+use crate::words::figures::{digit_runs, leading_figure, station_number};
 use crate::words::votes::{is_remote_voting, is_unnamed, is_way_of_voting, names_place};
-use crate::words::{choice_key, has, header_role, is_marked, whole_number};
+use crate::words::{choice_key, has, has_digit, header_role, is_all, is_marked, whole_number};
 
 /// A table that is not counted.
 pub(super) struct Uncounted<'t> {
@@ -56,11 +59,20 @@ impl<'h> Uncounted<'h> {
     }
 
     /// Warns if it has votes for the choices of the `tallies`. It is a question if the table
-    /// is named as a further part of the vote and would change an outcome. `is_counted` knows the names of the others.
+    /// is a file or is named as a further part of the vote, and would change an outcome.
+    /// `is_counted` knows the names of the others.
     pub(super) fn check(&self, tallies: &[Tally], is_counted: impl Fn(&str) -> bool, ledger: &mut Ledger) {
         let Some(request) = tallies.first().map(|tally| tally.law.request) else { return };
         let keys = keys(tallies);
-        let key = |cell: &&str| cell.contains(char::is_alphabetic).then(|| keys.get(&choice_key(cell)))??.as_deref();
+        let key = |cell: &&str| {
+            let without_initials =
+                || cell.split([' ', '.']).filter(|word| word.chars().count() > 1).collect::<Vec<_>>().join(" ");
+            let known = || {
+                keys.get(&choice_key(cell))
+                    .or_else(|| cell.contains('.').then(|| keys.get(&choice_key(&without_initials())))?)
+            };
+            cell.contains(char::is_alphabetic).then(known)??.as_deref()
+        };
         let choices: Vec<Vec<_>> = self.rows.iter().map(|row| row.iter().map(key).collect()).collect();
         let label = self.sheet.unwrap_or_else(|| self.file.rsplit_once('.').map_or(self.file, |(stem, _)| stem));
         let place = station_number(label).map(|number| number.to_string());
@@ -79,14 +91,18 @@ impl<'h> Uncounted<'h> {
             );
             found.extend(totals);
         }
+        found.extend(found.is_empty().then(|| self.within_cells(|cell| key(&cell))).flatten());
         if found.iter().any(|further| further.header.is_none() && tallies.iter().any(|tally| further.repeats(tally))) {
             return;
         }
+        // A sheet may only lie beside the votes, but a file is given to be counted.
+        let is_given = self.sheet.is_none() && !is_summary(label);
         // Only a whole summary of a single vote can be told from further votes by its figures.
-        found.retain(|further| further.header.is_some() || is_part || (self.is_whole && tallies.len() == 1));
+        found
+            .retain(|further| further.header.is_some() || is_part || (self.is_whole && tallies.len() == 1) || is_given);
         let name = self.sheet.unwrap_or(self.file);
         let Some(first) = found.first() else {
-            if self.lacks_header && is_part && names_place(label) {
+            if (self.lacks_header || self.sheet.is_none()) && is_part && names_place(label) {
                 ledger.remark(say!("“{}” is named like a part of this vote, and is not counted", visible(name)));
             }
             return;
@@ -94,7 +110,9 @@ impl<'h> Uncounted<'h> {
         let skip = leave_out(if self.sheet.is_some() { "sheet" } else { "file" }, name);
         let name = visible(name);
         let decides = |further: &Further| !further.is_doubtful && tallies.iter().any(|tally| further.changes(tally));
-        if is_part && request.is_unreconciled() && found.iter().any(decides) {
+        // Beside the candidates may stand their signatures or their expenses.
+        let is_headed = self.rows[0].len() == 1 || self.rows[0].iter().any(|header| heads_figures(header));
+        if (is_part || (is_given && is_headed)) && request.is_unreconciled() && found.iter().any(decides) {
             let question = say!(
                 "“{name}” has votes that would change the outcome, and cannot be added to the others. Does it count?"
             );
@@ -105,6 +123,33 @@ impl<'h> Uncounted<'h> {
         } else {
             ledger.remark(say!("“{name}” has figures, and is not counted"));
         }
+    }
+
+    /// The figures that stand in one cell with their choices: `For: 12, against: 5`. Failing that, those in a sentence
+    /// about votes.
+    fn within_cells<'t>(&self, key: impl Fn(&str) -> Option<&'t str>) -> Option<Further<'t>> {
+        let (mut bare, mut worded) = (BTreeMap::new(), BTreeMap::new());
+        for clause in self.rows.iter().take(MAX_TYPED_ROWS).flatten().flat_map(|cell| cell.split([',', ';'])) {
+            // The number in `1. Ann Ash` is that of the line.
+            let clause = clause.trim_start_matches(char::is_numeric).strip_prefix(['.', ')']).unwrap_or(clause);
+            let clause = clause.split_once('(').filter(|(own, _)| has_digit(own)).map_or(clause, |(own, _share)| own);
+            let [digits] = digit_runs(clause).collect::<Vec<_>>()[..] else { continue };
+            let Some((figure, (name, unit))) = whole_number(digits).zip(clause.split_once(digits)) else { continue };
+            let [name, unit] = [name, unit].map(|text| text.trim_matches(|sign: char| !sign.is_alphabetic()));
+            if let Some(key) = key(name).filter(|_| unit.is_empty() || is_all(unit, "of-votes")) {
+                bare.insert(key, figure);
+            } else if has(clause, "of-votes") {
+                worded.extend(
+                    clause.split(|sign: char| !sign.is_alphabetic()).filter_map(&key).last().map(|key| (key, figure)),
+                );
+            }
+        }
+        // A list of the candidates may give their years of birth.
+        let is_doubtful = bare.len() < 2
+            || has(self.sheet.unwrap_or(self.file), "candidates")
+            || bare.values().all(|own| year_of(&own.to_string()).is_some());
+        worded.extend(bare);
+        (worded.len() > 1).then_some(Further { votes: worded, header: None, is_doubtful })
     }
 
     /// The figures or marks in the columns that choices head.
@@ -132,7 +177,8 @@ impl<'h> Uncounted<'h> {
         let of_column = |column: usize| {
             let header = self.rows[0][column];
             let (mut votes, mut figures) = (BTreeMap::new(), BTreeSet::new());
-            for (key, figure) in named.iter().filter_map(|(key, row)| Some((*key, whole_number(row[column])?))) {
+            let figure = |cell: &str| leading_figure(cell).or_else(|| strokes(cell));
+            for (key, figure) in named.iter().filter_map(|(key, row)| Some((*key, figure(row[column])?))) {
                 let own = votes.entry(key).or_default();
                 *own = sum([*own, figure]);
                 figures.insert(figure);
@@ -176,6 +222,12 @@ impl<'h> Uncounted<'h> {
         let below = choices[1..].iter().filter(|keys| keys[at].is_some()).count();
         (2 * below >= self.rows.len() && !is_list).then_some(Further { votes, header: Some(header), is_doubtful })
     }
+}
+
+/// The number of a teller's strokes, such as `IIII`.
+fn strokes(cell: &str) -> Option<u64> {
+    let marks = cell.replace(' ', "");
+    (!marks.is_empty() && marks.chars().all(|sign| "I|/".contains(sign))).then_some(marks.len() as u64)
 }
 
 /// The key of each choice, by itself and by each word of a person's name; `None` for a word that two have.

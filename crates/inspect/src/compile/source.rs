@@ -44,7 +44,10 @@ impl Source {
     pub(crate) fn of_table(open: &OpenTable, remarks: Remarks, holds: Contents) -> Self {
         let file = |file: &File| {
             let (encoding, sheet) = (file.encoding().map(str::to_owned), file.wanted.sheet.clone());
-            SourceFile { path: file.path.clone(), opening: Opening { encoding, delimiter: file.delimiter, sheet } }
+            SourceFile {
+                path: file.path.clone(),
+                opening: Opening { encoding, delimiter: file.delimiter, sheet, min_cells: None },
+            }
         };
         Self { files: open.files.iter().map(file).collect(), remarks, holds }
     }
@@ -66,10 +69,8 @@ impl Source {
 impl FileSet {
     /// Wraps these files as a source of the election, to be read with the settings in `keys`.
     pub(crate) fn as_source(&self, keys: Vec<BallotSource>) -> Source {
-        let file = |(path, CsvDialect { encoding, delimiter, sheet, .. }): (&InputPath, &CsvDialect)| SourceFile {
-            path: path.clone(),
-            opening: Opening { encoding: encoding.clone(), delimiter: *delimiter, sheet: sheet.clone() },
-        };
+        let file =
+            |(path, dialect): (&InputPath, &CsvDialect)| SourceFile { path: path.clone(), opening: dialect.opening() };
         let files = self.paths.iter().zip(&self.dialects).map(file).collect();
         Source { files, remarks: Remarks::default(), holds: Contents::Ballots(keys) }
     }

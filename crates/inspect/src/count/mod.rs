@@ -6,9 +6,11 @@ use saylau_ingest::Loaded;
 use saylau_ingest::grouped::DraftHints;
 use saylau_sheets::error::Error;
 use saylau_statement::Open;
-use saylau_statement::compile::Caveats;
-use saylau_tally::finding::Code;
+use saylau_statement::compile::{Caveats, visible};
+use saylau_tally::finding::{Code, SetAside};
+use saylau_tally::message::say;
 
+use crate::ask::Answer;
 use crate::ask::error::DraftError;
 use crate::compile::originals::Originals;
 use crate::compile::{Draft, Stated};
@@ -61,6 +63,22 @@ impl Attempt {
         self.count.as_ref().is_ok_and(|loaded| {
             !loaded.set_aside.is_empty() || loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows)
         })
+    }
+
+    /// Fails with the first row that is set aside, if the draft lacks an answer's role: that would hide the cause.
+    pub(crate) fn ensure_objection_shows(&self) -> Result<(), DraftError> {
+        let first = self.count.iter().flat_map(|loaded| &loaded.set_aside).next();
+        let Some(SetAside { place, code, row }) = first.filter(|_| self.draft.open.contains(&Open::Answers)) else {
+            return Ok(());
+        };
+        let advice = say!(
+            "Give it a cell for each column and whole numbers for its figures, or take it out if it is only a note."
+        );
+        Err(DraftError::ask(
+            format!("{}:{}", place.file, place.line),
+            say!("The row “{}” cannot be counted [{code}].", visible(row)),
+            [Answer::advice(advice)],
+        ))
     }
 
     /// Whether the count found a ballot number twice.

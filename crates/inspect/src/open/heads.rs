@@ -22,7 +22,7 @@ use saylau_statement::{Role, documented};
 
 use super::strays::looks::is_numbered;
 use super::strays::{self, Row, Stray};
-use super::{headless, is_markup};
+use super::{headless, is_markup, uneven};
 use crate::words::{Spoilt, is_all, is_marked, suggested_role, whole_number};
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
@@ -32,7 +32,7 @@ pub(super) const SNIFF_BYTES: usize = 64 << 10;
 const SAMPLE_BYTES: usize = 1 << 20;
 
 /// The number of rows searched for the header.
-const HEADER_SEARCH_ROWS: usize = 40;
+pub(super) const HEADER_SEARCH_ROWS: usize = 40;
 
 /// Sampled cells are cut to this many characters; a longer one is a comment.
 const LONGEST_CELL: usize = 4000;
@@ -149,6 +149,9 @@ impl Head {
                 has_header: has_header && !is_uneven && !is_joined,
                 encoding,
                 sheet: wanted.sheet.clone(),
+                min_cells: (whole && !is_joined)
+                    .then(|| uneven::min_cells(&headers, &content[*end..], delimiter))
+                    .flatten(),
             },
             headers,
             // `sep=;` tells a spreadsheet the delimiter.
@@ -191,21 +194,38 @@ impl Head {
         self.text.content = self.text.content[..self.length].to_vec();
     }
 
-    /// The first data rows that are as wide as the header, and whether the sample covers the whole file.
+    /// The first data rows that are whole, and whether the sample covers the whole file.
     pub(crate) fn sample(&self) -> Result<(Vec<Vec<String>>, bool), Error> {
+        self.sample_of(|row| uneven::fits(row, self.headers.len(), self.dialect.min_cells))
+    }
+
+    /// The same for the rows that are `wanted`. All are made as wide as the header.
+    pub(crate) fn sample_of(&self, wanted: impl Fn(&Row) -> bool) -> Result<(Vec<Row>, bool), Error> {
         let again = self.is_shortened().then(|| read_start(&self.path, &self.opening, SAMPLE_BYTES)).transpose()?;
         let (text, whole) = again.as_ref().map_or((&self.text, self.whole), |(text, whole)| (text, *whole));
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
         let above = usize::try_from(self.above()).unwrap_or(usize::MAX);
         let rows = rows(content, self.dialect.delimiter).skip(above).map(|(_, row)| row);
         let is_left_out = self.left_out();
-        let is_data = |row: &Vec<String>| {
-            row.len() == self.headers.len()
-                && *row != self.headers
-                && !is_left_out(row)
-                && row.iter().any(|cell| !cell.is_empty())
-        };
-        Ok((rows.filter(is_data).collect(), whole))
+        let is_data =
+            |row: &Vec<String>| *row != self.headers && !is_left_out(row) && row.iter().any(|cell| !cell.is_empty());
+        Ok((rows.filter(wanted).map(|row| self.evened(row)).filter(is_data).collect(), whole))
+    }
+
+    pub(crate) fn is_uneven(&self) -> bool {
+        !uneven::is_even(&self.text.content[self.length..], self.dialect.delimiter, self.headers.len())
+    }
+
+    /// Whether a row has empty cells beyond the header, and is whole nevertheless.
+    pub(crate) fn has_spare_cells(&self) -> bool {
+        let width = self.headers.len();
+        let is_longer = |row: &Row| row.len() > width && uneven::fits(row, width, self.dialect.min_cells);
+        self.dialect.min_cells.is_some() && self.sample_of(is_longer).is_ok_and(|(rows, _)| !rows.is_empty())
+    }
+
+    fn evened(&self, mut row: Row) -> Row {
+        row.resize(self.headers.len(), String::new());
+        row
     }
 
     /// Up to `most` rows from the very top, including titles and header, with very long cells truncated.
@@ -217,7 +237,10 @@ impl Head {
         let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.dialect.delimiter).take(most);
         let is_left_out = self.left_out();
         let is_kept = |((_, row), at): &((usize, Row), u64)| *at < self.above() || !is_left_out(row);
-        Ok(rows.zip(0..).filter(is_kept).map(|((_, row), _)| row.into_iter().map(cut).collect()).collect())
+        let whole = |row: Row| {
+            if uneven::fits(&row, self.headers.len(), self.dialect.min_cells) { self.evened(row) } else { row }
+        };
+        Ok(rows.zip(0..).filter(is_kept).map(|((_, row), _)| whole(row).into_iter().map(cut).collect()).collect())
     }
 
     /// Tells the rows that are left out. A file may have a heading for each of thousands of boxes.

@@ -26,15 +26,15 @@ pub(crate) enum MemberList {
 impl MemberList {
     pub(crate) fn of(head: &Head) -> Option<Self> {
         let headers = || head.headers.iter().map(String::as_str);
-        if !headers().any(heads_voters)
-            || headers().any(speaks_of_vote)
-            || number_of(&head.name(), "question").is_some()
-        {
+        if !headers().any(heads_voters) || number_of(&head.name(), "question").is_some() {
             return None;
         }
         let (rows, _) = head.sample().ok()?;
         let cells = |at: usize| rows.iter().map(|row| row[at].as_str()).filter(|cell| !cell.is_empty()).collect();
         let mut columns: Vec<_> = headers().zip(0..).map(|(header, at)| Column { header, cells: cells(at) }).collect();
+        if columns.iter().any(|column| speaks_of_vote(column.header) && !column.is_attendance()) {
+            return None;
+        }
         columns.retain(|column| !column.cells.is_empty());
         let is_own = |column: &Column| are_nearly_all(column.cells.iter().copied(), rows.len());
         let people = columns.iter().position(|column| heads_voters(column.header) && is_own(column))?;
@@ -78,15 +78,23 @@ impl Column<'_> {
     /// Whether its header is clerical, and its cells bear that out. `Received` may head the votes of candidates, and
     /// `Proxy` those of proxies.
     fn is_record(&self) -> bool {
-        // Everybody signs with their own name, whereas votes repeat.
+        // Everybody signs with their own name or the same word, whereas votes repeat and differ.
         let names_people = has(self.header, "names-person")
-            || (has(self.header, "signs") && are_nearly_all(self.cells.iter().copied(), self.cells.len()));
+            || (has(self.header, "signs")
+                && (are_nearly_all(self.cells.iter().copied(), self.cells.len())
+                    || self.cells.iter().all(|cell| *cell == self.cells[0])));
         let may_be_vote = |cell: &str| match is_marked(cell) {
             Some(_) => answer(cell).is_some() && has(self.header, "proxy"),
             None if cell.starts_with(char::is_numeric) => whole_number(cell).is_some(),
             None => !has(cell, "clerical") && !is_all(cell, "absent") && !names_people,
         };
-        is_clerical(self.header) && !self.cells.iter().copied().any(may_be_vote)
+        self.is_attendance() || (is_clerical(self.header) && !self.cells.iter().copied().any(may_be_vote))
+    }
+
+    /// Whether its cells say only who is present, under any header.
+    fn is_attendance(&self) -> bool {
+        self.cells.iter().all(|cell| is_all(cell, "present") || is_all(cell, "absent"))
+            && self.mostly(|cell| is_all(cell, "present"))
     }
 
     /// Whether it has notes, times or the numbers of its rows.

@@ -18,6 +18,7 @@ pub(crate) mod roles;
 pub(crate) mod roll;
 pub(crate) mod stations;
 pub(crate) mod strays;
+mod uneven;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};

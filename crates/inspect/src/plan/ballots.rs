@@ -9,6 +9,7 @@ use saylau_statement::compile::Caveats;
 use saylau_tally::message::say;
 
 use super::files::{self, DescribedFiles};
+use super::remedies;
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::ask::Argument;
@@ -63,7 +64,10 @@ pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, T
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
         Err(Stop::NoBallots) => {
-            match plan_typed(request, |head| head.first_ballot.is_some() || matches!(head.as_records(), Ok(None)))? {
+            let is_left = |head: &Head| {
+                head.first_ballot.is_some() || head.has_spare_cells() || matches!(head.as_records(), Ok(None))
+            };
+            match plan_typed(request, is_left)? {
                 None if hints.keep.is_some() || (tells_of_ballots(choices) && hints.second_round.is_empty()) => {
                     Err(refuse_unusable(hints).err().unwrap_or(DraftError::NoBallots).into())
                 }
@@ -276,7 +280,7 @@ fn plan_grouped(
         tell_of_repeats(&all, &mut ledger);
     }
     let Attempt { draft, count, .. } = attempt;
-    let count = if grouped.is_some() { Ok(count?) } else { count };
+    let count = if grouped.is_some() { Ok(remedies::for_missing_marks(count, all.len())?) } else { count };
     if let Ok(loaded) = &count {
         counted::check_count(loaded, &draft, &all, &asking)?;
     }

@@ -26,8 +26,8 @@ use crate::request::choices::DraftChoices;
 use crate::request::opening::InspectOptions;
 use crate::state::{self, OpenFiles, OpenTable};
 use crate::words::choices::counts_invalid;
-use crate::words::has;
 use crate::words::wording::sanitized;
+use crate::words::{has, heads_blank};
 
 /// The opened tables, classified as results, registers or unreadable.
 #[derive(Default)]
@@ -163,6 +163,14 @@ pub(super) fn classify<'t>(
                 first_without.get_or_insert((open, question, check));
             }
             verdict => match choose_reading(open, Checked { verdict, check }, &told) {
+                // Only a copy can turn abstentions into blank ballots, so the engine cannot compare this one.
+                Ok(taken)
+                    if others
+                        && choices.answers()
+                        && taken.contests().flat_map(|own| &own.options).any(|(_, name, _)| heads_blank(name)) =>
+                {
+                    sorted.leave_out(open, not_counted(&open.called(), &say!("totals are not added to ballots")));
+                }
                 Ok(taken) => sorted.add(taken, choices),
                 Err(error @ TallyError::Draft(DraftError::NoContest { .. } | DraftError::UnnamedContest(_))) => {
                     lacking = Some(error);

@@ -15,6 +15,7 @@ mod files;
 mod members;
 mod parts;
 mod reading;
+mod remedies;
 mod spellings;
 mod strict;
 mod tables;
@@ -73,7 +74,9 @@ fn planned(request: &Request) -> Result<Plan, TallyError> {
     let commission = &(law_toml(request.edition, request.quorum) + request.commission);
     let mut fitted = Request { commission, ..request.clone() };
     fitted.fit_to_law()?;
-    let mut plan = blocks::plan(&fitted).map_err(|error| offering_several_votes(error, &fitted))?;
+    let mut plan = blocks::plan(&fitted)
+        .map_err(|error| offering_several_votes(remedies::for_question(error, &fitted), &fitted))?;
+    remedies::for_objections(&mut plan, &fitted);
     plan.reading.lines.extend(fitted.other_law_note());
     Ok(plan)
 }

@@ -515,6 +515,9 @@ fn count_classified(
         }
     };
     let (mut attempt, is_apart) = attempted(caveats)?;
+    if request.purpose != Purpose::Draft {
+        attempt.ensure_objection_shows()?;
+    }
     // The header may mean something else, or the votes of a candidate may be missing from every row.
     let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
     let copied = results.iter().filter(|_| attempt.originals.is_some() && is_one_contest(choices));

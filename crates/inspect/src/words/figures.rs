@@ -150,3 +150,9 @@ pub(crate) fn could_weigh(header: &str, cells: &[&str]) -> bool {
 pub(crate) fn digit_runs(text: &str) -> impl Iterator<Item = &str> {
     text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty())
 }
+
+/// The number in a cell such as `14`, `14 votes` or `14 (40%)`.
+pub(crate) fn leading_figure(cell: &str) -> Option<u64> {
+    let with_unit = || cell.split_once(' ').filter(|(_, unit)| unit.ends_with("%)") || super::is_all(unit, "of-votes"));
+    super::whole_number(cell).or_else(|| super::whole_number(with_unit()?.0))
+}

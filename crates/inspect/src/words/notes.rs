@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::{Word, is_signature, norm};
 
+use super::figures::digit_runs;
 use super::{has, has_digit, is, is_all};
 
 /// The signs that refer to a footnote.
@@ -118,4 +119,27 @@ pub(crate) fn mentioned<'n>(names: &[&'n str], note: &str) -> Vec<&'n str> {
     let is_within =
         |own: &BTreeSet<&str>| found.iter().any(|(_, other)| own.len() < other.len() && own.is_subset(other));
     found.iter().filter(|(name, own)| has_mark(name) || !is_within(own)).map(|(name, _)| *name).collect()
+}
+
+/// The `places` that a note names, by their numbers or by the words that tell them from the others.
+pub(crate) fn mentioned_places<'p>(places: &[&'p str], note: &str) -> Vec<&'p str> {
+    let numbers: BTreeSet<&str> = digit_runs(note).filter(|_| has(note, "station")).collect();
+    let (numbered, named): (Vec<&str>, Vec<&str>) = places.iter().partition(|place| has_digit(place));
+    let mut found = mentioned(&named, note);
+    if found.len() == named.len() && numbered.is_empty() {
+        found.clear();
+    }
+    found.extend(numbered.into_iter().filter(|place| digit_runs(place).any(|own| numbers.contains(own))));
+    found
+}
+
+/// Whether a word of a full `name` begins another one in a note, as `Lee Valley` and `Ann Smith` do for `Ann Lee`.
+pub(crate) fn names_another(note: &str, name: &str) -> bool {
+    let (words, own): (Vec<&str>, Vec<&str>) = (note.split(' ').collect(), name.split(' ').collect());
+    let is_other =
+        |word: &str| word.starts_with(char::is_uppercase) && !word.contains('.') && mentioned(&[name], word).is_empty();
+    own.len() > 1
+        && !name.contains('.')
+        && !note.contains(name)
+        && words.windows(2).any(|pair| own.contains(&pair[0]) && is_other(pair[1]))
 }

@@ -8,7 +8,7 @@ use saylau_columns::column::is_mark;
 use saylau_columns::headers::{self, Says};
 use saylau_tally::titles::titled;
 
-use super::uneven::stepped_widths;
+use super::uneven::{remarks_column, stepped_widths};
 use crate::ROWS;
 use crate::grid::{Aside, Class, ColumnBuilder, Grid};
 use crate::letterhead::{heads_figures, is_account};
@@ -83,6 +83,7 @@ impl<'g> RowClassifier<'g> {
             .unwrap_or(0);
         // Rows may end at their last candidate, while the header is as wide as the longest of them.
         let header = grid.widths.iter().map(|cells| usize::from(*cells)).find(|cells| *cells >= width);
+        let remarks = remarks_column(grid).filter(|at| (*at..=at + 1).contains(&width));
         // A header that names all its columns keeps them, however many rows are short.
         let is_named = |cells: usize| {
             let row = grid.widths.iter().position(|own| usize::from(*own) == cells).map(|row| grid.row(row, cells));
@@ -95,6 +96,7 @@ impl<'g> RowClassifier<'g> {
             })
             .unwrap_or(width);
         let (fewest, width) = stepped_widths(&widths).unwrap_or(((MIN_WIDTH_PERCENT * width).div_ceil(100), width));
+        let (fewest, width) = remarks.map_or((fewest, width), |at| (fewest.min(at), at + 1));
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
         // A line such as `Spoilt,2` has no share or result, and a row that is typed by hand ends at its votes.
         let head = (letterhead..grid.rows()).find(|row| usize::from(grid.widths[*row]) == width);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::sorting::{RowClassifier, looks_like_number};
-use crate::grid::{Aside, Class};
+use crate::grid::{Aside, Class, Grid};
 use crate::letterhead::SEARCHED_ROWS;
 use crate::tolerance::{HALF, ratio};
 use crate::words::{self, Word};
@@ -150,6 +150,15 @@ impl RowClassifier<'_> {
             && years(rows[0]) == numeric.len()
             && below().map(|&row| years(row)).sum::<usize>() * CELLS_PER_YEAR < below().count() * numeric.len()
     }
+}
+
+/// The last column, if it is headed as remarks. A row that is typed by hand ends before an empty one.
+pub(super) fn remarks_column(grid: &Grid) -> Option<usize> {
+    let at = grid.stores.len().checked_sub(1).filter(|at| *at > 1)?;
+    let [_, header, remarks @ ..] = &grid.stores[at].texts[..] else { return None };
+    // A number there may be the rest of `1,200`.
+    (Word::Notes.heads(header) && !remarks.iter().any(|remark| looks_like_number(remark)) && grid.often_ends_early(at))
+        .then_some(at)
 }
 
 /// The fewest distinct row widths that show a regular step.

@@ -32,7 +32,7 @@ pub struct BallotSource {
     pub separator: Option<char>,
     /// The number of ballots without a ballot number.
     pub unnumbered: u64,
-    /// The cell values, by column, of the rows that `--only` and `--skip` leave out.
+    /// The cell values, by column, of the rows that `--only` and `--skip` leave out, and of remarks that may name a voter.
     pub left_out: BTreeMap<usize, BTreeSet<String>>,
     pub places: BTreeMap<String, String>,
     /// Settings for the form or export reader, if the scanner cannot read these ballots.
@@ -82,11 +82,18 @@ pub struct CsvDialect {
     pub encoding: Option<String>,
     /// The name of the sheet, if the workbook has several.
     pub sheet: Option<String>,
+    /// The cells that a row needs, if the rows are uneven.
+    pub min_cells: Option<usize>,
 }
 
 impl CsvDialect {
     pub fn opening(&self) -> Opening {
-        Opening { encoding: self.encoding.clone(), delimiter: self.delimiter, sheet: self.sheet.clone() }
+        Opening {
+            encoding: self.encoding.clone(),
+            delimiter: self.delimiter,
+            sheet: self.sheet.clone(),
+            min_cells: self.min_cells,
+        }
     }
 
     /// Whether the text is UTF-8 or UTF-16, which are recognised without a guess.

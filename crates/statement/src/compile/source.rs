@@ -25,11 +25,13 @@ pub struct Opening {
     pub encoding: Option<String>,
     pub delimiter: u8,
     pub sheet: Option<String>,
+    /// The cells that a row of ballots needs, if the rows are uneven.
+    pub min_cells: Option<usize>,
 }
 
 impl Default for Opening {
     fn default() -> Self {
-        Self { encoding: None, delimiter: b',', sheet: None }
+        Self { encoding: None, delimiter: b',', sheet: None, min_cells: None }
     }
 }
 
@@ -129,6 +131,12 @@ impl Toml {
             if let Some(value) = value {
                 self.key(key, &text(value));
             }
+        }
+        if let Some(cells) = opening.min_cells {
+            self.check(
+                &format!("min_cells = {cells}"),
+                say!("rows of uneven length differ only in empty cells at their end"),
+            );
         }
         match opening.delimiter {
             b',' => {}

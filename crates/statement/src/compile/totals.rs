@@ -91,7 +91,8 @@ impl EmptyVotes {
 impl Toml {
     /// Writes all keys of a totals source except its files and how to open them.
     pub(super) fn totals(&mut self, source: &TotalsSource) {
-        self.line("revision = 2");
+        let may_be_summary = source.is_check && source.station.is_empty();
+        self.line(if may_be_summary { "revision = 3" } else { "revision = 2" });
         if source.is_check {
             self.line("use = \"check\"  # the ballots are counted");
         }
@@ -115,10 +116,12 @@ impl Toml {
         self.columns("not_votes", source.named(&source.no_votes));
         self.line("[source.columns]");
         if source.station.is_empty() {
-            self.check(
-                "station = { file = \"name\" }",
-                say!("no column names polling stations, so the file counts as one"),
-            );
+            let why = if may_be_summary {
+                say!("the table of totals is only compared with the ballots, and is not added to them")
+            } else {
+                say!("no column names polling stations, so the file counts as one")
+            };
+            self.check("station = { file = \"name\" }", why);
         }
         let columns = [
             ("station", &source.station),

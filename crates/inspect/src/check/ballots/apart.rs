@@ -13,14 +13,17 @@ use crate::Role;
 use crate::ask::common::{add_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Remark};
+use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
 use crate::check::totals::sheets::kept_apart;
 use crate::check::uncounted::{Tally, Uncounted};
 use crate::open::heads::Head;
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election};
+use crate::propose::sample::FileSet;
 use crate::propose::sample::questions::UNTITLED;
 use crate::request::Request;
+use crate::request::columns::ColumnOption;
 use crate::words::votes::{are_in_person_and_remote, is_way_of_voting};
 use crate::words::wording::quoted_names;
 use crate::words::{answer, choice_key, header_role, is_marked, whole_number};
@@ -29,14 +32,65 @@ fn choices(contest: &Contest) -> BTreeSet<String> {
     contest.papers.iter().flat_map(|paper| &paper.options).map(|option| choice_key(&option.name)).collect()
 }
 
-/// Doubts two contests with the same choices, if no header says what either is about. All motions have the same answers,
-/// and people may stand for two offices, so it is a question only if the tables are named as ways of voting.
 pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &BallotContext, ledger: &mut Ledger) {
-    if all.len() < 2 || !asking.choices.decides() || asking.choices.told().any(|told| told.names_files()) {
+    let told = asking.choices.told().find(ColumnOption::names_files).map(|told| told.role);
+    let is_open = matches!(told, None | Some(Role::Station | Role::Place | Role::Ballot));
+    if !asking.choices.decides() || !is_open {
         return;
     }
+    if told.is_none() {
+        check_headless(election, all, ledger);
+        election.contests.iter().for_each(|contest| check_papers(contest, all, asking, ledger));
+        if check_untitled(election, all, asking, ledger) {
+            return;
+        }
+    }
+    if all.len() < 2 {
+        return;
+    }
+    let firsts = election
+        .contests
+        .iter()
+        .map(|contest| (contest, &all[contest.parts[0].table]))
+        .filter(|(contest, read)| contest.follows.is_none() && !read.files.is_second && !read.is_from_system());
+    let counted = firsts.take(MAX_CONTESTS).map(|(contest, BallotSet { files, .. })| {
+        let voters = files.voters.columns.iter().flat_map(|at| files.rows.iter().map(|row| row[at.0].as_str()));
+        Counted {
+            title: &contest.name,
+            label: label(files),
+            files: contest.parts.iter().map(|part| (part.table, 0)).collect(),
+            names: contest.papers.iter().flat_map(|paper| &paper.options).map(|option| option.name.as_str()).collect(),
+            voters: voters.filter(|cell| cell.contains(char::is_alphabetic)).collect(),
+        }
+    });
+    same_choices::check(&counted.collect::<Vec<_>>(), asking.choices, ledger);
+}
+
+/// Checks files that are taken for constituencies, since no name is written alike in two of them.
+fn check_papers(contest: &Contest, all: &[BallotSet], asking: &BallotContext, ledger: &mut Ledger) {
+    if contest.parts.iter().all(|part| part.area == Some(all[part.table].table.file())) {
+        let counted = contest.papers.iter().take(MAX_CONTESTS).enumerate().map(|(at, paper)| Counted {
+            title: "",
+            label: paper.constituency.clone(),
+            files: [(0, at)].into(),
+            names: paper.options.iter().map(|option| option.name.as_str()).collect(),
+            voters: BTreeSet::new(),
+        });
+        same_choices::check(&counted.collect::<Vec<_>>(), asking.choices, ledger);
+    }
+}
+
+/// The name of the first sheet or file.
+fn label(files: &FileSet) -> String {
+    let file = || files.paths[0].file_stem().unwrap_or_default().to_string_lossy().into_owned();
+    files.dialects[0].sheet.clone().unwrap_or_else(file)
+}
+
+/// Doubts two contests with the same choices, if no header says what either is about. All motions have the same answers,
+/// and people may stand for two offices, so it is a question only if the tables are named as ways of voting.
+/// Returns whether there are any.
+fn check_untitled(election: &Election, all: &[BallotSet], asking: &BallotContext, ledger: &mut Ledger) -> bool {
     let files = |contest: &Contest| &all[contest.parts[0].table].files;
-    check_headless(election, all, ledger);
     let is_untitled =
         |contest: &Contest| contest.name.is_empty() || contest.name == UNTITLED || Word::Called.is(&contest.name);
     let is_open = |contest: &&Contest| {
@@ -45,16 +99,15 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
             && (is_untitled(contest) || is_way_of_voting(&contest.name))
     };
     let open: Vec<&Contest> = election.contests.iter().filter(is_open).collect();
-    let pairs = open.iter().enumerate().flat_map(|(at, one)| open[at + 1..].iter().map(move |other| [*one, *other]));
+    let pairs = same_choices::pairs(&open).map(|pair| pair.map(|contest| *contest));
+    let mut has_doubt = false;
     for pair in pairs.filter(|pair| pair[0].parts[0].table != pair[1].parts[0].table) {
         let [one, other] = pair.map(choices);
         if 2 * one.intersection(&other).count() <= one.len().min(other.len()) {
             continue;
         }
-        let labels = pair.map(files).map(|files| {
-            let file = || files.paths[0].file_stem().unwrap_or_default().to_string_lossy().into_owned();
-            files.dialects[0].sheet.clone().unwrap_or_else(file)
-        });
+        has_doubt = true;
+        let labels = pair.map(files).map(label);
         let names = quoted_names(labels.iter().map(String::as_str));
         let is_motion = pair[0].meanings.keys().any(|name| answer(name).is_some());
         let are_ways = if is_motion {
@@ -65,9 +118,11 @@ pub(crate) fn check_contests(election: &Election, all: &[BallotSet], asking: &Ba
         if !are_ways || !pair.iter().copied().all(is_untitled) {
             ledger.remark(kept_apart(&names));
         } else {
-            return ledger.ask(&asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
+            ledger.ask(&asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
+            break;
         }
     }
+    has_doubt
 }
 
 /// Warns of a vote whose table alone has no header. Names recur in a rota too.
@@ -103,7 +158,7 @@ pub(crate) fn check_unread(
         }
     }
     for head in unread {
-        let (rows, is_whole) = head.sample()?;
+        let (rows, is_whole) = head.sample_of(|row| row.len() >= head.headers.len().min(2))?;
         let is_choice = |cell: &&String| cell.contains(char::is_alphabetic) && counted.contains(&choice_key(cell));
         let named: BTreeSet<&String> = head.headers.iter().chain(rows.iter().flatten()).filter(is_choice).collect();
         let is_sheet = head.dialect.sheet.is_some() && all.iter().any(|read| read.files.paths.contains(&head.path));

@@ -54,6 +54,10 @@ impl LooseEnds<'_> {
         let used: Vec<Role> =
             read.roles_of(at, table, self.election, &self.within[table]).into_iter().map(|(role, _)| role).collect();
         let headed = documented(&column.header);
+        if used.contains(&Role::Contest) && headed.is_none() && !is_export && self.asking.choices.rule.is_some() {
+            super::votes::check_parted(read, at, ledger);
+        }
+
         // A region column may also serve as constituency or station, and a party column as the choice.
         let is_documented = headed.is_some_and(|role| used.contains(&role) || role.is_place() || role == Role::Party);
         let is_listed = self.request.hints.candidates.is_some()

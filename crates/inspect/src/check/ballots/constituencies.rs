@@ -39,7 +39,9 @@ pub(crate) fn check(
             ));
         }
         if asking.choices.kind == DraftKind::Custom {
-            check_society(contest, all, asking, ledger)?;
+            // Places seem to have different candidates until it is settled which names are the same.
+            check_society(contest, all, asking, ledger)
+                .map_err(|stop| ledger.ensure_settled().map_or_else(Stop::from, |()| stop))?;
         } else {
             check_constituencies(contest, all, asking, ledger)?;
         }

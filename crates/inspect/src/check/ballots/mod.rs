@@ -70,7 +70,7 @@ impl LooseEnds<'_> {
             if self.asking.choices.decides() {
                 self.check_rejections(read, ledger);
                 self.check_sides(read, ledger);
-                self.check_footnotes(read, ledger);
+                self.check_footnotes(table, ledger);
                 rulings::check_legends(read, ledger);
                 rulings::check_piles(read, self.asking.choices, ledger);
                 read.check_numbered_points(ledger);

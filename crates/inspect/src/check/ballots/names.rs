@@ -16,7 +16,7 @@ use crate::check::law::Law;
 use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::check::strays::taken_for_heading;
 use crate::propose::ballots::BallotSet;
-use crate::propose::ballots::contests::{Contest, Vote};
+use crate::propose::ballots::contests::{Contest, Part, Vote};
 use crate::propose::ballots::names::{Meaning, never_meet};
 use crate::propose::sample::FileSet;
 use crate::propose::sample::questions::heads_vote;
@@ -96,7 +96,13 @@ impl ContestBallots<'_> {
             };
             names.ask_about_unlisted(name, &why, &allowed, ledger);
         }
-        if !contest.is_closed {
+        // Headers of marks are a ballot paper, but each file may spell it differently.
+        let has_several_papers = || {
+            found.allowed.is_none()
+                && names.are_typed
+                && contest.parts.iter().any(|part| self.names_of(part) != self.names_of(&contest.parts[0]))
+        };
+        if !contest.is_closed || has_several_papers() {
             names.firsts =
                 contest.in_file.as_ref().filter(|contest| contest.ranked).map(|_| self.with_first_preferences());
             names.coded = found.coded.iter().map(String::as_str).collect();
@@ -107,6 +113,10 @@ impl ContestBallots<'_> {
         self.check_stray_quotes(ledger)?;
         // With a ballot paper, the other contests are searched for unknown names too.
         if found.allowed.is_some() { Ok(()) } else { Ok(ledger.ensure_all_listed()?) }
+    }
+
+    fn names_of(&self, part: &Part) -> BTreeSet<&String> {
+        self.all[part.table].table.columns[part.choice].values.iter().collect()
     }
 
     /// The unknown word above a bare list may be a name that one voter wrote in.

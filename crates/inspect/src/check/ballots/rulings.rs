@@ -1,5 +1,7 @@
 //! Finds ballots that count for somebody although a remark or their status calls them invalid.
 
+use std::collections::BTreeSet;
+
 use saylau_columns::words::Word;
 use saylau_sheets::input::InputPath;
 use saylau_statement::compile::visible;
@@ -14,14 +16,15 @@ use crate::open::strays::Stray;
 use crate::propose::ballots::BallotSet;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
-use crate::state::MAX_CATEGORIES;
+use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::{heads_status, is_sentence};
 use crate::words::notes::{Ruling, heads_remarks, is_trivial};
 use crate::words::{self, Spoilt};
 
 impl LooseEnds<'_> {
     /// Checks the titles above the ballots, the remarks between and below them, and those in the names.
-    pub(super) fn check_footnotes(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+    pub(super) fn check_footnotes(&self, at: usize, ledger: &mut Ledger) {
+        let read @ BallotSet { files, table, roles, .. } = &self.all[at];
         let papers = self.election.contests.iter().flat_map(|contest| &contest.papers);
         let standing = papers.flat_map(|paper| &paper.options).filter(|option| option.role != Some("withdrawn"));
         let notes = Notes::new(standing.map(|option| option.name.as_str()), self.request);
@@ -30,8 +33,29 @@ impl LooseEnds<'_> {
         let rows = files.strays.iter().filter(is_open).map(|stray| stray.row.join(" "));
         let place = file_names(&files.paths);
         notes.check_names(&place, ledger);
-        for note in rows.chain(files.titles.iter().flatten().cloned()) {
-            notes.check(note.trim(), None, &place, ledger);
+        let places = roles.station.iter().filter(|own| **own < table.file() && table.columns[**own].varies());
+        let stations: Vec<&str> =
+            places.clone().flat_map(|own| &table.columns[*own].values).map(String::as_str).collect();
+        let depends_on = |subject: &str| {
+            self.changes_outcome(at, &|group| {
+                let mut columns = places.clone().chain(&roles.choices).map(|own| &table.columns[*own]);
+                columns.any(|column| column.values[column.code(group)] == subject)
+            })
+        };
+        // `26 Bob Elm` is a ballot that has lost its separator.
+        let is_ballot = |note: &str| {
+            note.starts_with(char::is_numeric)
+                && read.is_chosen(note.trim_start_matches(|sign: char| !sign.is_alphabetic()))
+        };
+        if files.strays.iter().filter(is_open).any(|stray| is_ballot(&stray.label)) {
+            notes.warn(not_applied(&place), ledger);
+        }
+        let titles: BTreeSet<&String> = files.titles.iter().flatten().collect();
+        for note in rows.chain(titles.iter().copied().cloned()) {
+            if !notes.check(note.trim(), None, &place, ledger) {
+                let stations = if titles.contains(&note) { &[] } else { &stations[..] };
+                notes.check_unknown(note.trim(), titles.contains(&note), stations, depends_on, &place, ledger);
+            }
         }
     }
 
@@ -100,6 +124,10 @@ impl LooseEnds<'_> {
         let column = &read.table.columns[at];
         if column.is_told || !column.varies() || !Word::Notes.heads(&column.header) || !self.asking.choices.decides() {
             return;
+        }
+        // A vote may have slipped into the next column.
+        if column.values.iter().take(MAX_TYPED_ROWS).any(|note| read.is_chosen(note)) {
+            return ledger.remark(not_applied(&file_names(&read.files.paths)));
         }
         let open: Vec<bool> = column.values.iter().map(|note| !is_trivial(note)).collect();
         let has_note = |group: usize| open[column.code(group)] && read.has_vote(group);
@@ -197,6 +225,13 @@ fn file_names(paths: &[InputPath]) -> String {
 }
 
 impl BallotSet {
+    fn is_chosen(&self, name: &str) -> bool {
+        let choices = self.roles.choices.iter().map(|at| &self.table.columns[*at]);
+        choices
+            .flat_map(|choice| choice.values.iter().zip(&choice.spoilt))
+            .any(|(own, spoilt)| own == name && spoilt.is_none())
+    }
+
     fn has_vote(&self, group: usize) -> bool {
         let mut choices = self.roles.choices.iter().map(|at| &self.table.columns[*at]);
         !self.is_spoilt(group) && choices.all(|choice| choice.spoilt[choice.code(group)].is_none())

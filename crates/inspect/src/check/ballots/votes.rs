@@ -1,7 +1,7 @@
 //! Checks whether each counted column of a form or a typed list is a vote. It may describe the voter, name the teller
 //! or hold comments.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
 use saylau_cvr::ballot::folded;
@@ -20,10 +20,13 @@ use crate::propose::sample::questions::heads_vote;
 use crate::words::address::{addresses_voter, asks_what_voter_does};
 use crate::words::choices::{is_personal_name, is_written_as_name, names_the_choice};
 use crate::words::wording::range;
-use crate::words::{has, has_digit, is_all, suggested_role};
+use crate::words::{has, has_digit, is_all, is_marked, suggested_role};
 
 /// A column that fewer than one voter in this many fills may hold comments.
 const SPARSE_ONE_IN: u64 = 3;
+
+/// The verb of a question is among so many first words.
+const OPENING_WORDS: usize = 5;
 
 /// A contest as it stands in its file.
 struct Vote<'v> {
@@ -83,6 +86,11 @@ impl<'v> Vote<'v> {
                 || (asks_what_voter_does(self.header) && !Word::Office.is_in(self.header)))
     }
 
+    /// Whether it is like `Will you attend?`. Further on, the verb may be about guests.
+    fn asks_about_attendance(&self) -> bool {
+        self.is_about_voter() && self.header.split(' ').take(OPENING_WORDS).any(|word| has(word, "comes"))
+    }
+
     /// Whether it stands before all the `others`. A form asks who the voter is, and then for the vote.
     fn precedes(&self, others: &[&Self]) -> bool {
         others.iter().all(|vote| self.columns < vote.columns)
@@ -138,6 +146,9 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
                 vote.warn(ledger);
             }
         }
+        for vote in votes.iter().filter(|vote| votes.len() > 1 && vote.asks_about_attendance()) {
+            vote.warn(ledger);
+        }
         let (people, others): (Vec<&Vote>, Vec<&Vote>) =
             evident.iter().partition(|vote| vote.mostly(is_personal_name) && !vote.is_about_voter());
         for vote in others.into_iter().filter(|vote| !people.is_empty() && !vote.is_put_to_vote()) {
@@ -176,6 +187,23 @@ pub(super) fn check_uncontested(
         let all: Vec<usize> = (0..table.file()).filter(|own| *own == at || roles.choices.contains(own)).collect();
         let (title, option) = (column.display_name(), Argument::column("choice", range(&all)));
         let text = say!("“{title}” has one name on all ballots, and is not counted; if it is a vote, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
+    }
+}
+
+/// Warns of a column that parts the ballots into votes, although nobody takes part in two or it has only 0 and 1. Under
+/// `Position` may stand the voter's own.
+pub(super) fn check_parted(BallotSet { files, table, .. }: &BallotSet, at: usize, ledger: &mut Ledger) {
+    let cells = |columns: &[usize]| {
+        files.rows.iter().map(|row| columns.iter().map(|at| &row[*at]).collect::<Vec<_>>()).collect::<BTreeSet<_>>()
+    };
+    let voter: Vec<usize> = files.voters.columns.iter().map(|own| own.0).filter(|own| *own != at).collect();
+    let titles = cells(&[at]);
+    let vote_once = || !voter.is_empty() && files.is_whole && cells(&voter).len() == files.rows.len();
+    if titles.len() > 1 && (titles.iter().all(|title| is_marked(title[0]).is_some()) || vote_once()) {
+        let (header, option) = (table.columns[at].display_name(), Argument::column("none", at + 1));
+        let text =
+            say!("each value of “{header}” has a result of its own; if all ballots are of one vote, add {option}");
         ledger.remark(Remark::new(&text, [option]));
     }
 }

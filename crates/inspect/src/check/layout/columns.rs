@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words::Word;
+use saylau_cvr::words::is_beside;
 use saylau_statement::compile::visible;
 use saylau_statement::documented;
 use saylau_tally::message::say;
 
 use super::Layout;
 use crate::Role;
-use crate::ask::common::{counted_as_vote, counted_in_favour};
+use crate::ask::common::{counted_as_vote, counted_in_favour, may_be_weights};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
@@ -18,9 +19,12 @@ use crate::propose::sample::questions::heads_vote;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::address::addresses_voter;
 use crate::words::choices::{are_people, is_personal_name, is_written_as_name, names_the_choice};
+use crate::words::notes::heads_remarks;
 use crate::words::votes::heads_rejection;
 use crate::words::wording::{quoted_names, range};
-use crate::words::{has, has_digit, is, is_all, is_flag, is_marked, suggested_role};
+use crate::words::{
+    has, has_digit, heads_voters, is, is_address, is_all, is_flag, is_marked, suggested_role, whole_number,
+};
 
 impl Layout<'_> {
     /// Doubts votes that are headed by names, and have the same one or two signs or words for their candidates.
@@ -132,6 +136,22 @@ impl Layout<'_> {
         }
     }
 
+    /// Warns of unused numbers under `Membership`: a delegate may vote for so many. Those of cards are equally long.
+    pub(super) fn check_memberships(&self, ledger: &mut Ledger) {
+        let is_open =
+            |at: &usize| is_all(&self.headers[*at], "members") && !self.is_counted(*at) && !self.settled.contains(at);
+        for at in (1..self.headers.len()).filter(is_open) {
+            let lengths: Option<BTreeSet<_>> =
+                self.cells(at).map(|cell| whole_number(cell).map(|_| cell.len())).collect();
+            if heads_voters(&self.headers[at])
+                && lengths.is_some_and(|lengths| lengths.len() > 1)
+                && !self.cells(at).map(whole_number).is_sorted()
+            {
+                ledger.remark(may_be_weights(&visible(&self.headers[at]), at + 1));
+            }
+        }
+    }
+
     /// Warns of marks beside those of the candidates that are passed over for a surname such as `Box`.
     pub(super) fn check_uncounted_marks(&self, ledger: &mut Ledger) {
         let is_person = |at: &usize| is_personal_name(&self.headers[*at]);
@@ -181,6 +201,19 @@ impl Layout<'_> {
                 .filter(|at| !self.settled.contains(at) && has_answers(*at) && is_about_voter(&self.headers[*at]))
                 .count()
                 == self.votes.len();
+        // A form asks who the voter is, and then for the votes.
+        let follows_votes = |at: usize| {
+            let header = &self.headers[at];
+            self.rows.first().is_some_and(|row| row.iter().any(|cell| is_address(cell)))
+                && titled().any(|own| own < at)
+                && !(heads_remarks(header)
+                    || has(header, "of-voter")
+                    || addresses_voter(header)
+                    || documented(header).is_some_and(|role| role != Role::Time))
+                && self
+                    .cells(at)
+                    .all(|cell| cell.contains(char::is_alphabetic) && !has_digit(cell) && !is_all(cell, "manner"))
+        };
         let is_lost = |at: &usize| {
             let (header, role) = (&self.headers[*at], suggested_role(&self.headers[*at]));
             let heads_office = || {
@@ -193,7 +226,7 @@ impl Layout<'_> {
                     || (heads_office() && titled().any(has_people) && has_people(*at))
                     || (!choices.answers()
                         && titled().next().is_some()
-                        && (lacks_vote || asks_for_choice(header))
+                        && (lacks_vote || asks_for_choice(header) || follows_votes(*at))
                         && has_options(*at)))
         };
         for at in (0..self.headers.len()).filter(is_lost) {
@@ -207,7 +240,16 @@ impl Layout<'_> {
                 ));
             } else {
                 let text = say!("the answers under “{title}” are not counted; if it is a vote, add {option}");
-                ledger.remark(Remark::new(&text, options));
+                let (header, remark) = (&self.headers[at], Remark::new(&text, options));
+                // `City` is far more often that of the voter than that of the next congress.
+                let may_describe = !lacks_vote
+                    && !asks_for_choice(header)
+                    && follows_votes(at)
+                    && !has_answers(at)
+                    && !has_people(at)
+                    && documented(header).is_none()
+                    && (is_beside(header) || !header.contains(' '));
+                if may_describe { ledger.tell(remark) } else { ledger.remark(remark) }
             }
         }
     }

@@ -126,6 +126,7 @@ impl<'l> Layout<'l> {
         self.check_uncounted(choices, ledger);
         self.check_uncounted_marks(ledger);
         self.check_same_names(ledger);
+        self.check_memberships(ledger);
         self.check_negations(choices, ledger);
         self.check_beside_motions(request, ledger);
         Ok(())

@@ -1,6 +1,7 @@
 //! Finds totals whose rows are taken for ballots, since a header such as `Number` fits both.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::slice::from_ref;
 
 use saylau_statement::compile::visible;
 use saylau_statement::{documented, says_total};
@@ -12,6 +13,7 @@ use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::request::choices::DraftChoices;
+use crate::words::figures::leading_figure;
 use crate::words::wording::range;
 use crate::words::{Spoilt, heads_voters, suggested_role, whole_number};
 
@@ -25,6 +27,18 @@ impl Layout<'_> {
         let Some(first) = first.filter(|first| self.has_each_once(names, names.min(*first))) else { return Ok(()) };
         let options = |role, at: &[usize]| [Argument::column("choice", names + 1), Argument::column(role, range(at))];
         let header = visible(&self.headers[first]);
+        let as_ballots = Answer::new(
+            options("none", if after.is_empty() { from_ref(&first) } else { &after }),
+            say!("each row is read as a ballot"),
+        );
+        if self.cells(first).any(|cell| !cell.is_empty() && whole_number(cell).is_none()) {
+            let advice = Answer::advice(say!("If “{header}” holds the votes, leave only the numbers in it."));
+            return Err(DraftError::ask(
+                self.file.clone(),
+                say!("Which column holds the votes?"),
+                [advice, as_ballots],
+            ));
+        }
         // A few ballots may all differ, and their numbers come first.
         let is_id = documented(&header) == Some(Role::Ballot) || heads_voters(&header);
         if after.is_empty() || is_id || choices.describe_votes() {
@@ -37,14 +51,14 @@ impl Layout<'_> {
         let only =
             |at: &usize| Answer::new(options("votes", &[*at]), say!("only “{}” counts", visible(&self.headers[*at])));
         let all = (after.len() > 1).then(|| Answer::new(options("votes", &after), say!("all of them")));
-        let ballots = Answer::new(options("none", &after), say!("each row is read as a ballot"));
-        let ways = after.iter().map(only).chain(all).chain([ballots]);
+        let ways = after.iter().map(only).chain(all).chain([as_ballots]);
         Err(DraftError::ask(self.file.clone(), say!("Which column holds the votes?"), ways))
     }
 
     /// Whether a column has whole numbers that do not count the rows. Where it `follows` the names, those would begin at 1.
     fn may_be_votes(&self, at: usize, follows: bool) -> bool {
-        let numbers: Option<BTreeSet<u64>> = self.cells(at).filter(|cell| !cell.is_empty()).map(whole_number).collect();
+        let numbers: Option<BTreeSet<u64>> =
+            self.cells(at).filter(|cell| !cell.is_empty()).map(leading_figure).collect();
         let numbers = numbers.unwrap_or_default();
         let Some((first, last)) = numbers.first().zip(numbers.last()) else { return false };
         !self.settled.contains(&at)

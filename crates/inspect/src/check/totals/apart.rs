@@ -13,8 +13,10 @@ use crate::ask::common::{add_constituencies, count_apart};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::column::is_other_day;
+use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
 use crate::check::{rivals, twins};
 use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::sheets::are_sheets;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::MAX_CATEGORIES;
@@ -148,4 +150,29 @@ fn full_names(short: &Contest, full: &Contest) -> Vec<Argument> {
         Some(Argument::same(name, only))
     };
     short.options.iter().filter_map(same).collect()
+}
+
+/// Warns of files with the same choices that each get a result. Sheets have their own check, and in files with the same
+/// columns, different titles are different votes.
+pub(super) fn check_files(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    if papers.len() < 2 || are_sheets(results) || request.choices.tells(&[Role::Contest]) {
+        return;
+    }
+    let counted = papers.iter().take(MAX_CONTESTS).map(|paper| {
+        let first @ PlaceResult { taken, .. } = &paper.places[0];
+        let file = taken.table.file_column().map(|column| column.at);
+        let is_by_file = taken.reading.roles.contests.iter().any(|at| Some(*at) == file);
+        let index = |place: &PlaceResult| {
+            let table = results.iter().position(|own| std::ptr::eq(own, place.taken))?;
+            Some((table, if is_by_file { place.line().0 } else { 0 }))
+        };
+        Counted {
+            title: if is_by_file { "" } else { &paper.title },
+            label: taken.open.files[first.line().0].path.file_stem().unwrap_or_default().to_string_lossy().into_owned(),
+            files: paper.places.iter().filter_map(index).collect(),
+            names: paper.names.clone(),
+            voters: BTreeSet::new(),
+        }
+    });
+    same_choices::check(&counted.collect::<Vec<_>>(), &request.choices, ledger);
 }

@@ -15,8 +15,9 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
+use crate::words::choices::is_sentence;
 use crate::words::wording::sanitized;
-use crate::words::{Spoilt, is_all};
+use crate::words::{Spoilt, has, is_all};
 
 /// A row or a column of invalid or blank ballots, with the option that leaves it out.
 struct Line<'t> {
@@ -30,6 +31,9 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     // Where the ballots in the boxes are known, the count shows any that stand twice or were never cast.
     if !taken.has_boxes() {
         check_overlap(&taken.open.called(), &lines, ledger);
+        if taken.accounts.keys().chain(taken.account_rows.values()).all(|line| *line != Account::Invalid) {
+            check_uncounted(taken, ledger);
+        }
         if Paper::of_table(papers, taken).any(|paper| paper.invalid() > 0) {
             check_absentees(&lines, request, ledger);
         }
@@ -65,6 +69,25 @@ fn check_overlap(file: &str, lines: &[Line], ledger: &mut Ledger) {
             let text = say!("“{label}” may count the same ballots as “{}”; if so, {option} leaves it out", part.label);
             ledger.remark(Remark::new(&sanitized(&text), [option]));
         }
+    }
+}
+
+/// Warns of a line that says only "not counted". In a protocol those are surplus ballots, and elsewhere invalid ones.
+fn check_uncounted(TableReading { open, table, reading, .. }: &TableReading, ledger: &mut Ledger) {
+    let says_so = |label: &str| has(label, "uncounted") && !is_sentence(label);
+    let headers = table
+        .columns
+        .iter()
+        .filter(|column| says_so(&column.name) && column.whole() > 0 && role_of(&open.given, column.at).is_none());
+    let lines = (0..).zip(&reading.facts.choices).filter(|(at, line)| {
+        line.account.is_some()
+            && says_so(&line.text)
+            && reading.facts.list.iter().any(|fact| fact.choice == *at && fact.figure > 0)
+    });
+    for label in headers.map(|column| &column.name).chain(lines.map(|(_, line)| &line.text)) {
+        let option = Argument::invalid(label);
+        let text = say!("“{label}” is not taken for invalid ballots; if they are, add {option}");
+        ledger.remark(Remark::new(&sanitized(&text), [option]));
     }
 }
 

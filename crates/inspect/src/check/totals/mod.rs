@@ -18,7 +18,9 @@ mod owners;
 pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
+mod repeats;
 pub(crate) mod rows;
+mod separators;
 pub(crate) mod sheets;
 mod slips;
 pub(crate) mod sums;
@@ -92,6 +94,7 @@ pub(crate) fn check(
             motions::check(taken, papers, request, ledger);
             rows::check_text_rows(taken, ledger);
             slips::check_ballots(taken, ledger);
+            separators::check(taken, ledger);
             gaps::check_contests(taken, ledger);
             gaps::check_empty(taken, ledger);
             sums::check_excess(taken, papers, request, ledger);
@@ -100,6 +103,7 @@ pub(crate) fn check(
         }
     }
     check_twins(results, papers, request, ledger);
+    apart::check_files(results, papers, request, ledger);
     motions::check_everywhere(results, papers, request, ledger);
     sums::check_voters(papers, request, ledger);
     names::check(papers, request, ledger);

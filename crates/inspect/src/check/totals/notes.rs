@@ -1,11 +1,11 @@
 //! Finds the notes above, below and beside the figures of a table. No list has every word for a ruling, so an unknown
 //! note gets a warning too if the outcome depends on the votes that it speaks of.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
-
 use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
@@ -19,8 +19,7 @@ use crate::request::Request;
 use crate::state::columns::role_of;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::is_sentence;
-use crate::words::figures::digit_runs;
-use crate::words::notes::{Ruling, heads_remarks, is_routine, mentioned};
+use crate::words::notes::{Ruling, heads_remarks, is_routine};
 use crate::words::{has, has_digit, whole_number};
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
@@ -59,56 +58,53 @@ impl Annotated<'_> {
         for column in table.columns.iter().filter(|column| column.kind == Kind::Empty && column.name.contains(' ')) {
             self.notes.check(&column.name, None, &open.files[0].public_name(), ledger);
         }
-        for (place, Row { cells, .. }) in self.lines() {
+        let stations = LazyCell::new(|| self.stations());
+        for (place, line, Row { cells, .. }) in self.lines() {
             let filled: Vec<&str> = cells.iter().map(String::as_str).filter(|cell| !cell.is_empty()).collect();
             let is_skipped = request.filters.iter().any(|filter| filled.iter().any(|cell| filter.fits(cell)));
             if is_skipped || filled.iter().skip(1).any(|cell| whole_number(cell).is_some()) || filled.len() > 2 {
                 continue;
             }
             let note = filled.join(" ");
-            if !self.notes.check(&note, None, &place, ledger) && self.speaks_of_deciding_votes(&note) {
-                self.notes.warn(not_applied(&place), ledger);
+            if !self.notes.check(&note, None, &place, ledger) && is_sentence(&note) {
+                let is_title = table.lines.first().is_some_and(|first| line < table.place(*first).1);
+                self.notes.check_unknown(&note, is_title, &stations, |own| self.depends_on(own), &place, ledger);
             }
         }
     }
 
     /// The rows that may be titles or footnotes, each with its file and line. A small table may have been gathered or
     /// turned, so all rows of its file are taken.
-    fn lines(&self) -> Vec<(String, Row)> {
+    fn lines(&self) -> Vec<(String, u64, Row)> {
         let TableReading { open, table, .. } = self.taken;
         if table.rows() > MAX_TYPED_ROWS {
             let notes = table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
             let rows = open.rows(notes.map(|(line, _)| *line).chain(table.lines.last().copied()));
-            return rows.into_iter().map(|(line, row)| (open.line_called(line), row)).collect();
+            return rows.into_iter().map(|(line, row)| (open.line_called(line), table.place(line).1, row)).collect();
         }
         let mut all = Vec::new();
         for file in &open.files {
             let rows = file.rows(&(1..=memchr::memchr_iter(b'\n', &file.beginning).count() as u64 + 1).collect());
             let name = file.public_name();
             let others = rows.into_iter().filter(|(_, row)| !table.head.contains(&row.cells));
-            all.extend(others.map(|(line, row)| (format!("{name}:{line}"), row)));
+            all.extend(others.map(|(line, row)| (format!("{name}:{line}"), line, row)));
         }
         all
     }
 
-    /// Whether a sentence names one candidate or numbered station, without whose votes the outcome is another.
-    fn speaks_of_deciding_votes(&self, note: &str) -> bool {
-        if !is_sentence(note) || is_routine(note) {
-            return false;
-        }
-        let numbers: BTreeSet<&str> = digit_runs(note).filter(|_| has(note, "station")).collect();
-        let has_station = |place: &PlaceResult, _: &Figure| {
-            place
-                .station()
-                .last()
-                .is_some_and(|label| *label != note && digit_runs(label).any(|own| numbers.contains(own)))
-        };
-        let has_one_place = self.papers.iter().all(|paper| paper.places.len() <= self.taken.open.files.len());
+    /// The names of the places, unless each file is one.
+    fn stations(&self) -> Vec<&str> {
+        let papers = self.papers.iter().filter(|paper| paper.places.len() > self.taken.open.files.len());
+        let all = papers.flat_map(|paper| &paper.places).filter_map(|place| place.station().pop());
+        all.collect::<BTreeSet<_>>().into_iter().collect()
+    }
+
+    /// Whether an outcome is another without the votes of this candidate or place.
+    fn depends_on(&self, subject: &str) -> bool {
         self.papers.iter().any(|paper| {
-            let names_one = !paper.law.request.choices.answers()
-                && matches!(mentioned(&paper.names, note)[..], [only]
-                    if only != note && paper.depends_on(|_, figure| paper.names[figure.name] == only));
-            names_one || (!has_one_place && !numbers.is_empty() && paper.depends_on(has_station))
+            paper.depends_on(|place, figure| {
+                paper.names[figure.name] == subject || place.station().last() == Some(&subject)
+            })
         })
     }
 

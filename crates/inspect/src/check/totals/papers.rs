@@ -148,6 +148,15 @@ impl<'p> Paper<'p> {
         self.places[0].taken.open.called()
     }
 
+    /// The votes of each name in one `place`.
+    pub(super) fn votes_in(&self, place: &PlaceResult) -> Vec<u64> {
+        let mut votes = vec![0; self.votes.len()];
+        for figure in &place.figures {
+            votes[figure.name] = sum([votes[figure.name], figure.votes]);
+        }
+        votes
+    }
+
     pub(crate) fn invalid(&self) -> u64 {
         sum(self.places.iter().map(|place| place.invalid))
     }

@@ -53,6 +53,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
         check_duplicates(paper, request, ledger);
         check_shared_stations(paper, ledger);
+        super::repeats::check(paper, ledger);
         super::labels::check(paper, request, ledger);
         if !ask_about_attributes(paper, request, ledger) {
             check_unnumbered(paper, request, ledger);

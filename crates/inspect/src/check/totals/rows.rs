@@ -22,6 +22,7 @@ use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::OpenTable;
+use crate::words::choices::is_sentence;
 use crate::words::figures::{digit_runs, is_figure};
 use crate::words::wording::sanitized;
 use crate::words::{Spoilt, has, has_digit, is_address};
@@ -199,7 +200,13 @@ pub(super) fn check_text_rows(taken: &TableReading, ledger: &mut Ledger) {
     let TableReading { open, table, reading, .. } = taken;
     let votes = table.at(if taken.is_wide() { &reading.roles.choices } else { &reading.roles.votes });
     let rows = taken.set_aside().into_iter().filter_map(|(line, _)| table.lines.binary_search(&line).ok());
-    let texts: BTreeSet<usize> = rows.filter(|row| !votes.iter().any(|column| is_figure(column.text(*row)))).collect();
+    let names = table.at(&reading.roles.choices);
+    let footnotes = (0..table.rows())
+        .rev()
+        .take_while(|row| reading.missing.1.is_some() && table.is_blank(&reading.roles.votes, *row) && !taken.is_wide())
+        .filter(|row| names.iter().any(|name| is_sentence(name.text(*row))));
+    let texts: BTreeSet<usize> =
+        rows.chain(footnotes).filter(|row| !votes.iter().any(|column| is_figure(column.text(*row)))).collect();
     let option = |row: &usize| {
         let is_own = |column: &&Column| {
             column.cells[*row] > 0

@@ -15,6 +15,7 @@ use crate::propose::ballots::names::Meaning;
 use crate::propose::ballots::places::Spellings;
 use crate::propose::sample::FileSet;
 use crate::propose::sample::questions::UNTITLED;
+use crate::words::choices::is_sentence;
 use crate::words::{Spoilt, heads_blank, is_marked};
 
 /// Settings shared by all ballot sources of an election.
@@ -160,6 +161,13 @@ impl BallotSet {
         };
         let mut left_out: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
         table.left_out.keys().for_each(|(at, cell)| _ = left_out.entry(*at).or_default().insert(cell.clone()));
+        let mut skip: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
+        let private: BTreeSet<&String> =
+            files.strays.iter().filter(|stray| !stray.is_public()).map(|stray| &stray.label).collect();
+        for (at, label) in table.skip.iter().flat_map(|(at, labels)| labels.iter().map(move |label| (*at, label))) {
+            let rules = if is_sentence(label) || private.contains(label) { &mut left_out } else { &mut skip };
+            rules.entry(at).or_default().insert(label.clone());
+        }
         let told_apart = part.paper.into_iter().chain(roles.round.as_ref().map(|(round, _)| *round));
         let mut source = BallotSource {
             dialect: files.dialects[0].clone(),
@@ -167,7 +175,7 @@ impl BallotSet {
             contest: Some(contest.id.clone()),
             columns: columns.into_iter().filter(|(_, columns)| !columns.is_empty()).collect(),
             only: told_apart.filter(|at| table.columns[*at].varies()).map(values).collect(),
-            skip: table.skip.clone(),
+            skip,
             unnumbered: table.unnumbered,
             left_out,
             places: spelled.clone(),
@@ -201,6 +209,8 @@ impl BallotSet {
         }
         for (value, meaning) in &contest.meanings {
             match (meaning, id(value)) {
+                // That is how another file of this vote has its rows with several marks.
+                (Meaning::Spoilt(Spoilt::Overvoted), _) if value.is_empty() => {}
                 (Meaning::Spoilt(spoilt), _) => {
                     source.marks.entry(spoilt.key()).or_default().insert(value.clone());
                 }

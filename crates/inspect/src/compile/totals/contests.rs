@@ -166,6 +166,7 @@ pub(crate) fn from_sources(all: &[Source], choices: &DraftChoices) -> Result<Sta
 pub(crate) fn from_blank_form(open: &OpenTable, choices: &DraftChoices) -> Stated {
     let (files, first) = (name_paths(open.files.iter().map(|file| &*file.path)), &open.files[0]);
     let opening = Opening {
+        min_cells: None,
         encoding: first.encoding().map(str::to_owned),
         delimiter: first.delimiter,
         sheet: choices.sheet.clone(),

@@ -48,7 +48,7 @@ pub(crate) struct Stray {
 pub(crate) enum Kind {
     /// It is left out, and the result does not quote it: it names one who signed or was absent, or a ruling on a voter.
     Signature,
-    /// It is left out, and the result names it.
+    /// It is left out, and the result names it unless it is a sentence.
     Remark,
     /// It is left out with a warning, since an odd ballot could look so.
     Unlikely,
@@ -80,6 +80,11 @@ impl Stray {
 
     pub(crate) fn is_left_out(&self) -> bool {
         self.kind.is_left_out()
+    }
+
+    /// Whether a result may quote its label. A sentence may tell of a voter.
+    pub(crate) fn is_public(&self) -> bool {
+        self.kind == Kind::Remark && !is_sentence(&self.label)
     }
 
     /// The same row where its label cannot leave it out, since ballots may have it too.

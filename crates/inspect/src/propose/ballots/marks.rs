@@ -1,5 +1,6 @@
 //! Handles ballots with a column of marks per candidate, by adding a choice column that names the marked candidate.
 
+use saylau_columns::words::Word;
 use saylau_statement::compile::ColumnSource;
 
 use super::table::{Column, Table};
@@ -130,6 +131,7 @@ fn mark_columns(table: &Table, asking: &BallotContext) -> Vec<usize> {
             || words::is_all(&column.header, "signs")
             || column.header.is_empty()
             || column.values.is_empty()
+            || (column.values == [""] && Word::Notes.is(&column.header))
             || (is_placed && !column.values.iter().any(|value| words::is_marked(value) == Some(false))))
     };
     let holds_marks = |column: &Column| {

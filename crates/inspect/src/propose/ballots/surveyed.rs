@@ -89,7 +89,7 @@ impl BallotSet {
                 Export::open_form(
                     &head.path,
                     &head.opening,
-                    &Form { delimiter: head.dialect.delimiter, ..form.clone() },
+                    &Form { delimiter: head.dialect.delimiter, min_cells: head.dialect.min_cells, ..form.clone() },
                     &columns,
                     grouped.as_ref().map(|grouped| (grouped, input)),
                 )
@@ -188,8 +188,13 @@ impl BallotSet {
             .position(|(role, _)| *role == Role::Ballot)
             .filter(|at| *at < sums.members.len());
         let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
-        let dialect =
-            CsvDialect { delimiter: b',', has_header: true, encoding, sheet: choices.sheet.clone(), titles: 0 };
+        let dialect = CsvDialect {
+            delimiter: b',',
+            has_header: true,
+            encoding,
+            sheet: choices.sheet.clone(),
+            ..CsvDialect::default()
+        };
         let files = FileSet {
             display_name: export.files[0].path.clone(),
             paths: export.paths().collect(),

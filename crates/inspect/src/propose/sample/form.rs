@@ -595,7 +595,17 @@ fn build_form(
     }
     let (skip_rows, header_rows) = (sample.header.skip, sample.header.rows);
     let votes_each = questions.iter().map(|question| votes_each(sample, question)).collect();
-    let form = Form { delimiter: asked.delimiter, skip_rows, header_rows, voter, keep, weight, not_ballots, questions };
+    let form = Form {
+        delimiter: asked.delimiter,
+        skip_rows,
+        header_rows,
+        min_cells: None,
+        voter,
+        keep,
+        weight,
+        not_ballots,
+        questions,
+    };
     Ok(FormGuess { form, assumed, may_join, votes_each })
 }
 

@@ -121,8 +121,10 @@ impl FileSet {
         met: &mut ColumnMatches,
     ) -> Result<Option<Self>, Stop> {
         let first = &heads[0];
-        // The reader of typed lists would take the first ballot for their header.
-        let is_misread = |records: &Described| records.system == System::List && first.first_ballot.is_some();
+        // The reader of typed lists would take the first ballot for their header, and refuse a longer row.
+        let is_misread = |records: &Described| {
+            records.system == System::List && (first.first_ballot.is_some() || heads.iter().any(Head::has_spare_cells))
+        };
         let records = first.as_records().map(|records| records.filter(|records| !is_misread(records)));
         let system = records.as_ref().ok().and_then(|records| Some(records.as_ref()?.system));
         let glance = first.first_rows(SMALL_SAMPLE_ROWS)?;
@@ -290,7 +292,7 @@ impl FileSet {
     /// The note on the remarks in a form. The source of plain ballots names its own, signatures need none, and a row
     /// that could be a ballot may name its voter.
     pub(crate) fn remarks_note(&self) -> Option<Message> {
-        let remarks = self.strays.iter().filter(|stray| stray.kind == strays::Kind::Remark);
+        let remarks = self.strays.iter().filter(|stray| stray.is_public());
         let remarks: Vec<_> = remarks.map(|stray| visible(&stray.label)).collect();
         (!remarks.is_empty() && self.form.is_some())
             .then(|| say!("rows with “{}” are no ballots, and are not counted", remarks.join("”, “")))

@@ -21,6 +21,7 @@ use super::accounts::{self, Accounts};
 use super::elsewhere::Elsewhere;
 use super::stations::Copied;
 use crate::Role;
+use crate::ask::Argument;
 use crate::open::register::Register;
 use crate::open::roles::{Layout, Roles, Why};
 use crate::open::stations;
@@ -75,7 +76,12 @@ impl<'t> TableReading<'t> {
             .filter(|_| named.is_empty() && known.columns.len() > 1)
             .map(|at| vec![known.columns[at].at]);
         let station = alone.unwrap_or_else(|| stations::station(table, &reading.roles.places, &named));
-        let account_rows = accounts::among_choices(&reading);
+        let mut account_rows = accounts::among_choices(&reading);
+        for (label, line) in account_rows.iter_mut().filter(|(_, line)| **line == Account::NotCounted) {
+            if open.applied.has_met(&Argument::invalid(label)) {
+                *line = Account::Invalid;
+            }
+        }
         let mut taken = Self {
             open,
             table,
