@@ -1,5 +1,6 @@
 //! Tables of totals: known headers bind, one thing has one name, and nothing that a person gives is passed over.
 
+mod added_files;
 mod answers;
 mod apart;
 mod blocks;
@@ -546,7 +547,7 @@ fn tables_of_one_vote_that_cannot_be_added_up_have_a_warning() {
     let beside = |other| Election::of(&CLUB, "station,Ash,Elm\n1,100,90\n2,50,42\n").and("b.csv", other);
     beside(later).stops(&[], "b.csv:2");
     let findings = beside("station,Ash,Elm,Fir\n3,10,95,1\n4,51,47,2\n").certify(&[]).findings;
-    assert!(findings.lines().any(|line| line.contains("warning") && line.contains("not added up")), "{findings}");
+    assert!(findings.lines().any(|line| line.contains("warning") && line.contains("each have a result")), "{findings}");
 }
 
 #[test]

@@ -48,6 +48,8 @@ pub(crate) struct DescribedFormat {
     #[serde(default)]
     delimiter: DelimiterFormat,
     revision: Option<Spanned<u64>>,
+    #[serde(default)]
+    beside_ballots: bool,
     header: Option<Lines>,
     lines: Option<Lines>,
     #[serde(default)]
@@ -266,7 +268,11 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         layout: Layout::Described(Box::new(description)),
         columns_at,
         is_result: false,
-        ballots: crate::BallotRules { revision: reading.revision(format.revision)?, ..crate::BallotRules::default() },
+        ballots: crate::BallotRules {
+            revision: reading.revision(format.revision)?,
+            beside_ballots: format.beside_ballots,
+            ..crate::BallotRules::default()
+        },
     })
 }
 

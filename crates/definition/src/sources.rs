@@ -89,6 +89,7 @@ pub struct SourceSettings {
 /// How the cells and the numbers of ballots are compared.
 #[derive(Default)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each is a key of its own")]
 pub struct BallotRules {
     /// Whether spaces around a cell are no part of it.
     pub trim: bool,
@@ -113,6 +114,9 @@ pub struct BallotRules {
     /// The cells that a row needs, if it may lack the last ones or have further ones that are empty.
     #[doc(hidden)]
     pub min_cells: Option<usize>,
+    /// Whether these are protocols of other stations than the ballots of their contest.
+    #[doc(hidden)]
+    pub beside_ballots: bool,
     /// What the columns hold, where the ballots are the answers of a form.
     #[doc(hidden)]
     pub form: Option<Form>,
@@ -486,10 +490,12 @@ fn refuse_unknown_options(
     Ok(())
 }
 
-/// A contest is counted from protocols or from ballots: adding one to the other would count every vote twice.
+/// A contest is counted from protocols or from ballots: adding one to the other would count every vote twice,
+/// unless the protocols are said to be of other stations.
 fn refuse_two_counts(file: &ElectionFile, sources: &[SourceSettings], election: &Election) -> Result<(), Error> {
     let ballots = |source: &SourceSettings| source.layout.is_of_ballots();
-    let counted: Vec<_> = sources.iter().filter(|source| source.purpose == Purpose::Count).collect();
+    let counted: Vec<_> =
+        sources.iter().filter(|source| source.purpose == Purpose::Count && !source.ballots.beside_ballots).collect();
     for (at, source) in counted.iter().enumerate() {
         let ContestOf::Source(contest) = source.contest else { continue };
         let other = counted[..at].iter().find(|other| {

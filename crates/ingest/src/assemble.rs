@@ -139,15 +139,17 @@ impl Assembler<'_> {
         let long = self.merge_long(long);
         protocols.extend(self.complete_protocols(long));
         entries.append(&mut self.one_of_each_station(protocols));
-        let from_protocols: Vec<usize> = entries.keys().copied().collect();
         if group == SourceGroup::Count {
             for tally in &mut tallies {
                 self.assembled.rankings.take(self.scope, tally);
             }
         }
-        for (contest, tallied) in self.merge_tallies(tallies) {
-            if from_protocols.contains(&contest) {
-                return Err(self.counted_twice(contest));
+        for (contest, mut tallied) in self.merge_tallies(tallies) {
+            if let Some(protocols) = entries.remove(&contest) {
+                if !self.are_beside(&protocols, &tallied) {
+                    return Err(self.counted_twice(contest));
+                }
+                tallied.extend(protocols);
             }
             entries.insert(contest, tallied);
         }
@@ -163,6 +165,15 @@ impl Assembler<'_> {
             self.assembled.stations.insert((group, contest), stations);
         }
         Ok(())
+    }
+
+    /// Whether `protocols` are of other stations than the `ballots`, and their sources say so.
+    fn are_beside(&self, protocols: &[StationEntry], ballots: &[StationEntry]) -> bool {
+        let counted: BTreeSet<&Id> = ballots.iter().map(|entry| &entry.count.station).collect();
+        let is_said = |origin: Origin| {
+            self.scope.settings.sources[self.inputs.usages[origin.usage].source].ballots.beside_ballots
+        };
+        protocols.iter().all(|entry| entry.origin().is_some_and(is_said) && !counted.contains(&entry.count.station))
     }
 
     /// The error for a contest that would be counted both from protocols and from ballots.

@@ -4,13 +4,13 @@ use super::blocks::QUESTION;
 use super::names::ballots;
 use super::{Election, MAJORITY, PRESIDENT};
 
-const NOT_ADDED: &str = "have the same choices, and are not added up";
+const NOT_ADDED: &str = "if they are parts of one vote, add --column station=file";
 
-fn totals(ash: u32, elm: u32) -> String {
+pub(super) fn totals(ash: u32, elm: u32) -> String {
     format!("Candidate,Votes\nAsh,{ash}\nElm,{elm}\n")
 }
 
-fn hall() -> String {
+pub(super) fn hall() -> String {
     ballots("Choice", &[("Ash", 14), ("Elm", 9)])
 }
 
@@ -19,7 +19,7 @@ fn renumbered(sheet: &str) -> String {
     sheet.trim_end().replace('\n', "\n70") + "\n"
 }
 
-fn two(kind: &[&str], north: &str, south: &str) -> Election {
+pub(super) fn two(kind: &[&str], north: &str, south: &str) -> Election {
     Election::of_files(kind, &[("north.csv", north), ("south.csv", south)])
 }
 
@@ -28,7 +28,7 @@ fn a_summary_is_compared_with_the_sum_of_the_ballots() {
     let boxes = || two(&MAJORITY, &hall(), &renumbered(&ballots("Choice", &[("Ash", 5), ("Elm", 17)])));
     assert_eq!(boxes().and("summary.csv", &totals(19, 26)).votes(&[]), "Ash 19, Elm 26");
     boxes().and("summary.csv", &totals(19, 25)).stops(&[], "counted 26, the file to check with says 25");
-    boxes().and("postal.csv", &totals(9, 2)).stops(&[], "If the totals are further votes");
+    boxes().and("postal.csv", &totals(9, 2)).stops(&[], "--column station=file");
 }
 
 #[test]

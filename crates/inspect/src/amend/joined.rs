@@ -8,7 +8,7 @@ use saylau_tally::text::Id;
 use toml_edit::{InlineTable, Item, Table, Value, value};
 
 use super::plan::Plan;
-use super::text::{ElectionText, inner, name, number, tables};
+use super::text::{ElectionText, inner, is_of_totals, name, number, tables};
 use super::{Election, is_same_file};
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::propose::ballots::contests::one_vote;
@@ -74,7 +74,7 @@ impl Election<'_> {
     }
 
     /// Replaces the title of a single vote with that of the whole election, unless the user gave a title.
-    fn use_election_title(&mut self) -> Result<(), DraftError> {
+    pub(super) fn use_election_title(&mut self) -> Result<(), DraftError> {
         let choices = &self.request.choices;
         if choices.title.is_none() {
             self.text_mut()?.root().insert("title", name(|language| choices.called().get(language).to_owned()));
@@ -172,7 +172,7 @@ impl ElectionText {
 }
 
 /// A copy of a source whose columns name the contest, for the rows of `old` alone and under the id `new`.
-fn rows_of_contest(source: &Table, old: &Id, new: &str) -> Option<Table> {
+pub(super) fn rows_of_contest(source: &Table, old: &Id, new: &str) -> Option<Table> {
     let mut own = source.clone().into_inline_table().into_table();
     let columns = match inner(&mut own, "columns")?.remove("contest")?.into_value().ok()? {
         Value::Array(columns) => columns.into_iter().collect(),
@@ -182,6 +182,6 @@ fn rows_of_contest(source: &Table, old: &Id, new: &str) -> Option<Table> {
     let cells = columns.iter().zip(old.as_str().splitn(columns.len(), '/'));
     let kept: InlineTable = cells.map(|(column, cell)| Some((key(column)?, cell))).collect::<Option<_>>()?;
     own.remove("other_contests");
-    own.extend([("contest", value(new)), ("keep", value(kept))]);
+    own.extend([("contest", value(new)), (if is_of_totals(source) { "keep" } else { "where" }, value(kept))]);
     Some(own)
 }

@@ -4,6 +4,7 @@
 //! This works alike for a fresh draft, from ballots or from totals, and for an election stored in a folder. Each step
 //! inspects the count, edits the text, and has the engine recount.
 
+mod added;
 pub(crate) mod below;
 mod candidates;
 mod controls;
@@ -276,6 +277,10 @@ impl Plan {
 /// Whether a protocol has an empty cell that blocks certification. Amending must not lift that block.
 fn has_gaps(loaded: &Loaded) -> bool {
     loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty && finding.severity == Severity::Blocking)
+}
+
+pub(crate) fn is_blocked(loaded: &Loaded) -> bool {
+    loaded.findings.iter().any(|finding| finding.severity == Severity::Blocking)
 }
 
 fn is_second(contest: &Contest) -> bool {

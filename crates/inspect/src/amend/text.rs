@@ -13,6 +13,7 @@ use crate::ask::error::DraftError;
 const MERGEABLE_KEYS: [&str; 6] = ["contest", "source", "reading", "original", "assumption", "warning"];
 
 /// An editable `election.toml` document.
+#[derive(Default)]
 pub(crate) struct ElectionText(DocumentMut);
 
 impl fmt::Display for ElectionText {

@@ -123,7 +123,7 @@ impl From<Message> for Remark {
 pub struct Question {
     /// The file, line or option that it is about.
     about: String,
-    text: Message,
+    pub(crate) text: Message,
     answers: Vec<Answer>,
     /// The lines below the answers, such as the columns of the file.
     details: Vec<Message>,

@@ -3,6 +3,7 @@
 pub(crate) mod ballots;
 mod column;
 mod copies;
+pub(crate) mod joined;
 pub(crate) mod law;
 pub(crate) mod layout;
 pub(crate) mod named_votes;
@@ -10,7 +11,7 @@ pub(crate) mod names;
 mod notes;
 mod options;
 mod rivals;
-mod same_choices;
+pub(crate) mod same_choices;
 pub(crate) mod strays;
 pub(crate) mod totals;
 mod transposed;

@@ -153,7 +153,7 @@ impl<'n> Apart<'n> {
     }
 }
 
-fn added_up<'n>(labels: impl Iterator<Item = &'n str>) -> Message {
+pub(super) fn added_up<'n>(labels: impl Iterator<Item = &'n str>) -> Message {
     let names = quoted_names(labels);
     say!("{names} are added up as places; if they are different votes, count each by itself")
 }
@@ -168,6 +168,11 @@ pub(crate) fn name_different_votes(labels: &[String], choices: &DraftChoices) ->
     let vote = |label: &String| By::ALL.map(|by| by.vote(label, choices));
     let named = labels.iter().map(vote).filter(|keys| keys.iter().any(Option::is_some));
     named.collect::<BTreeSet<_>>().len() == labels.len()
+}
+
+/// Whether the labels of these `parts` name more than one round, constituency, question or office.
+pub(super) fn name_several_votes(parts: &[Vec<&str>], choices: &DraftChoices) -> bool {
+    By::ALL.iter().any(|by| by.votes(parts, false, choices).is_some())
 }
 
 /// A sheet or a file whose votes are counted.

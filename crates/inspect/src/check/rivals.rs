@@ -5,6 +5,7 @@ use saylau_reading::disjoint::DisjointSets;
 use saylau_tally::message::{Message, say};
 
 use crate::ask::{Answer, Argument};
+use crate::words::near::is_short_for;
 use crate::words::votes::is_remote_voting;
 use crate::words::wording::quoted_names;
 use crate::words::{has_digit, is_named};
@@ -40,6 +41,18 @@ pub(super) fn may_be_part(name: &str) -> bool {
 /// Two `sets` as a question quotes them.
 pub(super) fn quoted<'n>(sets: [&[usize]; 2], name: impl Fn(usize) -> &'n str) -> [Message; 2] {
     sets.map(|set| quoted_names(set.iter().map(|at| name(*at))))
+}
+
+/// The answer that two `sets` are the same people, if each name of one is short for just one of the other.
+pub(super) fn same_people<'n>([one, other]: [&[usize]; 2], name: impl Fn(usize) -> &'n str) -> Option<Answer> {
+    let same = |shorts: &[usize], fulls: &[usize]| -> Option<Vec<Argument>> {
+        let with_full = |short: &str| {
+            let mut all = fulls.iter().map(|at| name(*at)).filter(|full| is_short_for(short, full));
+            all.next().filter(|_| all.next().is_none()).map(|full| Argument::same(short, full))
+        };
+        shorts.iter().map(|at| with_full(name(*at))).collect()
+    };
+    Some(Answer::new(same(one, other).or_else(|| same(other, one))?, say!("they are the same people")))
 }
 
 /// The question about two sets of names in one constituency, or in a vote that has none.

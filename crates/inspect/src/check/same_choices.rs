@@ -6,6 +6,8 @@ use saylau_sheets::alike::fold;
 use saylau_tally::message::say;
 
 use super::named_votes::name_different_votes;
+use super::totals::sheets::kept_apart;
+use crate::ask::Remark;
 use crate::ask::ledger::Ledger;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_CATEGORIES;
@@ -40,9 +42,17 @@ pub(super) fn check(contests: &[Counted], choices: &DraftChoices, ledger: &mut L
     });
     let labels: BTreeSet<&str> = doubted.flatten().map(|contest| contest.label.as_str()).collect();
     if !labels.is_empty() {
-        let names = quoted_names(labels);
-        ledger.remark(say!("{names} have the same choices, and are not added up; if they are parts of one vote, give them the same columns, headers and spellings, and if not, count each by itself"));
+        ledger.remark(not_added(labels, choices));
     }
+}
+
+/// The warning that the files with these `labels` each have a result.
+pub(crate) fn not_added(labels: BTreeSet<&str>, choices: &DraftChoices) -> Remark {
+    let names = quoted_names(labels);
+    if !choices.has_sheet_for_each_station() {
+        return kept_apart(&names);
+    }
+    say!("{names} have the same choices, and are not added up; if they are parts of one vote, give them the same columns, headers and spellings, and if not, count each by itself").into()
 }
 
 pub(super) fn pairs<T>(all: &[T]) -> impl Iterator<Item = [&T; 2]> {

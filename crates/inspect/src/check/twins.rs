@@ -89,7 +89,7 @@ pub(super) fn check(
 }
 
 /// One answer holds for all pairs, since one typist wrote the second title of each.
-fn ask(mut twins: Vec<[&str; 2]>, file: &str, ledger: &mut Ledger) {
+pub(super) fn ask(mut twins: Vec<[&str; 2]>, file: &str, ledger: &mut Ledger) {
     let (mut kept, mut replaced) = (BTreeSet::new(), BTreeSet::new());
     twins.retain(|&[one, other]| {
         let is_new = !replaced.contains(one) && !kept.contains(other) && replaced.insert(other);

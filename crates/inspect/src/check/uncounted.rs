@@ -171,7 +171,7 @@ impl<'h> Uncounted<'h> {
         })
     }
 
-    /// Each column of figures after the choices in column `at`, unless it numbers or describes them.
+    /// Each column of figures after the choices in column `at`, or headed as votes, unless it numbers or describes them.
     fn beside_names<'t>(&'t self, at: usize, choices: &Choices<'t>) -> Vec<Further<'t>> {
         let named: Vec<_> = self.rows.iter().zip(choices).filter_map(|(row, keys)| Some((keys[at]?, row))).collect();
         let of_column = |column: usize| {
@@ -197,7 +197,7 @@ impl<'h> Uncounted<'h> {
                 is_doubtful: has(header, "proxy") || has(header, "names-person"),
             })
         };
-        let columns = at + 1..self.rows[0].len();
+        let columns = (0..self.rows[0].len()).filter(|column| *column > at || heads_figures(self.rows[0][*column]));
         // A total may have more than the part that is counted.
         let total = columns.clone().filter(|column| says_total(self.rows[0][*column])).find_map(of_column);
         total.map_or_else(|| columns.filter_map(of_column).collect(), |total| vec![total])

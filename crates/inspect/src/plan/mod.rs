@@ -76,21 +76,24 @@ fn planned(request: &Request) -> Result<Plan, TallyError> {
     fitted.fit_to_law()?;
     let mut plan = blocks::plan(&fitted)
         .map_err(|error| offering_several_votes(remedies::for_question(error, &fitted), &fitted))?;
-    remedies::for_objections(&mut plan, &fitted);
+    remedies::for_objections(&mut plan, &fitted)?;
     plan.reading.lines.extend(fitted.other_law_note());
     Ok(plan)
 }
 
-/// Adds `--votes-each` to a question about the reading or a name, if the files raise none with it.
+/// Adds `--votes-each` to a question that it settles.
 fn offering_several_votes(error: TallyError, request: &Request) -> TallyError {
     let offers = |error: &TallyError, option| matches!(error, TallyError::Draft(error) if error.offers(option));
-    let is_unclear = |error: &TallyError| offers(error, "reading") || offers(error, "same");
+    let first = |error: &TallyError| match error {
+        TallyError::Draft(DraftError::Asked(all)) => all.first().cloned().map(|question| question.text),
+        _ => None,
+    };
     let settles = |_: &Answer| {
         let mut answered = request.clone();
         answered.choices.votes_each = request.choices.seats;
-        is_unclear(&error)
-            && !offers(&error, "votes-each")
-            && !blocks::plan(&answered).is_err_and(|next| is_unclear(&next))
+        let stays =
+            |next: TallyError| offers(&next, "reading") || first(&next).is_none() || first(&next) == first(&error);
+        first(&error).is_some() && !offers(&error, "votes-each") && !blocks::plan(&answered).is_err_and(stays)
     };
     let answer = alternatives::vote_for_each_seat(&request.choices).filter(settles);
     error.offering(answer.as_slice())

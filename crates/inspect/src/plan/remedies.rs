@@ -1,48 +1,96 @@
 //! Names the remedies that concern a whole file, when a question or an objection of the engine stops the count.
 
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_statement::Open;
 use saylau_statement::compile::visible;
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::say;
 
+use super::parts::unlike;
+use crate::amend::is_blocked;
 use crate::amend::plan::Plan;
-use crate::ask::Answer;
-use crate::ask::common::{leave_out, may_be_summary};
-use crate::ask::error::TallyError;
+use crate::ask::common::{add_up, leave_out, may_be_summary};
+use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Question, Remark};
 use crate::open::heads::Head;
 use crate::open::{files, wanted};
 use crate::propose::totals::sheets::is_summary;
-use crate::request::Request;
+use crate::request::{Purpose, Request};
 
-/// Adds to a question about the reading the answers for a summary and for uneven rows.
+/// Adds to a question the answer for unlike files, and to one about the reading those for a summary and for uneven rows.
 pub(super) fn for_question(error: TallyError, request: &Request) -> TallyError {
-    if !matches!(&error, TallyError::Draft(error) if error.offers("reading")) {
-        return error;
+    let error = match error {
+        TallyError::File(error) if error.kind() == ErrorKind::ColumnMissing => {
+            return about_layouts(request).unwrap_or(TallyError::File(error));
+        }
+        TallyError::Draft(error @ DraftError::Asked(_)) => error,
+        other => return other,
+    };
+    let is_offered =
+        error.questions().iter().flat_map(Question::answers).any(|way| way.arguments == add_up().arguments);
+    let is_about_rows = ["same", "keep"].iter().any(|option| error.offers(option)) && !error.offers("reading");
+    let mut ways = Vec::new();
+    if !is_offered && !is_about_rows {
+        ways = unlike::answers(request).unwrap_or_else(|| {
+            vec![Answer::advice(say!("If the files are parts of one vote, add --column station=file"))]
+        });
     }
-    let head = |path| Head::open(&path, &wanted("", &request.look).ok()?).ok()?;
-    let uneven = files::expand(request.paths).into_iter().flatten().filter_map(head).find(Head::is_uneven).map(|head| Answer::advice(say!("The rows of {} differ in length. If no cell is lost, save it from a spreadsheet, which makes them even.", visible(&head.name()))));
-    let skip = summary(request).map(|name| leave_out("file", &name));
-    error.offering(&skip.into_iter().chain(uneven).collect::<Vec<_>>())
+    if error.offers("reading") {
+        let head = |path| Head::open(&path, &wanted("", &request.look).ok()?).ok()?;
+        let uneven = files::expand(request.paths).into_iter().flatten().filter_map(head).find(Head::is_uneven);
+        ways.extend(summary(request).map(|name| leave_out("file", &name)));
+        ways.extend(uneven.as_ref().map(make_even));
+    }
+    error.offering(&ways).into()
 }
 
-/// Says what to do if a summary is added to its parts, or if further votes are only compared with the ballots.
-pub(super) fn for_objections(plan: &mut Plan, request: &Request) {
+fn make_even(head: &Head) -> Answer {
+    Answer::advice(say!(
+        "The rows of {} differ in length. If no cell is lost, save it from a spreadsheet, which makes them even.",
+        visible(&head.name())
+    ))
+}
+
+/// The question about files that can only be read each alone.
+fn about_layouts(request: &Request) -> Option<TallyError> {
+    let ways = unlike::answers(request).filter(|ways| !ways.is_empty())?;
+    Some(
+        DraftError::ask(
+            request.paths[0].display().to_string(),
+            say!("The files have different layouts. Are they parts of one vote?"),
+            ways,
+        )
+        .into(),
+    )
+}
+
+/// Says what to do if a summary is added to its parts, or if further votes are left out or only compared with the ballots.
+pub(super) fn for_objections(plan: &mut Plan, request: &Request) -> Result<(), TallyError> {
+    let Some(loaded) = plan.count.as_ref().ok().filter(|_| !plan.draft.open.contains(&Open::Answers)) else {
+        return (request.purpose != Purpose::Draft).then(|| about_layouts(request)).flatten().map_or(Ok(()), Err);
+    };
     let is_stopped_by = |code: Code| {
-        let mut findings = plan.count.iter().flat_map(|loaded| &loaded.findings);
-        findings.any(|finding| finding.severity == Severity::Blocking && finding.code == code)
+        loaded.findings.iter().any(|finding| finding.severity == Severity::Blocking && finding.code == code)
     };
     let mut ledger = Ledger::default();
     if [Code::StationSumOfOthers, Code::TotalNotOfRows, Code::FigureRepeated].into_iter().any(is_stopped_by)
         && let Some(name) = summary(request)
     {
         ledger.tell(may_be_summary(&name));
-    } else if is_stopped_by(Code::CheckDiffers) {
-        ledger.tell(say!("If the totals are further votes, count the ballots alone, type their sums into a second such table, and give both tables."));
-    } else {
-        return;
+    }
+    let lacks_file = || files::expand(request.paths).is_ok_and(|given| plan.draft.files.len() < given.len());
+    if is_blocked(loaded) || (request.filters.is_empty() && lacks_file()) {
+        let options = unlike::answers(request).unwrap_or_default();
+        if options.is_empty() && is_stopped_by(Code::CheckDiffers) {
+            ledger.tell(say!("If the totals are further votes, count the ballots alone, type their sums into a second such table, and give both tables."));
+        }
+        for option in options {
+            ledger.tell(Remark::new(&say!("{option}"), option.arguments));
+        }
     }
     plan.reading.add_loose_ends(&ledger);
+    Ok(())
 }
 
 /// Says what to do if one of so many `tables` of marks lacks a candidate of another.

@@ -452,7 +452,8 @@ fn count_classified(
     caveats: &Caveats,
     request: &Request,
 ) -> Result<Plan, TallyError> {
-    let unread = if exports.iter().all(|export| export.system == System::List) { sorted.unread() } else { Vec::new() };
+    let may_have_votes = request.choices.answers() || exports.iter().all(|export| export.system == System::List);
+    let unread = if may_have_votes { sorted.unread() } else { Vec::new() };
     let ClassifiedTables { results, registers, left_out, .. } = sorted;
     let choices = &request.choices;
     let mut beside: Vec<Source> =
@@ -463,7 +464,9 @@ fn count_classified(
         let apart = match () {
             () if are_places => Some(say!("each sheet counts as a place, and the sheets are added up")),
             () if together || !have_same_choices(&results) => None,
-            () => Some(counted_apart()),
+            () => Some(say!(
+                "the same choices stand in several tables; each is counted by itself, and they are not added up"
+            )),
         };
         let of_results = results.iter().flat_map(|taken| {
             let lumped = taken.catch_all_note().filter(|_| request.purpose != Purpose::Sums);
@@ -522,13 +525,14 @@ fn count_classified(
     let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
     let copied = results.iter().filter(|_| attempt.originals.is_some() && is_one_contest(choices));
     let empty = copied.filter_map(gaps::lost_in_copy).filter(|warning| !caveats.warnings.contains(warning));
-    let warnings: Vec<Message> =
-        unchecked.chain(empty).chain((is_apart && !are_sheets && may_be_parts(&results)).then(counted_apart)).collect();
+    let apart = (is_apart && !are_sheets && may_be_parts(&results)).then(|| not_added(&results, choices));
+    let warnings: Vec<Message> = unchecked.chain(empty).chain(apart).collect();
     let mut reading = Shown::default();
     if !warnings.is_empty() && choices.decides() {
         reading.unsettled.extend(warnings.iter().cloned().map(Answer::advice));
+        let others = caveats.warnings.iter().filter(|other| !warnings.contains(other));
         (attempt, _) =
-            attempted(&Caveats { warnings: [warnings, caveats.warnings.clone()].concat(), ..caveats.clone() })?;
+            attempted(&Caveats { warnings: warnings.iter().chain(others).cloned().collect(), ..caveats.clone() })?;
     }
 
     let counted = attempt.count.as_ref().ok();
@@ -547,8 +551,9 @@ fn count_classified(
     .with_registers(&registers))
 }
 
-fn counted_apart() -> Message {
-    say!("the same choices stand in several tables; each is counted by itself, and they are not added up")
+fn not_added(results: &[TableReading], choices: &DraftChoices) -> Message {
+    let names = results.iter().filter_map(|taken| taken.open.files[0].path.file_stem()?.to_str());
+    check::same_choices::not_added(names.collect(), choices).text
 }
 
 impl Plan {

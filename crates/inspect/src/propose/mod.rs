@@ -1,6 +1,7 @@
 //! Proposes what a statement leaves open: `sample` and `ballots` for ballots, `totals` for tables of totals.
 
 pub(crate) mod ballots;
+pub(crate) mod joined;
 pub(crate) mod sample;
 pub(crate) mod totals;
 pub(crate) mod typed_lists;

@@ -77,16 +77,16 @@ fn check_constituencies(
             rivals::other_kinds()
         }
     };
-    if let Some(sets) =
+    if let Some((sets, same)) =
         disjoint_name_sets(contest, all, false).filter(|_| !contest.is_closed || contest.in_constituencies)
     {
-        return Err(asking.ask(rivals::question(&sets, contest.in_constituencies), offered()));
+        return Err(asking.ask(rivals::question(&sets, contest.in_constituencies), same.into_iter().chain(offered())));
     }
     let files = || contest.parts.iter().map(|part| &all[part.table].table).map(|table| &table.columns[table.file()]);
     let is_open = contest.in_constituencies
         && contest.parts.iter().all(|part| part.area.is_none())
         && !files().any(|files| files.is_told);
-    if let Some(sets) = is_open.then(|| disjoint_name_sets(contest, all, true)).flatten() {
+    if let Some((sets, _)) = is_open.then(|| disjoint_name_sets(contest, all, true)).flatten() {
         if roles.stations.is_none() && !files().flat_map(|files| &files.values).any(|name| rivals::may_be_part(name)) {
             return Err(asking.ask(rivals::are_places(&sets), [each_file_elects(), add_up()]));
         }
@@ -147,7 +147,7 @@ fn check_society(
         && sets().all(|read| !read.is_export() && read.files.told[read.table.file()].is_none())
         && sets().flat_map(|read| &read.table.ballots).sum::<u64>() >= BALLOTS_PER_FILE * files as u64
         && !contest.meanings.values().any(|meaning| matches!(meaning, Meaning::Several(_)));
-    let Some(names) = &is_open.then(|| disjoint_name_sets(contest, all, false)).flatten() else {
+    let Some((names, same)) = &is_open.then(|| disjoint_name_sets(contest, all, false)).flatten() else {
         return Ok(());
     };
     if has_stations {
@@ -156,7 +156,7 @@ fn check_society(
     }
     let sheets = sets().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
     // Marks under different names cannot be added up.
-    let together = (!contest.is_closed).then(add_up);
+    let together = same.clone().or_else(|| (!contest.is_closed).then(add_up));
     let ways = together.into_iter().chain([each_sheet_alone()]).chain(sheets.map(|sheet| count_only("sheet", sheet)));
     Err(asking.ask(rivals::are_places(names), ways))
 }
@@ -175,7 +175,7 @@ fn check_constituency_option(election: &Election, all: &[BallotSet], asking: &Ba
 
 /// Finds two sets of candidates in one constituency that share no polling station, and formats them for a question.
 /// If the search `is_wide`, a set may be a sole candidate, and two may share a namesake.
-fn disjoint_name_sets(contest: &Contest, all: &[BallotSet], is_wide: bool) -> Option<[Message; 2]> {
+fn disjoint_name_sets(contest: &Contest, all: &[BallotSet], is_wide: bool) -> Option<([Message; 2], Option<Answer>)> {
     let options = contest.papers.iter().flat_map(|paper| {
         paper
             .options
@@ -219,5 +219,6 @@ fn disjoint_name_sets(contest: &Contest, all: &[BallotSet], is_wide: bool) -> Op
         sets = rivals::sets_without_namesake(&places, &votes)?;
     }
     let pair = sets.windows(2).find(|pair| options[pair[0][0]].0 == options[pair[1][0]].0)?;
-    Some(rivals::quoted([&pair[0], &pair[1]], |name| options[name].1))
+    let (pair, name) = ([&pair[0][..], &pair[1]], |name: usize| options[name].1);
+    Some((rivals::quoted(pair, name), rivals::same_people(pair, name)))
 }

@@ -4,7 +4,7 @@ mod answers;
 pub(crate) mod apart;
 mod columns;
 pub(crate) mod constituencies;
-mod copies;
+pub(super) mod copies;
 pub(crate) mod counted;
 pub(crate) mod dittos;
 pub(crate) mod names;

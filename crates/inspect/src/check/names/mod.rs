@@ -288,14 +288,14 @@ pub(crate) fn ask_if_same(file: &str, pairs: &[(&str, &str)], ledger: &mut Ledge
     );
 }
 
-fn same_or_apart(pairs: &[(&str, &str)]) -> [Answer; 2] {
+pub(super) fn same_or_apart(pairs: &[(&str, &str)]) -> [Answer; 2] {
     [
         Answer::new(pairs.iter().map(|(one, other)| Argument::same(one, other)), say!("yes, add them up")),
         Answer::new(pairs.iter().map(|(one, _)| Argument::same(one, one)), say!("no, each stands alone")),
     ]
 }
 
-fn list_pairs(pairs: &[(&str, &str)]) -> Message {
+pub(super) fn list_pairs(pairs: &[(&str, &str)]) -> Message {
     sanitized(&joined(pairs.iter().map(|(one, other)| say!("“{one}” and “{other}”")), "; "))
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A sheet is counted where it is if that gives the figures of its blocks. Otherwise each block is read as a file.
 
-mod copies;
+pub(super) mod copies;
 mod relation;
 mod roll_calls;
 mod sheets;

@@ -1,9 +1,11 @@
 //! Plans an election whose input must be read in parts: the list and constituency votes for a Majilis, or two rounds
 //! that cannot be read together.
 
+mod clues;
 mod sitting;
 mod split;
 mod terms;
+pub(super) mod unlike;
 
 use std::collections::BTreeMap;
 
@@ -96,10 +98,11 @@ impl PartReader<'_> {
             return self.read_by_terms(part, choices, hints, false);
         }
         // The files may still be ballots, unless that was already tried with both rounds together.
+        let whole = &Request { paths: &part.paths, hints, ..request.clone() };
         if (choices.kind == DraftKind::Maslikhat || !request.hints.second_round.is_empty())
-            && let Some(plan) = ballots::plan(&Request { paths: &part.paths, hints, ..request.clone() }, false)?
+            && let Some(together) = ballots::plan(whole, false).transpose()
         {
-            return Ok(plan);
+            return unlike::plan(whole, together);
         }
         let (of_constituencies, of_lists) = split::votes(part, request)?;
         self.is_split |= of_constituencies.is_some() && of_lists.is_some();
@@ -187,7 +190,7 @@ impl PartReader<'_> {
 fn plan_part(request: &Request) -> Result<Plan, TallyError> {
     let Some(Sitting { roll, filters, assumed, warning }) = Sitting::read(request.paths, request)? else {
         let plan = |request: &Request| plan_files(request).map_err(|unplanned| unplanned.error);
-        return codes::with_names(plan(request)?, request, plan);
+        return unlike::plan(request, plan(request).and_then(|first| codes::with_names(first, request, plan)));
     };
     let request = &Request { filters: &[request.filters, &filters].concat(), ..request.clone() };
     let plan = ballots::plan(request, false)?.ok_or_else(|| {

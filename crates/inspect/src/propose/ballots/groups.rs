@@ -21,7 +21,7 @@ use crate::words::has_digit;
 
 /// Identical files with more bytes than this below the header are duplicates; those of two tiny stations may match by
 /// chance.
-const DUPLICATE_BYTES: u64 = 200;
+pub(crate) const DUPLICATE_BYTES: u64 = 200;
 /// With fewer rows in a group, the reader of forms is as fast as the scanner and needs less memory.
 const ROWS_PER_GROUP: usize = 4;
 

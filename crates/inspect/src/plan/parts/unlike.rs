@@ -1,0 +1,314 @@
+//! Plans files with different layouts that `--column station=file` calls parts of one vote, or `--column contest=file`
+//! different votes. Each is read as it would be alone.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_ingest::Loaded;
+use saylau_sheets::input::InputPath;
+use saylau_statement::compile::visible;
+use saylau_tally::message::{Message, say};
+use saylau_tally::text::Language;
+
+use super::{Part, PartReader, clues};
+use crate::Role;
+use crate::amend::plan::Plan;
+use crate::amend::{Election, is_blocked};
+use crate::ask::common::{add_up, each_sheet_alone, leave_out};
+use crate::ask::error::{DraftError, TallyError};
+use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument};
+use crate::check::joined::Parts;
+use crate::check::named_votes::name_different_votes;
+use crate::count::is_countable;
+use crate::open::heads::Head;
+use crate::open::strays::Stated;
+use crate::open::wanted;
+use crate::plan::blocks::copies::distinct;
+use crate::plan::files::files_by_round;
+use crate::plan::members;
+use crate::propose::joined::{self, FileCount, JoinedContest};
+use crate::request::Request;
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::hints::Hints;
+use crate::words::answer;
+
+/// More files, or more bytes in all, are not kept by hand.
+const MAX_FILES: usize = 100;
+const MAX_BYTES: u64 = 1 << 20;
+
+/// The files of a request, if there are several with different headers or answers and an outcome is wanted.
+fn heads(request: &Request) -> Option<Vec<Head>> {
+    let [(paths, _), _] = files_by_round(request).ok().filter(|_| request.choices.decides())?;
+    if !(2..=MAX_FILES).contains(&paths.len()) || paths.iter().map(InputPath::length).sum::<Option<u64>>()? > MAX_BYTES
+    {
+        return None;
+    }
+    let wanted = wanted("", &request.look).ok()?;
+    let mut heads: Vec<Head> = paths.iter().map(|path| Head::open(path, &wanted).ok()?).collect::<Option<_>>()?;
+    for head in &mut heads {
+        head.find_strays(1, Stated { hints: request.hints, listed: &BTreeSet::new() });
+    }
+    let has_column = heads.iter().flat_map(|head| &head.headers).any(|header| header == "file");
+    let are_unlike = heads.iter().any(|head| head.headers != heads[0].headers)
+        || (request.choices.answers() && differ_in_yes(&heads));
+    (!has_column && are_unlike).then_some(heads)
+}
+
+/// Whether two files have different words for yes.
+fn differ_in_yes(heads: &[Head]) -> bool {
+    let words = |head: &Head| {
+        let cells = head.sample().ok()?.0.into_iter().flatten().collect::<BTreeSet<_>>();
+        let words: BTreeSet<_> =
+            cells.iter().filter(|cell| answer(cell) == Some(true)).map(|word| word.to_lowercase()).collect();
+        (!words.is_empty()).then_some(words)
+    };
+    heads.iter().filter_map(words).collect::<BTreeSet<_>>().len() > 1
+}
+
+/// Plans the files of a request each alone, unless reading them `together` has done what the user says.
+pub(super) fn plan(request: &Request, together: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
+    let asks = |option| matches!(&together, Err(TallyError::Draft(error)) if error.offers(option));
+    let is_told = request.choices.told().any(|told| told.names_sheets()) && !asks("keep");
+    let Some(heads) = is_told.then(|| heads(request)).flatten() else {
+        return with_repeated_voters(together?, request);
+    };
+    let counted = together.as_ref().ok().filter(|plan| is_countable(&plan.draft) && plan.count.is_ok());
+    let mut alone = match Alone::read(&heads, request) {
+        Ok(Some(alone)) => alone,
+        Err(error) if counted.is_none() && !asks("same") => return Err(error),
+        _ => return together,
+    };
+    let (mut contests, mut ledger) = alone.contests(request);
+    let overlap = ledger.ensure_settled().is_err();
+    if request.choices.has_sheet_for_each_vote() {
+        let may_repeat = overlap && !Parts { files: &alone.files, contests: &contests, request }.have_own_names();
+        if may_repeat
+            || !alone.may_stand_apart(request)
+            || counted.is_some_and(|plan| alone.are_apart_in(plan, request))
+        {
+            return together;
+        }
+        (contests, ledger) = (joined::apart(&alone.files), Ledger::default());
+    } else if counted.is_some_and(|plan| alone.are_added_in(plan, &contests, overlap)) {
+        return with_repeated_voters(together?, request);
+    } else {
+        Parts { files: &alone.files, contests: &contests, request }.check(&mut ledger);
+        ledger.ensure_settled()?;
+    }
+    let parts = Parts { files: &alone.files, contests: &contests, request };
+    let mut election = Election::of_parts(&parts, alone.plans, ledger)?;
+    for note in alone.left_out.into_iter().chain(alone.summary) {
+        election.assume(note)?;
+    }
+    election.finished()
+}
+
+/// Warns if a `plan` adds up ballots that share voters. The engine compares only voters who are named in the same way.
+fn with_repeated_voters(plan: Plan, request: &Request) -> Result<Plan, TallyError> {
+    let is_open = !plan.are_tables
+        && request.hints.keep.is_none()
+        && is_countable(&plan.draft)
+        && plan.count.as_ref().is_ok_and(|loaded| !is_blocked(loaded));
+    let Some(alone) = is_open.then(|| Alone::read(&heads(request)?, request).ok()?).flatten() else { return Ok(plan) };
+    let contests = &joined::contests(&alone.files, request);
+    let warnings: Vec<_> = Parts { files: &alone.files, contests, request }.repeated_voters().collect();
+    if warnings.is_empty() || !alone.are_added_in(&plan, contests, false) {
+        return Ok(plan);
+    }
+    let mut election = Election::new(plan, request)?;
+    for warning in warnings {
+        election.remark(warning.into());
+    }
+    election.finished()
+}
+
+/// The answers that a request with unlike files may lack; `None` if one of the files raises a question alone.
+pub(in crate::plan) fn answers(request: &Request) -> Option<Vec<Answer>> {
+    let is_open = !request.choices.told().any(|told| told.names_files());
+    let Some(heads) = is_open.then(|| heads(request)).flatten() else { return Some(Vec::new()) };
+    let Some(mut alone) = Alone::read(&heads, request).ok()? else { return Some(Vec::new()) };
+    let (contests, ledger) = alone.contests(request);
+    let may_meet = |one: &JoinedContest| {
+        let is_like =
+            |other: &JoinedContest| other.part(one.parts[0].file).is_none() && one.has_choices_of(&other.contest);
+        one.parts.len() > 1 || contests.iter().any(is_like)
+    };
+    let ways = [
+        contests
+            .iter()
+            .any(may_meet)
+            .then(|| Answer::new(add_up().arguments, say!("if the files are parts of one vote"))),
+        alone
+            .may_stand_apart(request)
+            .then(|| Answer::new(each_sheet_alone().arguments, say!("if each file is a vote of its own"))),
+    ];
+    Some(ways.into_iter().flatten().filter(|_| ledger.ensure_settled().is_ok()).collect())
+}
+
+/// Files that are each counted alone.
+struct Alone {
+    files: Vec<FileCount>,
+    plans: Vec<Plan>,
+    /// The notes on the files that are not counted.
+    left_out: Vec<Message>,
+    summary: Option<Message>,
+}
+
+impl Alone {
+    /// `None` if one is a register, or if there are several constituencies: such files are read together.
+    fn read(heads: &[Head], request: &Request) -> Result<Option<Self>, TallyError> {
+        let (mut counted, mut left_out, mut filters) = (Vec::new(), Vec::new(), request.filters.to_vec());
+        for head in heads {
+            let place = visible(&file_name(&head.path));
+            filters.retain(|filter| !filter.skips_file(&head.path));
+            if request.filters.iter().any(|filter| filter.skips_file(&head.path)) {
+                left_out.push(say!("as was asked, {place} is left out"));
+            } else if head.dialect.sheet.is_none()
+                && members::is_clerical(&head.path, &wanted("", &request.look)?, &request.choices)
+            {
+                left_out.push(members::note(&place));
+            } else {
+                counted.push(head);
+            }
+        }
+        let mut plans = match plan_each(&counted, &Request { filters: &filters, ..request.clone() }) {
+            Err(TallyError::Draft(DraftError::NothingToCount)) => return Ok(None),
+            plans => plans?,
+        };
+        let labels =
+            distinct(counted.iter().map(|head| head.path.file_stem().and_then(|stem| stem.to_str()).unwrap_or("")));
+        let mut files = Vec::new();
+        for ((head, plan), label) in counted.into_iter().zip(&mut plans).zip(labels) {
+            files.push(FileCount {
+                path: head.path.clone(),
+                label,
+                loaded: plan.take_count()?,
+                are_totals: plan.are_tables,
+                weight_decimals: plan.weight_decimals,
+                clues: clues::read(head, plan, request.filters)?,
+            });
+        }
+        let mut contests = files.iter().flat_map(|file| &file.loaded.election.contests);
+        let are_plain = !files.is_empty() && contests.all(|contest| contest.constituencies.len() == 1);
+        let has_column =
+            |plan: &Plan| plan.reading.columns.iter().any(|column| column.role == Some(Role::Constituency));
+        let named = files
+            .iter()
+            .zip(&plans)
+            .filter(|(_, plan)| has_column(plan))
+            .flat_map(|(file, _)| &file.loaded.election.contests);
+        let areas: BTreeSet<_> = named.flat_map(|contest| &contest.constituencies).map(|area| &area.id).collect();
+        Ok((are_plain && areas.len() < 2).then_some(Self { files, plans, left_out, summary: None }))
+    }
+
+    /// The contests of the files, after a summary of the others is left out, and the doubts about further repeats.
+    fn contests(&mut self, request: &Request) -> (Vec<JoinedContest>, Ledger) {
+        let (mut contests, mut ledger) = (joined::contests(&self.files, request), Ledger::default());
+        if let Some(at) = (Parts { files: &self.files, contests: &contests, request }).summary() {
+            self.plans.remove(at);
+            let name = visible(&self.files.remove(at).name());
+            self.summary = Some(say!("“{name}” is the sum of the other files, and is not counted again"));
+            contests = joined::contests(&self.files, request);
+        }
+        Parts { files: &self.files, contests: &contests, request }.check_overlaps(&mut ledger);
+        (contests, ledger)
+    }
+
+    fn may_stand_apart(&self, request: &Request) -> bool {
+        matches!(request.choices.kind, DraftKind::Custom | DraftKind::Referendum)
+            && self.summary.is_none()
+            && self.files.len() > 1
+            && self.files.iter().all(|file| file.loaded.counts.len() == 1)
+// The election has one unit for its voters.
+&& self.files.iter().all(|file| file.weight_decimals == self.files[0].weight_decimals)
+    }
+
+    /// Whether there are both totals and ballots. Read together, the ones only check the others.
+    fn are_mixed(&self) -> bool {
+        self.files.iter().any(|file| file.are_totals != self.files[0].are_totals)
+    }
+
+    /// The count of a `plan` that leaves none of the files out.
+    fn count_of<'p>(&self, plan: &'p Plan) -> Option<&'p Loaded> {
+        let has = |file: &FileCount| plan.draft.files.iter().any(|(path, _)| *path == *file.path);
+        plan.count.as_ref().ok().filter(|_| self.files.iter().all(has))
+    }
+
+    /// Whether a `plan` gives each file its result, or has totals that confirm its ballots.
+    fn are_apart_in(&self, plan: &Plan, request: &Request) -> bool {
+        let labels: Vec<_> = self.files.iter().map(|file| file.label.clone()).collect();
+        let confirms = |loaded| !is_blocked(loaded) && !name_different_votes(&labels, &request.choices);
+        self.count_of(plan).is_some_and(|loaded| !self.are_mixed() || confirms(loaded))
+    }
+
+    /// Whether a `plan` adds the files up to these `contests`, or rightly checks ballots by totals that `overlap` them.
+    fn are_added_in(&self, plan: &Plan, contests: &[JoinedContest], overlap: bool) -> bool {
+        let Some(loaded) = self.count_of(plan) else { return false };
+        let results: usize = loaded.election.contests.iter().map(|contest| contest.constituencies.len()).sum();
+        let are_added = results <= contests.len() && results < contests.iter().map(|one| one.parts.len()).sum();
+        match (self.are_mixed(), is_blocked(loaded)) {
+            (true, true) => overlap,
+            (true, false) => results <= contests.len(),
+            (false, true) => are_added && self.summary.is_none(),
+            (false, false) => are_added || self.files.len() == 1,
+        }
+    }
+}
+
+fn file_name(path: &InputPath) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+/// Plans each file. A position means something else in each, so `--reading` and the `--column` options with one go to the
+/// files that raise a question without them, if any do.
+fn plan_each(heads: &[&Head], request: &Request) -> Result<Vec<Plan>, TallyError> {
+    let with = |positions: bool| {
+        let told = request.choices.told().filter(|told| !told.names_sheets());
+        let told = told.filter(|told| positions || told.columns.contains(char::is_alphabetic));
+        let columns = told.map(|told| told.text.to_owned()).collect();
+        DraftChoices { columns, reading: request.choices.reading.filter(|_| positions), ..request.choices.clone() }
+    };
+    let part = |head: &Head| Part { paths: vec![head.path.clone()], ..Part::default() };
+    let reader = || PartReader { request, is_split: true, parts: 0, unmet: BTreeMap::new() };
+    let bare = &Hints { same: Vec::new(), keep: None, ..request.hints.clone() };
+    let trial = |head, positions, hints: &Hints| reader().read(&part(head), &with(positions), hints).ok();
+    // Totals have no voter whose answer could be kept.
+    let fitted = |head, positions, hints: &Hints| {
+        let without = Hints { keep: None, ..hints.clone() };
+        let is_needless = hints.keep.is_some()
+            && trial(head, positions, &without)
+                .is_some_and(|plan| !plan.names_voters && plan.count.as_ref().is_ok_and(|loaded| !is_blocked(loaded)));
+        if is_needless { without } else { hints.clone() }
+    };
+    // A `--same` for the titles of two files is applied when they are joined.
+    let mut hints = request.hints.clone();
+    for head in heads.iter().filter(|_| !request.hints.same.is_empty()) {
+        let plan = trial(head, false, bare).or_else(|| trial(head, true, bare));
+        let has = |title: &str| plan.iter().flat_map(titles).any(|own| own == title);
+        hints.same.retain(|(written, meant)| !has(written) || (written != meant && has(meant)));
+    }
+    let has_positions = with(true) != with(false);
+    let asking: Vec<bool> =
+        heads.iter().map(|head| has_positions && trial(head, false, &fitted(head, false, &hints)).is_none()).collect();
+    let (mut reader, mut plans, mut questions) = (reader(), Vec::new(), Vec::new());
+    for (head, asks) in heads.iter().zip(&asking) {
+        let positions = *asks || !asking.contains(&true);
+        let plan = reader.read(&part(head), &with(positions), &fitted(head, positions, &hints));
+        match plan.map_err(|error| error.offering(&[leave_out("file", &file_name(&head.path))])) {
+            Err(TallyError::Draft(DraftError::Asked(own))) => questions.extend(own),
+            plan => plans.push(plan?),
+        }
+    }
+    if !questions.is_empty() {
+        return Err(DraftError::Asked(questions).into());
+    }
+    for title in plans.iter().flat_map(titles) {
+        reader.unmet.remove(&Argument::same(title, request.hints.meant(title)));
+    }
+    reader.ensure_options_used()?;
+    Ok(plans)
+}
+
+fn titles(plan: &Plan) -> impl Iterator<Item = &str> {
+    plan.count.iter().flat_map(|loaded| &loaded.election.contests).map(|contest| contest.title.get(Language::English))
+}
