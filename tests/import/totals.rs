@@ -26,6 +26,7 @@ mod literal;
 mod marks;
 mod meetings;
 mod motions;
+mod motions_in_columns;
 mod names;
 mod notes;
 mod offices;

@@ -25,7 +25,7 @@ fn any_two_layouts_are_added_up() {
     for (kind, first, second) in [(&MAJORITY, people, people), (&QUESTION, ["Yes", "No"], ["за", "против"])] {
         for (at, north) in layouts(first, [14, 9]).iter().enumerate() {
             for south in &layouts(second, [5, 17])[at + 1..] {
-                let votes = two(kind, north, south).votes(&ADD);
+                let votes = two(kind, north, south).certify(&ADD).votes;
 
                 assert!(sums.contains(&votes.as_str()), "{votes}\n{north}\n{south}");
             }
@@ -61,7 +61,7 @@ fn motions_are_matched_by_their_numbers_or_asked_about() {
     assert!(said.contains("“Question 1” is not adopted") && said.contains("“Question 2” is adopted"), "{said}");
     let worded = two(&QUESTION, &north, &south("Budget"));
     worded.asks(&ADD, "Are “Question 1” and “Budget” one vote?");
-    assert_eq!(worded.votes(&[&ADD[..], &["--same", "Budget=Question 1"]].concat()), "No 47, Yes 52");
+    assert_eq!(worded.certify(&[&ADD[..], &["--same", "Budget=Question 1"]].concat()).votes, "No 47, Yes 52");
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn other_forms_of_the_names_are_asked_about_at_once() {
     let election = two(&MAJORITY, &hall(), "Candidate,Votes\nAnn Ash,5\nBo Elm,17\nCy Fir,1\n");
     election.asks(&ADD, "Are these the same people");
     let same = ["--same", "Ash=Ann Ash", "--same", "Elm=Bo Elm"];
-    assert_eq!(election.votes(&[&ADD[..], &same].concat()), "Ann Ash 19, Bo Elm 26, Cy Fir 1");
+    assert_eq!(election.certify(&[&ADD[..], &same].concat()).votes, "Ann Ash 19, Bo Elm 26, Cy Fir 1");
     let boxes = two(&PRESIDENT, &hall(), &ballots("Choice", &[("Ann Ash", 5), ("Bo Elm", 17)]));
     boxes.asks(&[], "they are the same people");
 }
@@ -77,7 +77,7 @@ fn other_forms_of_the_names_are_asked_about_at_once() {
 #[test]
 fn a_summary_is_not_added_to_its_parts() {
     let parts = || two(&MAJORITY, &hall(), &totals(5, 17));
-    assert_eq!(parts().and("summary.csv", &totals(19, 26)).votes(&ADD), "Ash 19, Elm 26");
+    assert_eq!(parts().and("summary.csv", &totals(19, 26)).certify(&ADD).votes, "Ash 19, Elm 26");
     parts().and("all.csv", &totals(19, 25)).stops(&ADD, "all.csv");
     assert_eq!(two(&MAJORITY, &hall(), &totals(14, 9)).votes(&ADD), "Ash 14, Elm 9");
     two(&MAJORITY, &hall(), &totals(14, 8)).stops(&ADD, "the file to check with says 8");
@@ -177,7 +177,7 @@ fn files_that_speak_of_different_votes_get_a_warning() {
 #[test]
 fn a_repeated_answer_is_dropped_beside_totals() {
     let election = two(&MAJORITY, &totals(30, 20), &(online() + "m0@example.org,Elm\n"));
-    assert_eq!(election.votes(&[&ADD[..], &["--keep", "last"]].concat()), "Ash 34, Elm 38");
+    assert_eq!(election.certify(&[&ADD[..], &["--keep", "last"]].concat()).votes, "Ash 34, Elm 38");
 }
 
 #[test]
@@ -185,4 +185,25 @@ fn a_voter_who_is_named_in_two_ways_gets_a_warning() {
     let paper = "Name,Choice\nAnn Bay,Ash\nBo Box,Elm\nCy Fir,Ash\nDi Oak,Ash\nEd Yew,Elm\n";
     let web = "Name,Email,Vote\nCy Fir,cy@example.org,Elm\nMo Fig,mo@example.org,Elm\nLu Ivy,lu@example.org,Ash\nVi Gum,vi@example.org,Elm\n";
     warns(&two(&MAJORITY, paper, web), &[], "share voters");
+}
+
+#[test]
+fn totals_are_added_to_ballots_with_a_warning_unless_the_names_tell_them_apart() {
+    let beside = |name, table: &str| Election::of_files(&MAJORITY, &[(name, table), ("online.csv", &online())]);
+    assert!(!beside("hall.csv", &totals(30, 20)).certify(&ADD).findings.contains(",warning,"));
+    warns(&beside("AGM.csv", &totals(30, 20)), &ADD, "added to the ballots");
+    warns(&beside("hall.csv", &format!("Including online votes\n\n{}", totals(30, 20))), &ADD, "added to the ballots");
+}
+
+#[test]
+fn a_summary_with_further_spoilt_ballots_is_not_dropped() {
+    two(&MAJORITY, &hall(), &totals(5, 17))
+        .and("summary.csv", &(totals(19, 26) + "Spoilt,9\n"))
+        .stops(&ADD, "summary.csv");
+}
+
+#[test]
+fn an_amendment_is_not_added_to_its_motion() {
+    let amendment = form("Amendment to motion 1", &[("Yes", 5), ("No", 17)]);
+    two(&QUESTION, "Question,Yes,No\nMotion 1,30,20\nMotion 2,9,41\n", &amendment).asks(&ADD, "one vote?");
 }

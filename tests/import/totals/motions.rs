@@ -152,10 +152,7 @@ fn answers_with_several_figures_are_no_single_ballots() {
         Election::of(&QUESTION, table).answered("Which column", &["--column", "choice=2", "--column", "votes=3-4"]);
     assert_eq!(votes, "Against 118, For 108");
     let election = Election::of(&QUESTION, "Vote,Motion 1,Motion 2\nFor,63,28\nAgainst,36,71\n");
-    assert_eq!(
-        election.answered("Which column", &["--column", "choice=1", "--column", "votes=2"]),
-        "Against 36, For 63"
-    );
+    assert_eq!(election.votes(&["--column", "choice=1", "--column", "votes=2"]), "Against 36, For 63");
 }
 
 #[test]

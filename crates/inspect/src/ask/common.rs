@@ -159,3 +159,13 @@ pub(crate) fn may_be_summary(file: &str) -> Remark {
     let options = leave_out("file", file).arguments;
     Remark::new(&say!("If “{}” is the summary of the other files, add {}", visible(file), options[0]), options)
 }
+
+pub(crate) fn name_as_place() -> Answer {
+    Answer::advice(say!("If the files have different votes, name each as its place, such as “Box 2” or “Postal”."))
+}
+
+pub(crate) fn take_out_repeat() -> Answer {
+    Answer::advice(say!(
+        "Take the ballot that does not count out of its file. If these are two people, tell their names apart."
+    ))
+}

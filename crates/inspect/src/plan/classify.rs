@@ -23,6 +23,7 @@ use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::{self, has_votes, sheets};
 use crate::request::Request;
 use crate::request::choices::DraftChoices;
+use crate::request::columns::HEADER;
 use crate::request::opening::InspectOptions;
 use crate::state::{self, OpenFiles, OpenTable};
 use crate::words::choices::counts_invalid;
@@ -56,19 +57,18 @@ pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options:
 }
 
 /// Whether all files are minutes. Their recurring `For` and `Carried` would pass for ballots.
-pub(super) fn are_minutes(Request { paths, look, choices, .. }: &Request) -> bool {
+pub(super) fn are_minutes(request @ Request { paths, choices, .. }: &Request) -> bool {
+    let by_headers = choices.told().any(|told| told.names_headers());
+    (by_headers || choices.may_have_minutes()) && paths.iter().all(|path| has_minutes(path, by_headers, request))
+}
+
+/// Whether a file is read as minutes: as it is, or once its motions are said to be named `by_headers`.
+pub(super) fn has_minutes(path: &InputPath, by_headers: bool, Request { look, choices, .. }: &Request) -> bool {
     let look = &InspectOptions { described: true, ..*look };
-    let has_minutes = |path: &InputPath| {
-        path.length().is_some_and(|length| length <= MAX_BYTES && !path.is_dir())
-            && state::open(
-                std::slice::from_ref(path),
-                look,
-                &DraftChoices { columns: Vec::new(), ..choices.clone() },
-                false,
-            )
+    let columns = by_headers.then(|| format!("contest={HEADER}")).into_iter().collect();
+    path.length().is_some_and(|length| length <= MAX_BYTES && !path.is_dir())
+        && state::open(std::slice::from_ref(path), look, &DraftChoices { columns, ..choices.clone() }, false)
             .is_ok_and(|opened| !opened.tables.is_empty() && opened.tables.iter().all(OpenTable::is_minutes))
-    };
-    choices.may_have_minutes() && paths.iter().all(has_minutes)
 }
 
 /// Reads each sheet of a workbook as its own table. `None` if most sheets with figures are ambiguous, since the

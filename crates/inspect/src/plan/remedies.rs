@@ -6,17 +6,20 @@ use saylau_statement::compile::visible;
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::say;
 
+use super::classify::has_minutes;
 use super::parts::unlike;
 use crate::amend::is_blocked;
 use crate::amend::plan::Plan;
 use crate::ask::common::{add_up, leave_out, may_be_summary};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Question, Remark};
+use crate::ask::{Answer, Argument, Question, Remark};
 use crate::open::heads::Head;
 use crate::open::{files, wanted};
 use crate::propose::totals::sheets::is_summary;
+use crate::request::columns::HEADER;
 use crate::request::{Purpose, Request};
+use crate::words::padded;
 
 /// Adds to a question the answer for unlike files, and to one about the reading those for a summary and for uneven rows.
 pub(super) fn for_question(error: TallyError, request: &Request) -> TallyError {
@@ -36,13 +39,31 @@ pub(super) fn for_question(error: TallyError, request: &Request) -> TallyError {
             vec![Answer::advice(say!("If the files are parts of one vote, add --column station=file"))]
         });
     }
+    ways.extend(each_column_a_motion(request));
     if error.offers("reading") {
         let head = |path| Head::open(&path, &wanted("", &request.look).ok()?).ok()?;
         let uneven = files::expand(request.paths).into_iter().flatten().filter_map(head).find(Head::is_uneven);
-        ways.extend(summary(request).map(|name| leave_out("file", &name)));
+        ways.extend(summary(request, is_summary).map(|name| leave_out("file", &name)));
         ways.extend(uneven.as_ref().map(make_even));
     }
     error.offering(&ways).into()
+}
+
+/// The answer for a file that can be read with a motion in each column, and is not yet.
+fn each_column_a_motion(request @ Request { paths, choices, .. }: &Request) -> Option<Answer> {
+    let is_open = choices.answers() && choices.reading.is_none() && choices.told().all(|told| told.names_files());
+    let fits = |path| has_minutes(path, true, request);
+    paths.iter().find(|path| is_open && fits(path) && !has_minutes(path, false, request))?;
+    let option = Argument::column("contest", HEADER);
+    // Only where each file is read alone can the option hold for some of them.
+    Some(if paths.iter().all(fits) || choices.has_sheet_for_each_station() {
+        Answer::new([option], say!("each column is a motion of its own"))
+    } else {
+        Answer::new(
+            [vec![option], add_up().arguments].concat(),
+            say!("each column is a motion of its own, and the files are added up"),
+        )
+    })
 }
 
 fn make_even(head: &Head) -> Answer {
@@ -73,9 +94,14 @@ pub(super) fn for_objections(plan: &mut Plan, request: &Request) -> Result<(), T
     let is_stopped_by = |code: Code| {
         loaded.findings.iter().any(|finding| finding.severity == Severity::Blocking && finding.code == code)
     };
+    let is_sum = |name: &str| {
+        let sums = loaded.findings.iter().filter(|finding| finding.code == Code::StationSumOfOthers);
+        sums.filter_map(|finding| finding.station.as_ref())
+            .any(|station| padded(station.as_str()).ends_with(&padded(name)))
+    };
     let mut ledger = Ledger::default();
     if [Code::StationSumOfOthers, Code::TotalNotOfRows, Code::FigureRepeated].into_iter().any(is_stopped_by)
-        && let Some(name) = summary(request)
+        && let Some(name) = summary(request, is_summary).or_else(|| summary(request, is_sum))
     {
         ledger.tell(may_be_summary(&name));
     }
@@ -104,7 +130,7 @@ pub(super) fn for_missing_marks<T>(count: Result<T, Error>, tables: usize) -> Re
 }
 
 /// The only one of several files that is named as a summary, unless it is left out.
-fn summary(request: &Request) -> Option<String> {
+fn summary(request: &Request, is_summary: impl Fn(&str) -> bool) -> Option<String> {
     let paths = files::expand(request.paths).ok().filter(|paths| paths.len() > 2)?;
     let counted = paths.iter().filter(|path| !request.filters.iter().any(|filter| filter.skips_file(path)));
     let mut names = counted.filter_map(|path| path.file_stem()?.to_str()).filter(|name| is_summary(name));

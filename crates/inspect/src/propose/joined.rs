@@ -35,14 +35,17 @@ pub(crate) struct FileCount {
 /// What a file says beside its votes, and may show that it is not to be added to another.
 #[derive(Default)]
 pub(crate) struct Clues {
-    /// The names and addresses of its voters.
     pub voters: BTreeSet<String>,
-    /// The numbers of its voters or ballots, unless they only number its rows.
-    pub numbers: BTreeSet<u64>,
+    /// The e-mail addresses of its voters, in lower case.
+    pub addresses: BTreeSet<String>,
+    /// The numbers of its voters and those of its ballots, unless they only count its rows.
+    pub numbers: [BTreeSet<String>; 2],
+    /// Its titles, headers and cells, as `words_of_name` has them.
+    pub texts: BTreeSet<String>,
     /// The lines above its header.
     pub titles: Vec<String>,
-    /// The header and the value of each column that has only one: `Round 2`.
-    pub constants: Vec<String>,
+    /// Its sheet, its folder, and the header and the value of each column that has only one: `Round 2`.
+    pub labels: Vec<String>,
     /// The header and the figures of each column of votes, if several are added up.
     pub columns: Vec<(String, Vec<u64>)>,
 }
@@ -156,7 +159,17 @@ impl JoinedContest {
     }
 
     fn has_title(&self, title: &str) -> bool {
-        let is_numbered = |bare, other| bare_number(bare).is_some_and(|own| number_of(other, "question") == Some(own));
+        // An amendment to motion 1 is not that motion.
+        let beginning = |title| {
+            words_of_name(title)
+                .split(' ')
+                .filter(|word| word.contains(char::is_alphanumeric))
+                .take(2)
+                .collect::<Vec<_>>()
+                .join(" ")
+        };
+        let is_numbered =
+            |bare, other| bare_number(bare).is_some_and(|own| bare_number(&beginning(other)) == Some(own));
         key(&self.title) == key(title)
             || Title::new(&self.title).is_same(&Title::new(title))
             || is_numbered(title, &self.title)

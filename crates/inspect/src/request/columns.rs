@@ -8,6 +8,9 @@ use super::choices::DraftChoices;
 use crate::Role;
 use crate::ask::error::DraftError;
 
+/// What `--column` calls the headers of a table, where they name its motions.
+pub(crate) const HEADER: &str = "header";
+
 /// One parsed `--column` option, whose columns have not yet been looked up in a file.
 #[derive(Clone, Copy)]
 pub(crate) struct ColumnOption<'t> {
@@ -32,6 +35,11 @@ impl<'t> ColumnOption<'t> {
     /// Whether this is `station=file` or `contest=file`, which in a workbook means its sheets.
     pub(crate) fn names_sheets(&self) -> bool {
         matches!(self.role, Role::Station | Role::Contest) && self.columns == "file"
+    }
+
+    /// Whether it says that each column has the votes on a motion of its own.
+    pub(crate) fn names_headers(&self) -> bool {
+        self.role == Role::Contest && self.columns == HEADER
     }
 
     /// Whether it gives a role to the names of files or folders.

@@ -239,7 +239,9 @@ fn build_tables(
             .filter(|(at, _)| role_of(&given, *at).is_none())
             .collect();
         let (mut table, mut remarks) = apply_roles(table, &mut given, documented, &applied.filtered, choices)?;
-        let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
+        // Motions that stand side by side share a line too.
+        let is_rearranged =
+            (motions.is_none() && table.has_people_side_by_side()) || table.columns.len() < untold.len();
         let people = is_rearranged.then(|| statement::names_hint(&table, said.paper, choices)).flatten();
         table = with_roles(table, Vec::from_iter(people));
         // A column that its role empties, such as one of remarks, keeps its header.

@@ -6,7 +6,7 @@ use saylau_reading::grid::Class;
 use saylau_reading::{Grid, Table};
 use saylau_tally::message::say;
 
-use super::motions::minutes;
+use super::motions::{minutes, side_by_side};
 use super::rows::RowOptions;
 use super::{derived, protocol};
 use crate::ask::Argument;
@@ -42,7 +42,7 @@ impl Sheet {
         if !choices.decides() {
             return sheet;
         }
-        if let table @ Some(_) = minutes::gather(grid, choices) {
+        if let table @ Some(_) = minutes::gather(grid, choices).or_else(|| side_by_side::gather(grid, choices)) {
             return Self { document: Some(Document::Minutes), table, ..sheet };
         }
         let derived = derived::lines(grid, said);

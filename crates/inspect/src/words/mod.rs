@@ -62,7 +62,7 @@ fn lines_of(meaning: &str) -> impl Iterator<Item = &'static Line> {
 }
 
 /// Normalises `text` and pads it with spaces, like the phrases that are sought in it.
-fn padded(text: &str) -> String {
+pub(crate) fn padded(text: &str) -> String {
     [" ", &norm(text), " "].concat()
 }
 

@@ -122,6 +122,6 @@ impl Report for BallotFile<'_> {
 }
 
 /// Whether two different paths have identical bytes. The count rejects such files whatever the user answers.
-pub(in crate::check) fn are_the_same_bytes(one: &InputPath, other: &InputPath) -> bool {
+pub(crate) fn are_the_same_bytes(one: &InputPath, other: &InputPath) -> bool {
     one != other && one.length() == other.length() && one.read().ok() == other.read().ok()
 }

@@ -24,6 +24,7 @@ use crate::request::choices::DraftKind;
 use crate::words::near::folded_words;
 use crate::words::votes::is_way_of_voting;
 use crate::words::wording::quoted_names;
+use crate::words::{has, has_digit};
 
 /// Shorter words say nothing of what a motion is about.
 const STEM_LETTERS: usize = 4;
@@ -67,12 +68,11 @@ impl Parts<'_> {
             });
             let headings = |at: usize| [&titles[at]].into_iter().chain(&both[at].clues.titles).map(String::as_str);
             let labels = [0, 1].map(|at| {
-                headings(at)
-                    .chain(both[at].clues.constants.iter().chain([&both[at].label]).map(String::as_str))
-                    .collect()
+                headings(at).chain(both[at].clues.labels.iter().chain([&both[at].label]).map(String::as_str)).collect()
             });
             let [one, other] = [0, 1].map(|at| {
-                let words = headings(at).filter(|line| !is_way_of_voting(line)).flat_map(folded_words);
+                let words =
+                    headings(at).filter(|line| !is_way_of_voting(line) && !has(line, "room")).flat_map(folded_words);
                 let stems = words.map(|word| word.chars().take(STEM_LETTERS).collect::<Vec<_>>());
                 stems.filter(|stem| stem.len() == STEM_LETTERS).collect::<BTreeSet<_>>()
             });
@@ -81,8 +81,8 @@ impl Parts<'_> {
                 && titles.iter().any(String::is_empty)
                 && !one.is_empty()
                 && !other.is_empty()
-                && one.is_disjoint(&other);
-            if are_unrelated || name_several_votes(&labels, &self.request.choices) {
+                && 2 * one.intersection(&other).count() <= one.len().min(other.len());
+            if are_unrelated || self.are_of_one_room(both) || name_several_votes(&labels, &self.request.choices) {
                 return ledger.remark(added_up(both.iter().map(|file| file.label.as_str())));
             }
         }
@@ -103,7 +103,12 @@ impl Parts<'_> {
         let mut twins: Vec<_> = pairs(self.contests).filter(may_be_one).collect();
         // Those with the most words in common are paired first, and the rest in their order.
         twins.sort_by_key(|[one, other]| {
-            std::cmp::Reverse(folded_words(&one.title).intersection(&folded_words(&other.title)).count())
+            std::cmp::Reverse(
+                folded_words(&one.title)
+                    .intersection(&folded_words(&other.title))
+                    .filter(|word| !has_digit(word))
+                    .count(),
+            )
         });
         twins.retain(|both| {
             let is_new = both.iter().all(|one| !asked.contains(&one.title));

@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use saylau_columns::words::year_of;
 use saylau_sheets::form::Keep;
 use saylau_statement::compile::visible;
+use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::{Parts, names};
-use crate::ask::Answer;
-use crate::ask::common::{leave_out, may_be_summary};
+use crate::ask::common::{leave_out, may_be_summary, name_as_place, take_out_repeat};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::ballots::copies::are_the_same_bytes;
 use crate::check::law::sum;
 use crate::propose::ballots::groups::DUPLICATE_BYTES;
@@ -20,7 +21,7 @@ use crate::words::figures::{digit_runs, first_number};
 use crate::words::near::folded_words;
 use crate::words::votes::without_stage;
 use crate::words::wording::quoted_names;
-use crate::words::{has, is_named};
+use crate::words::{has, has_digit, is_named, padded};
 
 /// A summary with a slip differs from its parts by at most one vote in so many.
 const VOTES_PER_SLIP: u64 = 10;
@@ -49,16 +50,35 @@ impl FileCount {
     /// Whether its name is that of one box, one station or one way of voting. `Stations` may have all the votes.
     fn is_named_as_place(&self) -> bool {
         let says = |meanings: &[&str]| meanings.iter().any(|meaning| is_named(&self.label, meaning));
-        match (says(&["way", "remote", "proxy"]), says(&["room", "in-person"])) {
+        match (self.is_remote(), says(&["room", "in-person"])) {
             (true, is_room) => !is_room,
             (false, true) => !is_summary(&self.label),
             (false, false) => says(&["station", "batch"]) && digit_runs(&self.label).count() == 1,
         }
     }
 
-    fn shared_voters<'o>(&self, other: &'o Self) -> Vec<&'o str> {
-        let known: BTreeSet<_> = self.clues.voters.iter().map(|voter| folded_words(voter)).collect();
-        other.clues.voters.iter().map(String::as_str).filter(|voter| known.contains(&folded_words(voter))).collect()
+    fn is_remote(&self) -> bool {
+        ["way", "remote", "proxy"].iter().any(|meaning| is_named(&self.label, meaning))
+    }
+
+    /// The voters that the `other` file has too. Addresses tell namesakes apart, and one name may lack its patronymic.
+    fn shared_voters<'f>(&'f self, other: &'f Self) -> Vec<&'f str> {
+        let (own, theirs) = (&self.clues, &other.clues);
+        if !own.addresses.is_empty() && !theirs.addresses.is_empty() {
+            return own.addresses.intersection(&theirs.addresses).map(String::as_str).collect();
+        }
+        let short = |name: &String| folded_words(&name.split(' ').take(2).collect::<Vec<_>>().join(" "));
+        let full: BTreeSet<_> = own.voters.iter().map(|name| folded_words(name)).collect();
+        let shorts: BTreeSet<_> = own.voters.iter().map(short).collect();
+        let is_known = |name: &&String| {
+            full.contains(&folded_words(name)) || shorts.contains(&folded_words(name)) || full.contains(&short(name))
+        };
+        theirs.voters.iter().filter(is_known).map(String::as_str).collect()
+    }
+
+    /// The sum of one line of its protocols.
+    fn total(&self, line: Account) -> u64 {
+        sum(self.loaded.counts.iter().flat_map(|count| &count.stations).filter_map(|one| one.count.account(line)))
     }
 
     /// The names and the figures of the places that it lists, in rows or in columns.
@@ -98,7 +118,10 @@ impl Parts<'_> {
     /// The file of totals that is named as a summary, and is exactly the sum of the others.
     pub(crate) fn summary(&self) -> Option<usize> {
         self.files.iter().enumerate().position(|(at, file)| {
+            let others = || self.files.iter().filter(|other| other.label != file.label);
+            let agrees = |line| [0, sum(others().map(|other| other.total(line)))].contains(&file.total(line));
             file.are_totals
+                && [Account::Invalid, Account::OnList].into_iter().all(agrees)
                 && is_summary(&file.label)
                 && !file.is_named_as_place()
                 && matches!(self.distance(at, |_| true), (1.., 0))
@@ -119,8 +142,56 @@ impl Parts<'_> {
     }
 
     fn stations(&self, file: &FileCount) -> BTreeSet<String> {
-        let own = self.place(file).filter(|_| !file.names_stations());
+        let own = self.place(file).filter(|_| !file.names_stations() || file.is_named_as_place());
         file.listed().iter().filter_map(|(name, _)| place_in(name)).chain(own).collect()
+    }
+
+    /// A place that both files have. `Hall (1)` and `Hall old` may be versions of `Hall`.
+    fn shared_station(&self, both: [&FileCount; 2]) -> Option<String> {
+        let [own, theirs] = both.map(|file| self.stations(file));
+        let extended = |file: &FileCount, others: &BTreeSet<String>| {
+            let place = self.place(file).filter(|place| !file.names_stations() && !has_digit(place))?;
+            others.iter().any(|other| padded(other).starts_with(&padded(&place))).then_some(place)
+        };
+        own.intersection(&theirs)
+            .next()
+            .cloned()
+            .or_else(|| extended(both[0], &theirs))
+            .or_else(|| extended(both[1], &own))
+    }
+
+    /// Whether their names are like `Hall budget` and `Hall merger`.
+    pub(super) fn are_of_one_room(&self, both: [&FileCount; 2]) -> bool {
+        let words = |file: &FileCount| {
+            self.place(file)
+                .filter(|place| file.is_named_as_place() && !has_digit(place))
+                .map(|place| folded_words(&place))
+        };
+        words(both[0]).zip(words(both[1])).is_some_and(|(one, other)| !one.is_disjoint(&other))
+    }
+
+    /// Whether their names show that they have different votes, and neither speaks of the other. A box may stand in the hall.
+    fn are_evidently_apart(&self, both @ [one, other]: [&FileCount; 2]) -> bool {
+        let speaks_of = |file: &FileCount, other| {
+            self.place(other).is_some_and(|place| {
+                place.contains(char::is_alphabetic)
+                    && file.clues.texts.iter().any(|text| padded(text).contains(&padded(&place)))
+            })
+        };
+        let are_numbered_alike = both.iter().all(|file| has_digit(&file.label))
+            && is_named(&one.label, "batch") == is_named(&other.label, "batch");
+        both.iter().all(|file| file.is_named_as_place())
+            && (one.is_remote() || other.is_remote() || are_numbered_alike)
+            && !speaks_of(one, other)
+            && !speaks_of(other, one)
+    }
+
+    /// The totals that are added to ballots, although nothing shows that they are not a count of these.
+    pub(crate) fn doubtful_totals(&self) -> impl Iterator<Item = &FileCount> {
+        let doubted = self
+            .added_pairs()
+            .filter(|both| both[0].are_totals != both[1].are_totals && !self.are_evidently_apart(*both));
+        doubted.flatten().filter(|file| file.are_totals)
     }
 
     /// Whether each file has a name of its own, and none is named as the protocol or the summary of others.
@@ -133,8 +204,11 @@ impl Parts<'_> {
         let mut asked = false;
         for both @ [one, other] in self.added_pairs() {
             let is_recount = without_stage(&one.label).1 != without_stage(&other.label).1;
-            let shared = self.stations(one).intersection(&self.stations(other)).next().cloned();
-            if one.path.length() > Some(DUPLICATE_BYTES) && are_the_same_bytes(&one.path, &other.path) {
+            let shared = self.shared_station(both);
+            let is_converted = one.path.with_extension("") == other.path.with_extension("")
+                || (shared.is_some() && one.path.extension() != other.path.extension() && !one.names_stations());
+            if is_converted || (one.path.length() > Some(DUPLICATE_BYTES) && are_the_same_bytes(&one.path, &other.path))
+            {
                 let name = visible(&other.name());
                 ledger.ask(&one.name(), say!("Does “{name}” repeat the votes of other files?"), [skip(other)]);
             } else if let Some(station) = shared.filter(|_| one.are_totals || other.are_totals || is_recount) {
@@ -148,6 +222,14 @@ impl Parts<'_> {
         }
         for at in (0..self.files.len()).filter(|_| !asked) {
             self.check_repeat(at, ledger);
+        }
+        for file in self.doubtful_totals() {
+            let (name, options) = (visible(&file.name()), skip(file).arguments);
+            let option = Argument::typed(&options);
+            ledger.remark(Remark::new(
+                &say!("the totals of “{name}” are added to the ballots; if they are a count of these, add {option}"),
+                options,
+            ));
         }
     }
 
@@ -169,16 +251,20 @@ impl Parts<'_> {
             })
             .peekable();
         let is_nameless = others.peek().is_some() && self.stations(file).is_empty();
-        let is_listed = others
-            .any(|other| other.lists_votes_of(file) || (is_nameless && other.are_totals && other.listed().len() > 1));
+        // Unsigned ballots of no place are rather those that the totals count.
+        let is_paper = !file.are_totals && file.clues.voters.is_empty() && file.clues.addresses.is_empty();
+        let may_have_it =
+            |other: &FileCount| other.are_totals && (other.listed().len() > 1 || (is_paper && !other.is_remote()));
+        let is_listed = others.any(|other| other.lists_votes_of(file) || (is_nameless && may_have_it(other)));
+        let is_sum =
+            file.are_totals && from_all == 0 && self.files.len() > 2 && !file.is_remote() && !has_digit(&file.label);
         let may_sum_up = file.are_totals && (is_equal || is_near || is_nameless || is_summary(&file.label));
-        let (name, is_open) = (visible(&file.name()), !file.is_named_as_place());
+        let (name, is_open) = (visible(&file.name()), is_sum || !file.is_named_as_place());
         if is_open && (may_sum_up || is_listed) {
-            let rename = say!("If they are further votes, name the file as their place, such as “Box 2” or “Postal”.");
             ledger.ask(
                 &file.name(),
                 say!("Does “{name}” repeat the votes of other files?"),
-                [skip(file), Answer::advice(rename)],
+                [skip(file), name_as_place()],
             );
         } else if is_equal || is_listed {
             ledger.remark(say!("“{name}” has the same votes as other files, and is added to them"));
@@ -193,11 +279,8 @@ impl Parts<'_> {
             let twice = one.shared_voters(other);
             if !twice.is_empty() {
                 let voters = quoted_names(twice);
-                let advice = say!(
-                    "Take the ballot that does not count out of its file. If these are two people, tell their names apart."
-                );
                 let question = say!("{} both have a ballot of {voters}. Which counts?", names(both));
-                ledger.ask(&one.name(), question, [Answer::advice(advice)]);
+                ledger.ask(&one.name(), question, [take_out_repeat()]);
             }
         }
         self.repeated_voters().for_each(|warning| ledger.remark(warning));
@@ -206,7 +289,8 @@ impl Parts<'_> {
     /// The warnings about files that share voters or numbers. They go into the result, so they name nobody.
     pub(crate) fn repeated_voters(&self) -> impl Iterator<Item = Message> {
         let share = |[one, other]: &[&FileCount; 2]| {
-            !one.shared_voters(other).is_empty() || !one.clues.numbers.is_disjoint(&other.clues.numbers)
+            !one.shared_voters(other).is_empty()
+                || one.clues.numbers.iter().zip(&other.clues.numbers).any(|(own, theirs)| !own.is_disjoint(theirs))
         };
         self.added_pairs()
             .filter(share)

@@ -15,12 +15,21 @@ use crate::ask::{Answer, Argument, Remark};
 use crate::request::choices::DraftChoices;
 use crate::words::figures::leading_figure;
 use crate::words::wording::range;
-use crate::words::{Spoilt, heads_voters, suggested_role, whole_number};
+use crate::words::{Spoilt, has_digit, heads_voters, suggested_role, whole_number};
 
 impl Layout<'_> {
     /// Doubts ballots that give each choice one vote in each place, beside numbers that are no series.
     pub(super) fn check_totals(&self, choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
-        let [names] = Vec::from_iter(BTreeSet::from_iter(self.votes.concat()))[..] else { return Ok(()) };
+        let names = match Vec::from_iter(BTreeSet::from_iter(self.votes.concat()))[..] {
+            [names] => names,
+            // Figures under `Motion 1` may have been taken for the titles of motions.
+            [names, titles]
+                if suggested_role(&self.headers[titles]) == Some(Role::Contest) && self.may_be_votes(titles, true) =>
+            {
+                names
+            }
+            _ => return Ok(()),
+        };
         let are_votes = |at: &usize| self.may_be_votes(*at, *at > names);
         let after: Vec<usize> = (names + 1..self.headers.len()).filter(are_votes).collect();
         let first = after.first().copied().or_else(|| names.checked_sub(1).filter(are_votes));
@@ -57,12 +66,15 @@ impl Layout<'_> {
 
     /// Whether a column has whole numbers that do not count the rows. Where it `follows` the names, those would begin at 1.
     fn may_be_votes(&self, at: usize, follows: bool) -> bool {
-        let numbers: Option<BTreeSet<u64>> =
-            self.cells(at).filter(|cell| !cell.is_empty()).map(leading_figure).collect();
+        let numbers: Option<BTreeSet<u64>> = self
+            .cells(at)
+            .filter(|cell| !cell.is_empty())
+            .map(|cell| leading_figure(cell.trim_end_matches('%')))
+            .collect();
         let numbers = numbers.unwrap_or_default();
         let Some((first, last)) = numbers.first().zip(numbers.last()) else { return false };
         !self.settled.contains(&at)
-            && !suggested_role(&self.headers[at]).is_some_and(Role::is_place)
+            && (has_digit(&self.headers[at]) || !suggested_role(&self.headers[at]).is_some_and(Role::is_place))
             && (last - first >= numbers.len() as u64 || (follows && *first > 1))
     }
 

@@ -42,7 +42,7 @@ fn file_name(title: &str) -> String {
 }
 
 /// These names, with a number in place of each that is empty and behind each that stands twice.
-pub(in crate::plan) fn distinct<'n>(names: impl Iterator<Item = &'n str>) -> Vec<String> {
+pub(crate) fn distinct<'n>(names: impl Iterator<Item = &'n str>) -> Vec<String> {
     let (names, mut taken): (Vec<String>, _) = (names.map(file_name).collect(), BTreeSet::new());
     let own = |(mut name, number): (String, usize)| {
         while name.is_empty() || !taken.insert(name.to_lowercase()) {

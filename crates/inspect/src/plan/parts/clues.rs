@@ -10,7 +10,7 @@ use crate::amend::plan::Plan;
 use crate::open::heads::Head;
 use crate::propose::joined::Clues;
 use crate::request::filters::{RowFilter, leaves_out};
-use crate::words::{header_role, whole_number};
+use crate::words::{has_digit, header_role, is_address, whole_number, words_of_name};
 
 fn cell(row: &[String], at: usize) -> &str {
     row.get(at).map_or("", String::as_str)
@@ -21,35 +21,44 @@ pub(super) fn read(head: &Head, plan: &Plan, filters: &[RowFilter]) -> Result<Cl
         let own = plan.reading.columns.iter().filter(|column| column.role.is_some_and(|role| roles.contains(&role)));
         own.map(|column| column.position - 1).collect()
     };
-    let (mut rows, choices) = (head.sample()?.0, columns(&[Role::Choice, Role::Option]));
+    let all = head.sample()?.0;
+    let (mut rows, choices) = (all.iter().collect::<Vec<_>>(), columns(&[Role::Choice, Role::Option]));
     let headers: Vec<_> = head.headers.iter().map(|header| [header.as_str(); 2]).collect();
     for at in 0..headers.len() {
         let own: Vec<_> = filters.iter().filter(|filter| filter.find(&headers) == Some(at)).collect();
         rows.retain(|row| !leaves_out(&own, cell(row, at)));
     }
+    let counts_rows = |at: &usize| {
+        let numbers: BTreeSet<u64> = all.iter().filter_map(|row| whole_number(cell(row, *at))).collect();
+        !numbers.is_empty() && (1..).zip(numbers).all(|(serial, number)| serial == number)
+    };
     rows.retain(|row| choices.iter().any(|at| !cell(row, *at).is_empty()));
     let cells = |at: usize| rows.iter().map(move |row| cell(row, at));
 
     let mut clues = Clues { titles: head.titles.clone(), ..Clues::default() };
     // Beside an address, the count does not use a name, but another file may have only that.
     let is_name =
-        |at: &usize| Word::Called.is(&head.headers[*at]) || header_role(&head.headers[*at]) == Some(Role::Voter);
+        |at: &usize| Word::Called.is_in(&head.headers[*at]) || header_role(&head.headers[*at]) == Some(Role::Voter);
     let names = (0..headers.len()).filter(|at| !plan.are_tables && !choices.contains(at)).filter(is_name);
     let voters: BTreeSet<usize> = names.chain(columns(&[Role::Voter])).collect();
     for row in &rows {
-        let own = voters.iter().map(|at| cell(row, *at)).filter(|cell| cell.contains(char::is_alphabetic));
-        let (addresses, name): (Vec<_>, Vec<_>) = own.partition(|cell| cell.contains('@'));
-        clues.voters.extend(addresses.into_iter().map(str::to_owned).chain((!name.is_empty()).then(|| name.join(" "))));
+        let own = || voters.iter().map(|at| cell(row, *at));
+        let name: Vec<_> = own().filter(|cell| !cell.is_empty() && !is_address(cell) && !has_digit(cell)).collect();
+        clues.voters.extend((!name.is_empty()).then(|| name.join(" ")));
+        clues.addresses.extend(own().filter(|cell| is_address(cell)).map(str::to_lowercase));
     }
-    for at in columns(&[Role::Voter, Role::Ballot]) {
-        let numbers: BTreeSet<u64> = cells(at).filter_map(whole_number).collect();
-        if !(1..).zip(&numbers).all(|(serial, number)| serial == *number) {
-            clues.numbers.extend(numbers);
-        }
-    }
+    clues.numbers = [Role::Voter, Role::Ballot].map(|role| {
+        let own = columns(&[role]).into_iter().filter(|at| !counts_rows(at)).flat_map(cells);
+        own.filter(|cell| has_digit(cell)).map(str::to_owned).collect()
+    });
+    let texts: BTreeSet<_> = all.iter().flatten().chain(&head.titles).chain(&head.headers).collect();
+    clues.texts = texts.into_iter().filter(|text| !is_address(text)).map(|text| words_of_name(text)).collect();
+    let folder = head.path.parent().and_then(|folder| folder.file_name()?.to_str());
+    let sheets = plan.tables.iter().filter_map(|table| table.file.1.as_deref());
+    clues.labels.extend(sheets.chain(folder).map(str::to_owned));
     for (at, header) in head.headers.iter().enumerate().filter(|(at, _)| !choices.contains(at)) {
         let only = cells(at).next().filter(|first| cells(at).all(|other| other == *first));
-        clues.constants.extend(only.map(|value| format!("{header} {value}")));
+        clues.labels.extend(only.map(|value| format!("{header} {value}")));
     }
     if let added @ [_, _, ..] = &columns(&[Role::Votes])[..] {
         let column = |at: &usize| (cell(&head.headers, *at).to_owned(), cells(*at).filter_map(whole_number).collect());

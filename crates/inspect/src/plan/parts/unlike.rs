@@ -13,12 +13,11 @@ use super::{Part, PartReader, clues};
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
-use crate::ask::common::{add_up, each_sheet_alone, leave_out};
+use crate::ask::common::{add_up, each_sheet_alone, leave_out, name_as_place};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::joined::Parts;
-use crate::check::named_votes::name_different_votes;
 use crate::count::is_countable;
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
@@ -80,19 +79,26 @@ pub(super) fn plan(request: &Request, together: Result<Plan, TallyError>) -> Res
     };
     let (mut contests, mut ledger) = alone.contests(request);
     let overlap = ledger.ensure_settled().is_err();
+    let parts = Parts { files: &alone.files, contests: &contests, request };
     if request.choices.has_sheet_for_each_vote() {
-        let may_repeat = overlap && !Parts { files: &alone.files, contests: &contests, request }.have_own_names();
-        if may_repeat
+        let may_repeat = !parts.have_own_names();
+        let is_done = |loaded| !alone.are_mixed() || (may_repeat && !is_blocked(loaded));
+        if (overlap && may_repeat)
             || !alone.may_stand_apart(request)
-            || counted.is_some_and(|plan| alone.are_apart_in(plan, request))
+            || counted.and_then(|plan| alone.count_of(plan)).is_some_and(is_done)
         {
             return together;
         }
         (contests, ledger) = (joined::apart(&alone.files), Ledger::default());
-    } else if counted.is_some_and(|plan| alone.are_added_in(plan, &contests, overlap)) {
-        return with_repeated_voters(together?, request);
+    } else if counted.is_some_and(|plan| alone.are_added_in(plan, &parts, overlap)) {
+        let (mut plan, mut advice) = (with_repeated_voters(together?, request)?, Ledger::default());
+        if overlap && plan.count.as_ref().is_ok_and(is_blocked) {
+            advice.tell(name_as_place().meaning);
+            plan.reading.add_loose_ends(&advice);
+        }
+        return Ok(plan);
     } else {
-        Parts { files: &alone.files, contests: &contests, request }.check(&mut ledger);
+        parts.check(&mut ledger);
         ledger.ensure_settled()?;
     }
     let parts = Parts { files: &alone.files, contests: &contests, request };
@@ -111,8 +117,9 @@ fn with_repeated_voters(plan: Plan, request: &Request) -> Result<Plan, TallyErro
         && plan.count.as_ref().is_ok_and(|loaded| !is_blocked(loaded));
     let Some(alone) = is_open.then(|| Alone::read(&heads(request)?, request).ok()?).flatten() else { return Ok(plan) };
     let contests = &joined::contests(&alone.files, request);
-    let warnings: Vec<_> = Parts { files: &alone.files, contests, request }.repeated_voters().collect();
-    if warnings.is_empty() || !alone.are_added_in(&plan, contests, false) {
+    let parts = Parts { files: &alone.files, contests, request };
+    let warnings: Vec<_> = parts.repeated_voters().collect();
+    if warnings.is_empty() || !alone.are_added_in(&plan, &parts, false) {
         return Ok(plan);
     }
     let mut election = Election::new(plan, request)?;
@@ -123,7 +130,7 @@ fn with_repeated_voters(plan: Plan, request: &Request) -> Result<Plan, TallyErro
 }
 
 /// The answers that a request with unlike files may lack; `None` if one of the files raises a question alone.
-pub(in crate::plan) fn answers(request: &Request) -> Option<Vec<Answer>> {
+pub(crate) fn answers(request: &Request) -> Option<Vec<Answer>> {
     let is_open = !request.choices.told().any(|told| told.names_files());
     let Some(heads) = is_open.then(|| heads(request)).flatten() else { return Some(Vec::new()) };
     let Some(mut alone) = Alone::read(&heads, request).ok()? else { return Some(Vec::new()) };
@@ -214,13 +221,13 @@ impl Alone {
         (contests, ledger)
     }
 
+    /// The election counts its voters in one unit, so the weights have to be alike.
     fn may_stand_apart(&self, request: &Request) -> bool {
         matches!(request.choices.kind, DraftKind::Custom | DraftKind::Referendum)
             && self.summary.is_none()
             && self.files.len() > 1
             && self.files.iter().all(|file| file.loaded.counts.len() == 1)
-// The election has one unit for its voters.
-&& self.files.iter().all(|file| file.weight_decimals == self.files[0].weight_decimals)
+            && self.files.iter().all(|file| file.weight_decimals == self.files[0].weight_decimals)
     }
 
     /// Whether there are both totals and ballots. Read together, the ones only check the others.
@@ -234,21 +241,14 @@ impl Alone {
         plan.count.as_ref().ok().filter(|_| self.files.iter().all(has))
     }
 
-    /// Whether a `plan` gives each file its result, or has totals that confirm its ballots.
-    fn are_apart_in(&self, plan: &Plan, request: &Request) -> bool {
-        let labels: Vec<_> = self.files.iter().map(|file| file.label.clone()).collect();
-        let confirms = |loaded| !is_blocked(loaded) && !name_different_votes(&labels, &request.choices);
-        self.count_of(plan).is_some_and(|loaded| !self.are_mixed() || confirms(loaded))
-    }
-
     /// Whether a `plan` adds the files up to these `contests`, or rightly checks ballots by totals that `overlap` them.
-    fn are_added_in(&self, plan: &Plan, contests: &[JoinedContest], overlap: bool) -> bool {
+    fn are_added_in(&self, plan: &Plan, parts @ Parts { contests, .. }: &Parts, overlap: bool) -> bool {
         let Some(loaded) = self.count_of(plan) else { return false };
         let results: usize = loaded.election.contests.iter().map(|contest| contest.constituencies.len()).sum();
         let are_added = results <= contests.len() && results < contests.iter().map(|one| one.parts.len()).sum();
         match (self.are_mixed(), is_blocked(loaded)) {
             (true, true) => overlap,
-            (true, false) => results <= contests.len(),
+            (true, false) => results <= contests.len() && (overlap || parts.doubtful_totals().next().is_some()),
             (false, true) => are_added && self.summary.is_none(),
             (false, false) => are_added || self.files.len() == 1,
         }

@@ -2,6 +2,7 @@
 //! several places.
 
 pub(super) mod minutes;
+pub(super) mod side_by_side;
 
 use std::collections::BTreeSet;
 
