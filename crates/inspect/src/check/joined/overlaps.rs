@@ -170,7 +170,8 @@ impl Parts<'_> {
         words(both[0]).zip(words(both[1])).is_some_and(|(one, other)| !one.is_disjoint(&other))
     }
 
-    /// Whether their names show that they have different votes, and neither speaks of the other. A box may stand in the hall.
+    /// Whether their names show that they have different votes, and neither speaks of the other. A box may stand in the
+    /// hall, and `Electronic` may be `Online`.
     fn are_evidently_apart(&self, both @ [one, other]: [&FileCount; 2]) -> bool {
         let speaks_of = |file: &FileCount, other| {
             self.place(other).is_some_and(|place| {
@@ -178,10 +179,10 @@ impl Parts<'_> {
                     && file.clues.texts.iter().any(|text| padded(text).contains(&padded(&place)))
             })
         };
-        let are_numbered_alike = both.iter().all(|file| has_digit(&file.label))
+        let are_numbered_alike = both.iter().all(|file| has_digit(&file.label) && !file.is_remote())
             && is_named(&one.label, "batch") == is_named(&other.label, "batch");
         both.iter().all(|file| file.is_named_as_place())
-            && (one.is_remote() || other.is_remote() || are_numbered_alike)
+            && (one.is_remote() != other.is_remote() || are_numbered_alike)
             && !speaks_of(one, other)
             && !speaks_of(other, one)
     }
@@ -210,7 +211,11 @@ impl Parts<'_> {
             if is_converted || (one.path.length() > Some(DUPLICATE_BYTES) && are_the_same_bytes(&one.path, &other.path))
             {
                 let name = visible(&other.name());
-                ledger.ask(&one.name(), say!("Does “{name}” repeat the votes of other files?"), [skip(other)]);
+                ledger.ask(
+                    &one.name(),
+                    say!("Does “{name}” repeat the votes of other files?"),
+                    [skip(other)].into_iter().chain(is_converted.then(name_as_place)),
+                );
             } else if let Some(station) = shared.filter(|_| one.are_totals || other.are_totals || is_recount) {
                 let question = say!("{} both have station {}. Which counts?", names(both), visible(&station));
                 let advice =
