@@ -122,12 +122,6 @@ fn surnames_in_one_file_and_full_names_in_another_get_a_warning() {
 }
 
 #[test]
-fn a_line_for_void_or_blank_ballots_has_both_kinds() {
-    let papers = ballots("Choice", &[("Ash", 14), ("Elm", 9), ("Spoilt", 1), ("", 2)]);
-    assert_eq!(two(&MAJORITY, &papers, &(totals(14, 9) + "Void or blank,3\n")).votes(&[]), "Ash 14, Elm 9");
-}
-
-#[test]
 fn a_file_that_is_the_sum_of_the_others_can_be_left_out() {
     let table = |budget, roof| format!("Motion,For,Against,Abstain\nBudget,{budget}\nRoof,{roof}\n");
     let election = two(&QUESTION, &table("35,21,3", "32,24,3"), &table("41,11,6", "25,31,2"))

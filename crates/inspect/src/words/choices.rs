@@ -210,13 +210,6 @@ pub(crate) fn account_named_by(text: &str, known: Option<words::Account>) -> Opt
     match (known?, header_role(text)) {
         // `Total votes rejected` merely starts like a header for ballots cast.
         (words::Account::Invalid, Some(Role::Account(Account::InBoxes))) => Some(Account::Invalid),
-        // `Void or blank` has both kinds.
-        (_, Some(Role::Account(Account::Blank)))
-            if (has(text, "spoilt") || has(text, "void"))
-                && (has(text, "conjunction") || text.contains(['/', '&'])) =>
-        {
-            Some(Account::Invalid)
-        }
         (_, Some(Role::Account(account) | Role::Part(account))) => Some(account),
         (words::Account::Electors, _) => Some(Account::OnList),
         (words::Account::Ballots, _) => Some(Account::InBoxes),
