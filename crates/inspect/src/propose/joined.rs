@@ -50,9 +50,13 @@ pub(crate) struct Clues {
     pub columns: Vec<(String, Vec<u64>)>,
 }
 
+pub(crate) fn file_name(path: &InputPath) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
 impl FileCount {
     pub(crate) fn name(&self) -> String {
-        self.path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+        file_name(&self.path)
     }
 
     /// Whether the file itself says which stations it has.
@@ -85,7 +89,7 @@ pub(crate) struct ContestPart {
     pub contest: usize,
     /// The index of each of its options on the joined ballot paper.
     pub options: Vec<usize>,
-    /// Its votes, by these indices. Those of zero are left out.
+    /// Its votes, by these indices.
     pub votes: BTreeMap<usize, u64>,
 }
 
@@ -192,7 +196,6 @@ impl JoinedContest {
             let stations = loaded.counts[contest].stations.iter();
             *sum = stations.map(|station| station.count.votes[own]).fold(*sum, u64::saturating_add);
         }
-        part.votes.retain(|_, votes| *votes > 0);
         self.parts.push(part);
     }
 }

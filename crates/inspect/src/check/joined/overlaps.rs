@@ -248,13 +248,10 @@ impl Parts<'_> {
         let least = from_ballots.fold(from_all, u64::min);
         let is_equal = votes > 0 && (least == 0 || all().any(|one| from(one) == 0));
         let is_near = file.are_totals && votes > 0 && least <= votes / VOTES_PER_SLIP;
-        let mut others = self
-            .added_pairs()
-            .filter_map(|[one, other]| match () {
-                () if one.label == file.label => Some(other),
-                () => (other.label == file.label).then_some(one),
-            })
-            .peekable();
+        let meets = |other: &usize| {
+            *other != at && self.contests.iter().any(|contest| contest.part(at).and(contest.part(*other)).is_some())
+        };
+        let mut others = all().filter(meets).map(|other| &self.files[other]).peekable();
         let is_nameless = others.peek().is_some() && self.stations(file).is_empty();
         // Unsigned ballots of no place are rather those that the totals count.
         let is_paper = !file.are_totals && file.clues.voters.is_empty() && file.clues.addresses.is_empty();

@@ -9,7 +9,7 @@ mod sheets;
 mod votes;
 
 use saylau_tally::count::Account;
-use saylau_tally::finding::{Code, Severity};
+use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 
 use self::relation::Relation;
@@ -17,8 +17,8 @@ use self::sheets::{Sheets, open_sheets, prepare_blocks};
 use self::votes::Vote;
 use super::classify::are_minutes;
 use super::parts;
-use crate::amend::Election;
 use crate::amend::plan::Plan;
+use crate::amend::{Election, is_blocked};
 use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Answer, Remark};
@@ -184,9 +184,7 @@ impl Sheets<'_> {
 
 /// Whether the engine objects to no row.
 fn is_sound(plan: &Plan) -> bool {
-    plan.count.as_ref().is_ok_and(|loaded| {
-        loaded.set_aside.is_empty() || loaded.findings.iter().all(|finding| finding.severity != Severity::Blocking)
-    })
+    plan.count.as_ref().is_ok_and(|loaded| loaded.set_aside.is_empty() || !is_blocked(loaded))
 }
 
 fn has_short_row(plan: &Plan) -> bool {

@@ -25,7 +25,7 @@ use crate::open::wanted;
 use crate::plan::blocks::copies::distinct;
 use crate::plan::files::files_by_round;
 use crate::plan::members;
-use crate::propose::joined::{self, FileCount, JoinedContest};
+use crate::propose::joined::{self, FileCount, JoinedContest, file_name};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
@@ -253,10 +253,6 @@ impl Alone {
             (false, false) => are_added || self.files.len() == 1,
         }
     }
-}
-
-fn file_name(path: &InputPath) -> String {
-    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
 /// Plans each file. A position means something else in each, so `--reading` and the `--column` options with one go to the
