@@ -18,6 +18,7 @@ mod doubts;
 mod elsewhere;
 mod figures;
 mod first_rows;
+mod frames;
 mod habits;
 mod headings;
 mod law;

@@ -272,7 +272,13 @@ impl Grid {
     /// The line and the cells of each row.
     #[doc(hidden)]
     pub fn lines(&self) -> impl ExactSizeIterator<Item = (u64, Vec<&str>)> {
-        (0..self.rows()).map(|row| (self.line(row), self.row(row, self.stores.len())))
+        (0..self.rows()).map(|row| self.line_and_cells(row))
+    }
+
+    /// Those of one row.
+    #[doc(hidden)]
+    pub fn line_and_cells(&self, row: usize) -> (u64, Vec<&str>) {
+        (self.line(row), self.row(row, self.stores.len()))
     }
 
     /// Empties the row at this line.

@@ -1,5 +1,5 @@
-//! Finds the titles and fields above a table: `Date,1999-01-10`, `Venue,Town hall`, `Station no.,21`. They count
-//! nothing, and none of them is the header.
+//! Finds the titles, fields and figures above a table: `Venue,Town hall`, `Station no.,21`, `Voters,140`. They are no
+//! votes, and none of them is the header.
 
 use saylau_columns::headers::{self, Says};
 
@@ -11,20 +11,36 @@ use crate::words::{self, Header, Word};
 pub(crate) const SEARCHED_ROWS: usize = 30;
 
 /// A row with its filled cells, and the column of each.
-struct Row<'g> {
-    at: usize,
-    line: u64,
-    columns: Vec<usize>,
-    cells: Vec<&'g str>,
+pub(crate) struct Row<'g> {
+    pub at: usize,
+    pub line: u64,
+    pub columns: Vec<usize>,
+    pub cells: Vec<&'g str>,
 }
 
 impl Grid {
-    /// The number of rows up to the last field above the table; 0 if there is none. A damaged row looks like a field, so
-    /// only a header or a line of a protocol shows that the table has not begun.
+    /// The number of rows up to the last field or figure above the table; 0 if there is none.
     #[doc(hidden)]
     pub fn letterhead(&self) -> usize {
+        let rows = self.first_rows();
+        let figures = self.figures_above().end;
+        figures.max(self.end_of_fields(&rows[rows.partition_point(|row| row.at < figures)..]))
+    }
+
+    /// The same up to the last field before any figure.
+    #[doc(hidden)]
+    pub fn fields(&self) -> usize {
+        self.end_of_fields(&self.first_rows())
+    }
+
+    /// Those with several cells.
+    pub(crate) fn first_rows(&self) -> Vec<Row<'_>> {
         let rows = (0..self.rows().min(SEARCHED_ROWS)).map(|at| Row::of(self, at));
-        let rows: Vec<Row> = rows.filter(|row| row.cells.len() > 1).collect();
+        rows.filter(|row| row.cells.len() > 1).collect()
+    }
+
+    /// A damaged row looks like a field, so only a header or a line of a protocol shows that the table has not begun.
+    fn end_of_fields(&self, rows: &[Row]) -> usize {
         // Above totals, `Seat no.` or `Total no.` says what they are.
         let has_totals =
             || rows.iter().filter(|row| row.cells[1..].iter().any(|cell| looks_like_number(cell))).count() > 2;
@@ -84,13 +100,17 @@ pub(crate) fn is_account(label: &str) -> bool {
 }
 
 impl<'g> Row<'g> {
-    fn of(grid: &'g Grid, at: usize) -> Self {
+    pub(crate) fn of(grid: &'g Grid, at: usize) -> Self {
         let filled = grid.stores.iter().map(|store| store.text(at)).enumerate().filter(|(_, cell)| !cell.is_empty());
         let (columns, cells) = filled.unzip();
         Self { at, line: grid.line(at), columns, cells }
     }
 
-    fn may_be_field(&self) -> bool {
+    pub(crate) fn cell(&self, column: usize) -> Option<&'g str> {
+        Some(self.cells[self.columns.binary_search(&column).ok()?])
+    }
+
+    pub(crate) fn may_be_field(&self) -> bool {
         let [label, value] = self.cells[..] else { return false };
         let says = headers::read(label);
         if label.contains(char::is_numeric) || is_account(label) || (self.columns[0] > 0 && heads_figures(label)) {
@@ -120,13 +140,13 @@ impl<'g> Row<'g> {
     }
 
     /// Whether it is like `Box no.,1`.
-    fn gives_number(&self) -> bool {
+    pub(crate) fn gives_number(&self) -> bool {
         let [label, value] = self.cells[..] else { return false };
         looks_like_number(value)
             && [" №", " #", " no.", " No."].iter().any(|sign| label.trim_end_matches(':').ends_with(sign))
     }
 
-    fn is_numbered(&self) -> bool {
+    pub(crate) fn is_numbered(&self) -> bool {
         self.cells[0].starts_with(char::is_numeric)
     }
 
@@ -146,7 +166,7 @@ impl<'g> Row<'g> {
     }
 
     /// How many of its cells are known headers, or questions.
-    fn known_words(&self) -> usize {
+    pub(crate) fn known_words(&self) -> usize {
         let is_known = |cell: &str| {
             words::header(cell).is_some()
                 || cell.ends_with('?')

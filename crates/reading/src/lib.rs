@@ -27,6 +27,7 @@ pub mod disjoint;
 pub mod facts;
 mod files;
 pub mod forms;
+mod frame;
 pub mod grid;
 pub mod hints;
 pub mod invariants;

@@ -99,9 +99,11 @@ impl Head {
         let comes_again = |(column, cell): (usize, &String)| {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell) && !heads_page(row))
         };
+        let signed = strays::signatures::start(cells[at + 1..].iter().map(|row| row.as_slice()));
+        let end_of_table = signed.map_or(rows.len(), |start| at + 1 + start);
         // A printed table repeats its header on every page.
         let heads_figures = |(column, cell): &(usize, &String)| {
-            let others = rows[at + 1..].iter().filter(|(_, row)| row != first);
+            let others = rows[at + 1..end_of_table].iter().filter(|(_, row)| row != first);
             let mut below = others.filter_map(|(_, row)| row.get(*column).filter(|cell| !cell.is_empty())).peekable();
             cell.contains(char::is_alphabetic)
                 && Spoilt::from_cell(cell).is_none()

@@ -69,7 +69,7 @@ pub(crate) struct OpenTable {
     /// Whether cells were moved to other rows or columns, so that positions do not match the file's.
     pub is_rearranged: bool,
     document: Option<Document>,
-    /// Whether lines such as the turnout were taken out.
+    /// Whether lines such as the turnout, or figures around the table, were taken out.
     pub has_derived: bool,
     /// Whether its statement has the role of every column, with one for the motions.
     pub has_motions: bool,
@@ -81,6 +81,8 @@ pub(crate) struct OpenTable {
     pub is_unwrapped: bool,
     /// The column in which a small table of voters and ballots begins, beside the votes.
     pub lines_beside: Option<usize>,
+    /// For each file of a turned table, the rows with figures above and below it, which it has lost.
+    frames: Vec<Vec<Vec<String>>>,
 }
 
 /// All input files, opened and sorted by type.
@@ -206,7 +208,7 @@ fn build_tables(
         for row in files.iter().flat_map(|file| &sheets[&file.name].skipped) {
             applied.skip_idle_row(row, &table);
         }
-        let has_gaps = sheet::note_derived(&sheets, &mut table);
+        let has_gaps = sheet::note_taken_out(&sheets, &mut table);
         let mut given = if at == first && is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
         let has_areas = areas::write_out(&mut table, &given, choices);
@@ -223,7 +225,7 @@ fn build_tables(
         }
         let has_suffixes = choices.decides() && without_suffixes(&mut table);
         series::restore_votes(&mut table);
-        series::number_two_rows(&mut table);
+        series::number_few_rows(&mut table);
         let areas = areas::roles(&table, &given, choices);
         let (statement, motions) = state(&mut table, &given, &areas, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));
@@ -269,6 +271,7 @@ fn build_tables(
         Ok(OpenTable {
             has_derived: files.iter().any(|file| sheets[&file.name].has_derived()),
             has_motions: motions.is_some(),
+            frames: files.iter().filter(|_| table.turned).map(|file| sheets[&file.name].frame.clone()).collect(),
             table,
             files,
             headers,
@@ -328,18 +331,27 @@ impl OpenTable {
         self.files.iter().all(|file| file.digest.is_some())
     }
 
-    /// The filled cells of each title and note, and of each line that stands beside the table or across two notes.
-    pub(crate) fn notes(&self) -> Vec<Vec<String>> {
+    /// For each file, the filled cells of each title and note, and of each line that stands beside the table or across
+    /// two notes.
+    pub(crate) fn notes(&self) -> Vec<Vec<Vec<String>>> {
         let lines = self.table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
         let beside = self.lines_beside.into_iter().flat_map(|at| {
-            let rows = self.rows(self.table.head_line.iter().chain(&self.table.lines).copied()).into_values();
-            rows.map(move |row| row.cells.into_iter().skip(at).collect())
+            let rows = self.rows(self.table.head_line.iter().chain(&self.table.lines).copied()).into_iter();
+            rows.map(move |(line, row)| (line, row.cells.into_iter().skip(at).collect()))
         });
-        let rows = self.rows(lines).into_values().map(|row| row.cells).chain(beside);
-        let notes: Vec<Vec<String>> =
-            rows.map(|cells| cells.into_iter().filter(|cell| !cell.is_empty()).collect()).collect();
-        let pairs = notes.windows(2).filter_map(|rows| protocol::lines::in_two_rows(&rows[0], &rows[1])).flatten();
-        pairs.map(Vec::from).chain(notes.iter().cloned()).collect()
+        let mut all = self.frames.clone();
+        all.resize(self.files.len(), Vec::new());
+        for (line, cells) in self.rows(lines).into_iter().map(|(line, row)| (line, row.cells)).chain(beside) {
+            all[self.table.place(line).0].push(cells);
+        }
+        for notes in &mut all {
+            for cells in &mut *notes {
+                cells.retain(|cell| !cell.is_empty());
+            }
+            let pairs = notes.windows(2).filter_map(|rows| protocol::lines::in_two_rows(&rows[0], &rows[1])).flatten();
+            notes.splice(..0, pairs.map(Vec::from).collect::<Vec<_>>());
+        }
+        all
     }
 
     /// The raw rows at the given line numbers of the table. In a transposed table, they are columns of the file.

@@ -286,7 +286,9 @@ impl<'s> RowOptions<'s> {
             && !choices.describe_votes()
             && choices.reading.is_none()
             && let Some((at, name)) = sole_candidate(table)
-            && let (&[yes], &[no]) = (&headed(true)[..], &headed(false)[..])
+            && let (&[yes], &[ref numbers @ .., no]) = (&headed(true)[..], &headed(false)[..])
+            // A first `No.` numbers the rows.
+            && numbers.iter().all(|numbers| *numbers < at.min(yes))
         {
             given.extend([AssignedRole::new(Role::Option, vec![yes, no]), AssignedRole::new(Role::Beside, vec![at])]);
             for (at, name) in [(yes, name), (no, AGAINST_ALL.to_owned())] {

@@ -59,7 +59,15 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
         let rest = said.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" ");
         headers::read(&rest).filter(|says| matches!(says, Says::Yes | Says::No))
     };
-    match counts_answer().or_else(|| headers::read(name)).or_else(begins) {
+    // `Votes for the question (“Yes”)`. A party may have such a name.
+    let quoted = || {
+        let (before, rest) = name.split_once(['«', '“', '"']).filter(|_| name.len() <= LONGEST_LINE)?;
+        let (answer, after) = rest.split_once(['»', '”', '"'])?;
+        let label = format!("{before} {after}");
+        let is_line = words::speaks_of_votes(&label) && !has(&label, "party-list") && !after.contains(['«', '“', '"']);
+        headers::read(answer.split(',').next()?).filter(|says| is_line && matches!(says, Says::Yes | Says::No))
+    };
+    match counts_answer().or_else(quoted).or_else(|| headers::read(name)).or_else(begins) {
         _ if is_write_in(name) => Some("write-in"),
         Some(Says::AgainstAll) => Some("against-all"),
         Some(Says::Yes) => Some("yes"),

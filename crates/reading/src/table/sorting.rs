@@ -455,8 +455,17 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
     if let Some(first) = grid.signatures(&(0..width).collect::<Vec<_>>()) {
         sample.retain(|row| *row < first);
     }
-    // In a short table, skip the upper half, which may be headers.
-    let sample = &sample[if sample.len() < SHORT_TABLE { sample.len() / 2 } else { 0 }..];
+    // In a short table, skip the titles and footnotes, and the upper half of the rest, which may be headers.
+    if sample.len() < SHORT_TABLE {
+        let is_note = |row: &mut usize| {
+            let mut cells = grid.row(*row, width).into_iter().filter(|cell| !cell.is_empty());
+            width > 1 && cells.next().is_some_and(|text| !looks_like_number(text)) && cells.next().is_none()
+        };
+        while sample.pop_if(is_note).is_some() {}
+        let titles = sample.iter_mut().map(is_note).take_while(|is_title| *is_title).count();
+        sample.drain(..titles);
+        sample.drain(..sample.len() / 2);
+    }
     let holds = |at: &usize| {
         let cells = || sample.iter().map(|&row| grid.stores[*at].text(row));
         let filled = cells().filter(|cell| !cell.is_empty()).count();

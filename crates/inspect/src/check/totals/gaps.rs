@@ -10,15 +10,16 @@ use saylau_tally::message::{Message, say};
 
 use crate::ask::common::lack_contest;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Argument, Remark};
+use crate::ask::{Answer, Argument, Remark};
 use crate::propose::totals::reading::TableReading;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
 
 /// Warns of the first candidate without a figure. The engine does so only if the same table has one for another place.
-pub(super) fn check_empty(taken: &TableReading, ledger: &mut Ledger) {
+pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: &mut Ledger) {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let (&[names], votes @ [_, ..]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) else { return };
     let counted: BTreeSet<&str> =
@@ -80,7 +81,13 @@ pub(super) fn check_empty(taken: &TableReading, ledger: &mut Ledger) {
         })
     };
     if let Some((line, name)) = empty.next().or_else(among_notes) {
-        ledger.remark(no_figure(&name, &taken.open.line_called(line)));
+        let doubt = no_figure(&name, &taken.open.line_called(line));
+        // The law's protocol is signed with a figure in every line.
+        if choices.kind != DraftKind::Custom && !taken.elsewhere.is_empty() {
+            ledger.ask(&taken.open.called(), doubt, [Answer::advice(say!("Correct the file."))]);
+        } else {
+            ledger.remark(doubt);
+        }
     }
 }
 

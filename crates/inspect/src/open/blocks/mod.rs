@@ -15,7 +15,7 @@ use saylau_sheets::sheet::one_line;
 use saylau_tally::message::Message;
 
 use super::lines::{self, Line};
-use super::strays::MIN_BALLOTS;
+use super::strays::{MIN_BALLOTS, signatures};
 use super::{HEAD_BYTES, is_markup, read_head};
 use crate::Role;
 use crate::words::choices::role;
@@ -123,7 +123,8 @@ impl Block {
     fn ballots(&self) -> impl Iterator<Item = &Line> {
         let first = |line: &Line, fits: fn(&str) -> bool| line.filled().take(1).any(|(_, cell)| fits(cell));
         let further = usize::from(self.headers().count() > 1);
-        let rows = self.rows.iter().filter(move |line| line.filled().nth(further).is_some());
+        let end = signatures::start(self.rows.iter().map(|line| &line.cells[..])).unwrap_or(self.rows.len());
+        let rows = self.rows[..end].iter().filter(move |line| line.filled().nth(further).is_some());
         let is_numbered = 2 * rows.clone().filter(|line| first(line, layout::is_serial)).count() > rows.clone().count();
         rows.filter(move |line| if is_numbered { first(line, layout::is_serial) } else { !first(line, begins_total) })
     }

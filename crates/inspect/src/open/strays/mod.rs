@@ -6,6 +6,7 @@ pub(super) mod codes;
 pub(crate) mod looks;
 mod pattern;
 pub(crate) mod search;
+pub(super) mod signatures;
 mod tally;
 mod unused;
 
@@ -115,6 +116,9 @@ impl Stated<'_> {
 
 /// The strays among the `rows` below these `headers`. An empty line is an empty row.
 fn find(headers: &[String], rows: &[Row], stated: Stated) -> Vec<Stray> {
+    if let Some((above, signatures)) = signatures::below_few_rows(rows) {
+        return [find(headers, above, stated), signatures].concat();
+    }
     let unused = unused::lines(headers, rows);
     if unused.is_empty() {
         return unlike_ballots(headers, rows, stated);

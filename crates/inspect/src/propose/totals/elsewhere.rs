@@ -51,13 +51,16 @@ impl<'t> TableReading<'t> {
             return;
         }
         let is_one_place = facts.places.count() < 2 && facts.contests.len() < 2;
-        let in_notes =
-            is_one_place.then(|| lines::among(&self.notes())).flatten().map(|own| (self.everywhere(&own), None));
+        let in_notes = if is_one_place {
+            lines::among(&self.notes()).map(|own| self.everywhere(&own))
+        } else {
+            self.of_each_file()
+        };
         let in_tables = others.iter().filter(|other| other.is_whole()).filter_map(|other| {
             let alone = is_one_place.then(|| lines::alone(&other.table)).flatten();
             Some((alone.map(|own| self.everywhere(&own)).or_else(|| self.of_same_places(other))?, Some(*other)))
         });
-        let mut found = in_notes.into_iter().chain(in_tables);
+        let mut found = in_notes.map(|places| (places, None)).into_iter().chain(in_tables);
         self.elsewhere = found.find_map(|(places, table)| self.with_invalid(places, table)).unwrap_or_default();
     }
 
@@ -92,6 +95,22 @@ impl<'t> TableReading<'t> {
         }
     }
 
+    /// The lines in the notes of each file, if that is one place and all have their invalid ballots there.
+    fn of_each_file(&self) -> Option<Protocols> {
+        let (table, facts) = (self.table, &self.reading.facts);
+        if facts.contests.len() > 1 || facts.places.count() != table.files.len() {
+            return None;
+        }
+        let files: BTreeSet<_> = facts
+            .list
+            .iter()
+            .map(|fact| (table.place(table.lines[fact.row as usize]).0, (fact.contest, fact.place)))
+            .collect();
+        let notes = files.iter().map(|(file, _)| *file).eq(0..table.files.len()).then(|| self.open.notes())?;
+        let own = |notes: &Vec<Vec<String>>| lines::among(notes).filter(|lines| lines.contains_key(&Account::Invalid));
+        files.into_iter().zip(&notes).map(|((_, place), notes)| Some((place, own(notes)?))).collect()
+    }
+
     fn everywhere(&self, lines: &Lines) -> Protocols {
         self.reading.facts.list.iter().map(|fact| ((fact.contest, fact.place), lines.clone())).collect()
     }
@@ -104,7 +123,7 @@ impl<'t> TableReading<'t> {
             let rows = (0..table.rows()).filter(|row| table.is_blank(&roles.votes, *row));
             rows.map(|row| names.text(row)).filter(|text| has_digit(text)).collect::<BTreeSet<_>>()
         });
-        self.open.notes().into_iter().chain(texts.map(|text| vec![text.to_owned()])).collect()
+        self.open.notes().into_iter().flatten().chain(texts.map(|text| vec![text.to_owned()])).collect()
     }
 
     /// Adds the blank ballots to the invalid ones, unless the boxes show that they are among them. `None` if there are

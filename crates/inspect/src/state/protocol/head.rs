@@ -45,6 +45,10 @@ impl<'g> Head<'g> {
         Some(Self { line, cells: cells.to_vec(), at: [label, votes], unused: told(Role::Beside) })
     }
 
+    pub(super) fn width(&self) -> usize {
+        self.cells.iter().filter(|cell| !cell.is_empty()).count()
+    }
+
     /// The column of the votes against each candidate.
     pub(super) fn against(&self) -> Option<usize> {
         self.cells.iter().position(|header| role(header) == Some("no"))

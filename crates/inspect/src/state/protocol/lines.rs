@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 
 use super::{accounts, names, numbers_lines};
 use crate::words::choices::{is_personal_name, is_protocol_line, may_be_line, may_count_votes, role};
-use crate::words::figures::{labelled_figure, spoilt_in_sentence};
+use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
 use crate::words::{has, header_role, repeated, whole_number};
 
 /// The figures of one place that are no votes.
@@ -60,6 +60,9 @@ pub(crate) fn among(notes: &[Vec<String>]) -> Option<Lines> {
     let lines = notes.iter().filter_map(|note| match &note[..] {
         [text] => labelled_figure(text),
         [label, figure] => Some((label.as_str(), figure.as_str())),
+        [number, label, figure, ..] if !number.contains(char::is_alphabetic) => Some((label.as_str(), figure.as_str())),
+        // Its share or its words may follow a figure.
+        [label, figure, last] if !is_figure(last) => Some((label.as_str(), figure.as_str())),
         _ => None,
     });
     let lines = lines.filter(|(label, _)| is_protocol_line(label));

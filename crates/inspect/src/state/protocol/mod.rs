@@ -189,7 +189,7 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
                     && figures.text(*row).contains(char::is_alphanumeric)
                     && !(is_full_name(label) && words::is_nothing(figures.text(*row))))
                 || (Word::Constituency.heads(label) && !(lines.contains(&label) && has_figure(*row)))
-                || (figures.text(*row).is_empty() && is_remark(*row)))
+                || (figures.text(*row).is_empty() && (is_remark(*row) || heads_numbered_lines(table, *row))))
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
     let all = accounts(&lines)?.into_iter().chain(headings).collect();
@@ -212,6 +212,15 @@ fn numbers_lines(table: &Table, column: &Column) -> bool {
         && column.header.is_none_or(|header| header == Header::Ballot)
         && column.texts.get(1).is_some_and(|first| first.trim_end_matches(['.', ')']) == "1")
         && column.texts[1..].iter().all(|text| text.len() < "10.10".len())
+}
+
+/// Whether the number of a `row` begins that of the next, as 4 begins 4.1.
+fn heads_numbered_lines(table: &Table, row: usize) -> bool {
+    let numbers = table.columns.iter().find(|column| numbers_lines(table, column)).filter(|_| row + 1 < table.rows());
+    numbers.is_some_and(|numbers| {
+        let [own, next] = [row, row + 1].map(|row| numbers.text(row).trim_end_matches(['.', ')']));
+        next.split_once(['.', ',']).is_some_and(|(first, _)| first == own)
+    })
 }
 
 /// The account of each line. Of two that sound alike, the first is the whole and the second a part of it; among

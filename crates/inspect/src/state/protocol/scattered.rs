@@ -55,10 +55,12 @@ struct Sheet<'g> {
     notes: Vec<(u64, Class)>,
     /// The titles that name a constituency, a round or a question, each with its line.
     contests: BTreeMap<&'g str, u64>,
-    /// Whether figures above the table are neither votes nor known lines.
-    has_other_figures: bool,
+    /// The number of figures above the table that are neither votes nor known lines.
+    other_figures: usize,
     /// Whether the voters and ballots stand in a row of their own, each under its label.
     has_row_of_lines: bool,
+    /// Whether a label with a text stands between the first lines and the header.
+    has_field_below_lines: bool,
     /// Whether a note is numbered or ends in a figure, as an entry in a text would.
     has_note_like_entry: bool,
 }
@@ -71,14 +73,15 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
         blocks: vec![Block::default()],
         notes: Vec::new(),
         contests: BTreeMap::new(),
-        has_other_figures: false,
+        other_figures: 0,
         has_row_of_lines: false,
+        has_field_below_lines: false,
         has_note_like_entry: false,
     };
     if grid.lines().len() > MAX_ROWS {
         return None;
     }
-    let letterhead = grid.letterhead();
+    let fields = grid.fields();
     let mut rows = grid.lines().enumerate().peekable();
     while let Some((row, (mut line, mut cells))) = rows.next() {
         if let Some((_, (below, _))) = rows.next_if(|(_, (_, below))| lines::in_two_rows(&cells, below).is_some()) {
@@ -90,7 +93,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
             sheet.notes.push((std::mem::replace(&mut line, below), Class::Header));
             cells.iter_mut().zip(answers).filter(|(_, own)| !own.is_empty()).for_each(|(cell, own)| *cell = own);
         }
-        match cells.iter().filter(|cell| row < letterhead && !cell.is_empty()).collect::<Vec<_>>()[..] {
+        match cells.iter().filter(|cell| row < fields && !cell.is_empty()).collect::<Vec<_>>()[..] {
             [label, value] => sheet.add_text(line, label, value)?,
             _ => sheet.add(line, cells)?,
         }
@@ -127,7 +130,7 @@ impl<'g> Sheet<'g> {
             let above: Vec<_> = block.entries.extract_if(.., |entry| !is_line(entry.label)).collect();
             let has_people =
                 above.iter().filter(|entry| is_full_name(entry.label) && has_capitals(entry.label)).count() > 1;
-            self.has_other_figures |= !above.is_empty();
+            self.other_figures += above.len();
             self.notes.extend(above.iter().map(|entry| (entry.line, Class::Note)).chain([(line, Class::Header)]));
             block.unexplained.clear();
             self.head = Some(head);
@@ -158,7 +161,11 @@ impl<'g> Sheet<'g> {
                 self.notes.push((line, Class::Header));
                 return Some(());
             }
-            (_, [], None) => return self.add_text(line, label, ""),
+            (_, [], None) => {
+                let is_field = !is_line(label) && cells.iter().filter(|cell| !cell.is_empty()).count() > 1;
+                self.has_field_below_lines |= is_field && self.head.is_none() && self.entries().next().is_some();
+                return self.add_text(line, label, "");
+            }
             (_, &[number], _) if heads_station(label) => return self.add_text(line, label, cells[number]),
             (Some(head), ..) if is_name(label) || figures.len() > 1 => {
                 let [label, figure] = head.at.map(|at| cells[at]);
@@ -276,7 +283,8 @@ impl<'g> Sheet<'g> {
         // As a table, the sheet has a header only at its top.
         let hides_head = |head: &Head| {
             let is_below = self.blocks.len() == 1 && self.entries().any(|entry| entry.line < head.line);
-            self.has_other_figures
+            self.other_figures > 0
+                || self.has_field_below_lines
                 || head.against().is_some()
                 || (is_below && self.entries().filter(|entry| is_protocol_line(entry.label)).count() == 1)
                 || (is_below && head.cells[at[0]..].iter().filter(|cell| !cell.is_empty()).count() > 2)
@@ -313,13 +321,17 @@ impl<'g> Sheet<'g> {
         match &self.blocks[..] {
             // That row is read only for a single place with no other lines.
             [_] if self.has_row_of_lines => self.head.is_some() && lines(first).is_empty() && is_whole(first),
+            // A single figure is no vote, and in two columns nothing else tells it from the table.
+            [_] if self.other_figures == 1 && self.head.as_ref().is_some_and(|head| head.width() == 2) => {
+                is_whole(first)
+            }
             _ if self.has_row_of_lines || lines(first).is_empty() => false,
             [_] => is_whole(first),
             blocks if self.has_areas() => {
                 // An unknown line would stand in every area, and no candidate does.
                 let names = self.entries().map(|entry| entry.label).filter(|label| !is_line(label));
                 blocks.iter().all(|block| is_whole(block) && lines(block) == lines(first))
-                    && !self.has_other_figures
+                    && self.other_figures == 0
                     && repeated(names.chain(blocks.iter().filter_map(|block| block.area))).is_empty()
             }
             blocks => lines(first).len() < all.len() && blocks.iter().all(is_alike),

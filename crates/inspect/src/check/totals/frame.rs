@@ -1,0 +1,72 @@
+//! Checks the figures above and below a table: they may be further votes, or show that it lacks a row.
+
+use saylau_statement::compile::visible;
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::papers::Paper;
+use crate::ask::ledger::Ledger;
+use crate::check::law::sum;
+use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
+use crate::state::protocol::lines;
+use crate::words::choices::{is_head_count, may_be_line, role};
+use crate::words::{has, header_role, whole_number};
+
+/// More files than this are not kept by hand.
+const MAX_FILES: usize = 200;
+
+pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    if !request.is_unreconciled() || taken.open.is_document() || taken.open.files.len() > MAX_FILES {
+        return;
+    }
+    let (papers, notes): (Vec<&Paper>, _) = (Paper::of_table(papers, taken).collect(), taken.notes());
+    check_unknown(&notes, &papers, request, ledger);
+    let is_whole = taken.open.files.len() == 1
+        && taken.elsewhere.is_empty()
+        && request.filters.is_empty()
+        && (papers.len() == 1 || request.choices.kind.in_constituencies())
+        && papers.iter().flat_map(|paper| &paper.places).all(|place| std::ptr::eq(place.taken, taken));
+    if is_whole && request.choices.has_one_vote() {
+        check_ballots(&notes, &papers, ledger);
+    }
+}
+
+/// Warns of the first figure that is no known line and repeats no count, if so many votes could change an outcome.
+fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, ledger: &mut Ledger) {
+    let is_line = |label: &str| {
+        may_be_line(label)
+            || is_head_count(label)
+            || (header_role(label).is_some() && role(label).is_none())
+            || ["members", "present", "rate", "lead", "how-many", "row-number", "teller"]
+                .iter()
+                .any(|what| has(label, what))
+            || request.filters.iter().any(|filter| filter.fits(label))
+    };
+    let figures = notes.iter().filter_map(|note| match &note[..] {
+        [label, figure] if label.contains(char::is_alphabetic) => Some((label, whole_number(figure)?)),
+        _ => None,
+    });
+    let mut open = figures.filter(|(label, figure)| {
+        !is_line(label)
+            && papers.iter().all(|paper| !paper.votes.contains(figure))
+            && papers.iter().any(|paper| paper.depends_on_missing(*figure))
+    });
+    if let Some((label, figure)) = open.next() {
+        let label = visible(label);
+        ledger.remark(say!("“{label}” ({figure}) stands outside the table, and is not counted; if these are votes, put them into the table"));
+    }
+}
+
+/// Warns if the notes give another number of ballots than the table has. Without its invalid ballots it has fewer
+/// anyway, so the outcome then has to depend on the difference.
+fn check_ballots(notes: &[Vec<String>], papers: &[&Paper], ledger: &mut Ledger) {
+    let Some(stated) = lines::among(notes).and_then(|mut lines| lines.remove(&Account::InBoxes)) else { return };
+    let invalid = sum(papers.iter().map(|paper| paper.invalid()));
+    let votes = sum(papers.iter().flat_map(|paper| paper.votes.iter().copied()));
+    let counted = sum([votes, invalid]);
+    let matters = |missing: u64| invalid > 0 || papers.iter().any(|paper| paper.depends_on_missing(missing));
+    if stated < votes || (stated > counted && matters(stated - counted)) {
+        ledger.remark(say!("the notes around the table give {stated} as the number of ballots, and the table has {counted}; check that no row is missing or stands twice"));
+    }
+}
