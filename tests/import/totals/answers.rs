@@ -1,10 +1,14 @@
 //! A question about a layout offers the true reading among its answers.
 
+use serde_json::Value;
+
+use super::blocks::QUESTION;
 use super::surroundings::padded;
 use super::tellers::sheet;
 use super::{CLUB, DEPUTIES, Election, MAJORITY, PRESIDENT, TWO_VOTES};
 
 const VOTES: &str = "Ann Ash 16, Bo Elm 8";
+const CHANGES: &str = "Name;2025 votes;2026 votes;Change\nAnn Ash;10;6;-4\nBo Elm;n/a;44;new\nCy Oak;52;54;2\nDi Yew;45;36;-9\n;;;\nSpoiled ballots;1;3;\nBallots returned;108;143;\n";
 
 /// The votes after the answer that gives these `columns` their roles.
 #[track_caller]
@@ -41,8 +45,7 @@ fn rows_under_unknown_headers_may_be_candidates() {
 
 #[test]
 fn one_column_of_a_turned_table_may_count_alone() {
-    let table = "Name;2025 votes;2026 votes;Change\nAnn Ash;10;6;-4\nBo Elm;n/a;44;new\nCy Oak;52;54;2\nDi Yew;45;36;-9\n;;;\nSpoiled ballots;1;3;\nBallots returned;108;143;\n";
-    assert_eq!(after(&CLUB, table, &["choice=1", "votes=3-3"]), "Ann Ash 6, Bo Elm 44, Cy Oak 54, Di Yew 36");
+    assert_eq!(after(&CLUB, CHANGES, &["choice=1", "votes=3-3"]), "Ann Ash 6, Bo Elm 44, Cy Oak 54, Di Yew 36");
 }
 
 #[test]
@@ -112,4 +115,52 @@ fn the_readings_that_an_earlier_release_offered_still_count() {
 fn votes_that_rise_by_one_can_be_called_votes() {
     let election = Election::of(&CLUB, "Ash,Remark,Elm,Oak\n101,fine,50,20\n102,late,60,31\n103,ok,75,12\n");
     assert_eq!(election.answered("Are these votes?", &["--column", "option=1,3-4"]), "Ash 306, Elm 185, Oak 63");
+}
+
+/// Follows each whole answer to the first question of an `election`.
+#[track_caller]
+fn takes_every_answer(election: &Election) {
+    let questions = |more: &[&str]| {
+        let run = election.certify(&[&["--message-format=json"], more].concat()).run;
+        let last: Value = serde_json::from_str(run.stderr.lines().last().unwrap_or("")).unwrap_or_default();
+        (last["questions"].as_array().cloned().unwrap_or_default(), run)
+    };
+    let first = questions(&[]).0.remove(0);
+    for answer in first["answers"].as_array().unwrap().iter().filter(|answer| answer["complete"] == true) {
+        let options: Vec<&str> = answer["arguments"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
+        let (next, run) = questions(&options);
+        let goes_on = next.iter().all(|next| next["message"] != first["message"] && next["answers"][0].is_object());
+        assert!(run.code != Some(2) || (goes_on && !next.is_empty()), "{options:?}\n{}", run.stderr);
+    }
+}
+
+#[test]
+fn no_answer_is_refused_or_brings_its_question_back() {
+    let referendum = ["--kind=referendum", "--date=2024-10-06", "--amends-constitution=no"];
+    for (kind, table) in [
+        (&CLUB[..], "Name,1,2,3\nCy Oak,10,48,6\nAnn Ash,31,26,5\nBo Elm,11,3,27\n"),
+        (&CLUB, CHANGES),
+        (&QUESTION, "Topic,For,Against,Abstain\nBudget,40,6,2\nRoof,20,7,3\nGarden,18,3,1\n"),
+        (
+            &referendum,
+            "Число избирателей;180\nЧисло ответов «Да»;52\nЧисло ответов «Нет»;48\nНедействительных;6\nКабины;3\n",
+        ),
+    ] {
+        takes_every_answer(&Election::of(kind, table));
+    }
+}
+
+#[test]
+fn a_column_option_goes_to_the_table_that_has_that_column() {
+    let files =
+        [("a.csv", "Motion,For,Against\nBudget,2,30\n"), ("b.csv", "Choice,Old,New\nFor,25,11\nAgainst,11,26\n")];
+    let result = Election::of_files(&QUESTION, &files).certify(&["--column=choice=Choice", "--column=votes=New"]);
+    assert_eq!(result.votes, "Against 56, For 13", "{}", result.run.said());
+}
+
+#[test]
+fn the_day_of_a_runoff_is_offered_with_its_own_option() {
+    let first = Election::of(&PRESIDENT, "station,Ash,Elm,Oak\n1,40,35,25\n2,41,30,20\n");
+    let both = first.and("--second-round=b.csv", "station,date,Ash,Elm\n1,1999-01-24,40,55\n2,1999-01-24,41,50\n");
+    both.asks(&["--second-date=1999-01-17"], "--second-date 1999-01-24");
 }

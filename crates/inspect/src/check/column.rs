@@ -80,11 +80,8 @@ impl Ledger {
             } else if is_by_law {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Which is right?");
                 let day = other_days.iter().filter_map(|(value, _)| days_in(value).next()).max().unwrap_or(date);
-                self.ask(
-                    column.file,
-                    question,
-                    [Answer::new([Argument::new("date", day)], say!("the file")), column.keep_answer()],
-                );
+                let option = Argument::new(if request.hints.is_runoff { "second-date" } else { "date" }, day);
+                self.ask(column.file, question, [Answer::new([option], say!("the file")), column.keep_answer()]);
             } else {
                 self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
             }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::words::{Account, Header, is_name};
 use saylau_statement::DraftRule;
 use saylau_statement::compile::visible;
@@ -16,9 +16,9 @@ use crate::ask::{Answer, Argument};
 use crate::check::totals::weights::WeightedVoters;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
-use crate::state::columns::column_word;
+use crate::state::columns::{column_word, position};
 use crate::state::rows::values;
-use crate::words::choices::{has_capitals, is_personal_name, is_protocol_line, names_station, role};
+use crate::words::choices::{abstains, has_capitals, is_personal_name, is_protocol_line, names_station, role};
 use crate::words::votes::{are_parts_of_vote, office};
 use crate::words::wording::range;
 use crate::words::{answer, has, suggested_role, whole_number};
@@ -75,7 +75,10 @@ fn each_place_alone(OpenTable { table, .. }: &OpenTable) -> Vec<Answer> {
         let options = [Argument::column("choice", names), Argument::column("votes", format_args!("{line}-{line}"))];
         Answer::new(options, say!("only “{}” counts", visible(labels.text(row))))
     };
-    table.lines.iter().enumerate().map(answer).collect()
+    let has_votes = |(row, _): &(usize, &u64)| {
+        table.columns.iter().all(|column| column.kind != Kind::Figure || column.figure(*row) != Figure::Odd)
+    };
+    table.lines.iter().enumerate().filter(has_votes).map(answer).collect()
 }
 
 /// Where the first column of texts has each name once, the answers that count its votes in one column or in all, unless
@@ -165,7 +168,7 @@ fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftCho
     let is_name = |Column { name, .. }: &Column| {
         let is_usual =
             if are_full { is_personal_name(name) } else { has_capitals(name) && name.contains(char::is_uppercase) };
-        role(name).is_some() || (!choices.answers() && is_usual)
+        role(name).is_some() || if choices.answers() { abstains(name) } else { is_usual }
     };
     let has_names = all().filter(|column| is_name(column)).count() > 1;
     let ballots = open.table.counting(Account::Ballots).map(Column::whole).max().unwrap_or(u128::MAX);
@@ -175,7 +178,7 @@ fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftCho
     let is_odd = |column: &&Column| (has_names && !is_name(column)) || (has_one_excess && is_excessive(column));
     let odd = all().filter(is_odd).take(MAX_OFFERED);
     let unused = |column: &Column| say!("“{header}” is not used", header = visible(&open.headers[column.at]));
-    odd.map(|column| Answer::new(none(&[column.at]), unused(column))).collect()
+    odd.map(|column| Answer::new(none(open, &[column.at]), unused(column))).collect()
 }
 
 /// Where the only reading takes figures under a name for the numbers of stations, the answer that they are votes too.
@@ -238,7 +241,7 @@ fn as_ballots(open: &OpenTable, role: &str, votes: &[usize], unused: &[usize]) -
         [only] => say!("each row is a ballot, with its choice under “{}”", visible(&open.headers[*only])),
         _ => say!("each row is read as a ballot"),
     };
-    Answer::new([Argument::column(role, range(votes))].into_iter().chain(none(unused)), meaning)
+    Answer::new([Argument::column(role, positions(open, votes))].into_iter().chain(none(open, unused)), meaning)
 }
 
 fn votes_in(open: &OpenTable, choice: usize, votes: &[usize], unused: &[usize]) -> Answer {
@@ -249,11 +252,15 @@ fn votes_in(open: &OpenTable, choice: usize, votes: &[usize], unused: &[usize]) 
         (range(votes), say!("each row is a candidate, and these columns are added up"))
     };
     let options = [Argument::column("choice", column_word(open, choice)), Argument::column("votes", columns)];
-    Answer::new(options.into_iter().chain(none(unused)), meaning)
+    Answer::new(options.into_iter().chain(none(open, unused)), meaning)
 }
 
-fn none(unused: &[usize]) -> Option<Argument> {
-    (!unused.is_empty()).then(|| Argument::column("none", range(unused)))
+fn none(open: &OpenTable, unused: &[usize]) -> Option<Argument> {
+    (!unused.is_empty()).then(|| Argument::column("none", positions(open, unused)))
+}
+
+fn positions(open: &OpenTable, columns: &[usize]) -> String {
+    if let [only] = columns { position(open, *only) } else { range(columns) }
 }
 
 /// The indices of the columns that fit.

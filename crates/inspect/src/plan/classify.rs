@@ -136,7 +136,8 @@ pub(super) fn classify<'t>(
 ) -> Result<ClassifiedTables<'t>, TallyError> {
     let (mut sorted, mut first_without) = (ClassifiedTables::default(), None);
     sorted.left_out.extend(opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))));
-    let (mut told, mut lacking) = (choices.clone(), None);
+    let (untold, mut lacking) = (DraftChoices { columns: Vec::new(), ..choices.clone() }, None);
+    let mut is_open = opened.tables.iter().all(|open| open.given.is_empty());
     for open in sorted.without_member_lists(opened, choices) {
         if let Some(mut register) =
             Register::detect(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
@@ -152,6 +153,8 @@ pub(super) fn classify<'t>(
             continue;
         }
         let Checked { verdict, check } = totals::read(open, choices);
+        // `--column` applies to one table only.
+        let told = if !open.given.is_empty() || std::mem::take(&mut is_open) { choices } else { &untold };
         match verdict {
             Verdict::Ask(question)
                 if open.given.is_empty()
@@ -162,7 +165,7 @@ pub(super) fn classify<'t>(
                 sorted.leave_out(open, not_counted(&open.called(), &question.text));
                 first_without.get_or_insert((open, question, check));
             }
-            verdict => match choose_reading(open, Checked { verdict, check }, &told) {
+            verdict => match choose_reading(open, Checked { verdict, check }, told) {
                 // Only a copy can turn abstentions into blank ballots, so the engine cannot compare this one.
                 Ok(taken)
                     if others
@@ -178,8 +181,6 @@ pub(super) fn classify<'t>(
                 Err(error) => return Err(error),
             },
         }
-        // `--column` applies to the first table only.
-        told.columns.clear();
     }
     match (lacking, first_without) {
         _ if others || !sorted.results.is_empty() => Ok(sorted),

@@ -182,7 +182,7 @@ fn untidy_texts(grids: &[(Grid, File)]) -> Result<BTreeMap<String, BTreeSet<Stri
 }
 
 /// Joins grids with the same columns into tables and applies the user's options. The `--column` options apply to
-/// the first table that is not a register, if it `is_meant`.
+/// the first table that has those columns and is no register, if it `is_meant`.
 fn build_tables(
     grids: Vec<(Grid, File)>,
     choices: &DraftChoices,
@@ -199,7 +199,9 @@ fn build_tables(
     }
     let may_turn = |table: &Table| columns::may_turn(table, choices);
     let joined = Table::joined_with(cells, may_turn, |name| sheets.get_mut(name)?.table.take());
-    let first = joined.iter().position(|table| Register::detect(table).is_none()).unwrap_or(0);
+    let mut of_votes = (0..joined.len()).filter(|at| Register::detect(&joined[*at]).is_none());
+    let has_columns = |at: &usize| columns::resolve(&joined[*at], choices).is_ok();
+    let first = of_votes.clone().find(has_columns).or_else(|| of_votes.next()).unwrap_or(0);
     let finished = |(at, mut table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let mut applied = RowOptionEffects::default();

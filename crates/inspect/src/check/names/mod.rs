@@ -170,7 +170,10 @@ impl<'n> Names<'n> {
             || self.votes.keys().find(|other| answer(other).is_some_and(|is_yes| Some(is_yes) != answer(name)));
         let mut ways = match (answer(name), meant) {
             _ if self.choices().answers() => {
-                ["Yes", "No"].map(|answer| same(answer, say!("another word for this answer"))).into()
+                let written = |word| {
+                    self.votes.keys().find(|own| **own != name && answer(own) == answer(word)).map_or(word, |own| *own)
+                };
+                ["Yes", "No"].map(|word| same(written(word), say!("another word for this answer"))).into()
             }
             (Some(is_yes), _) => match opposite().map(|other| if is_yes { (name, *other) } else { (*other, name) }) {
                 Some((yes, no)) => vec![

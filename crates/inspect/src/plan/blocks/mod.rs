@@ -21,7 +21,7 @@ use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
 use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Remark};
+use crate::ask::{Answer, Argument, Remark};
 use crate::check::totals::sheets::kept_apart;
 use crate::open::blocks::Block;
 use crate::request::Request;
@@ -154,7 +154,13 @@ impl Sheets<'_> {
                 self.may_be_rounds() && (self.separate_votes().len() == 2 || self.votes.iter().any(Vote::is_runoff))
             }
         };
-        self.ask(&self.labels(), Relation::ALL.into_iter().rev().filter(is_possible).map(Relation::answer))
+        let answer = |relation: Relation| {
+            let mut answer = relation.answer();
+            let lacks_day = relation == Relation::Rounds && self.request.hints.second_date.is_none();
+            answer.arguments.extend(lacks_day.then(|| Argument::new("second-date", "DAY").with_placeholder()));
+            answer
+        };
+        self.ask(&self.labels(), Relation::ALL.into_iter().rev().filter(is_possible).map(answer))
     }
 
     fn ask(&self, labels: &[&str], ways: impl IntoIterator<Item = Answer>) -> TallyError {
