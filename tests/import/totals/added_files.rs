@@ -208,3 +208,25 @@ fn an_amendment_is_not_added_to_its_motion() {
     let amendment = form("Amendment to motion 1", &[("Yes", 5), ("No", 17)]);
     two(&QUESTION, "Question,Yes,No\nMotion 1,30,20\nMotion 2,9,41\n", &amendment).asks(&ADD, "one vote?");
 }
+
+#[test]
+fn a_motion_in_the_name_of_a_file_is_not_added_to_another_in_silence() {
+    let motion = form("Sell the building?", &[("Yes", 5), ("No", 17)]);
+    let beside =
+        |name| Election::of_files(&QUESTION, &[(name, "Answer,Votes\nYes,30\nNo,20\n"), ("online.csv", &motion)]);
+    warns(&beside("hall_budget.csv"), &ADD, "if they are different votes");
+    assert_eq!(beside("hall.csv").votes(&ADD), "No 37, Yes 35");
+}
+
+#[test]
+fn a_round_in_the_name_of_the_only_sheet_gets_a_warning() {
+    let election = Election::of_sheets(&MAJORITY, &[("Round 2", &hall())]);
+    let first = "Round,Candidate,Votes\n1,Ash,30\n1,Elm,20\n";
+    warns(&election.and("postal.csv", first), &ADD, "if they are different votes");
+}
+
+#[test]
+fn two_files_of_ballots_from_one_station_get_a_warning() {
+    let files = [("station 7.csv", &*hall()), ("station 7 form.csv", &online()), ("station 8.csv", &totals(3, 40))];
+    warns(&Election::of_files(&MAJORITY, &files), &ADD, "both have ballots of station 7");
+}

@@ -131,6 +131,7 @@ fn letters_that_mark_an_answer_or_a_proxy_are_no_motions() {
     assert_eq!(Election::of(&QUESTION, &sheet).votes(&["--same=Remain=Yes", "--same=Leave=No"]), "No 8, Yes 6");
     let sheet = ballots("Motion 1,Proxy", &[("For,Y", 8), ("For,N", 4), ("Against,Y", 3), ("Against,N", 2)]);
     assert_eq!(Election::of(&QUESTION, &sheet).votes(&[]), "Against 5, For 12");
+    Election::of(&QUESTION, &format!("Minutes,,\n,,\n{sheet}")).finds(&[], "“Proxy” is counted as a vote");
 }
 
 #[test]

@@ -51,3 +51,13 @@ fn figures_that_cannot_be_read_are_no_titles_of_single_ballots() {
     two(&QUESTION, &table("For,32,\nAgainst,11,33\nAbstain,4,3\n"), &table(VOTES))
         .asks(&[], "Which column holds the votes?");
 }
+
+#[test]
+fn a_label_or_a_number_before_the_answers_makes_no_ballots_of_them() {
+    let table = |header, [one, other]: [&str; 2]| {
+        let rows = format!("{header},Choice,Motion 1,Motion 2\n{one},For,25,11\n{other},Against,11,26\n");
+        Election::of(&QUESTION, &rows)
+    };
+    decides(&table("Row", ["A", "B"]), &[], ["Motion 1", "Motion 2"]);
+    table("ID", ["5", "9"]).asks(&[], "Which column holds the votes?");
+}

@@ -71,8 +71,9 @@ impl Parts<'_> {
                 headings(at).chain(both[at].clues.labels.iter().chain([&both[at].label]).map(String::as_str)).collect()
             });
             let [one, other] = [0, 1].map(|at| {
-                let words =
-                    headings(at).filter(|line| !is_way_of_voting(line) && !has(line, "room")).flat_map(folded_words);
+                let subject = self.subject(both[at]);
+                let lines = headings(at).filter(|line| !is_way_of_voting(line) && !has(line, "room"));
+                let words = lines.flat_map(folded_words).chain(folded_words(&subject));
                 let stems = words.map(|word| word.chars().take(STEM_LETTERS).collect::<Vec<_>>());
                 stems.filter(|stem| stem.len() == STEM_LETTERS).collect::<BTreeSet<_>>()
             });

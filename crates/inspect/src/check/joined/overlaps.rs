@@ -160,6 +160,16 @@ impl Parts<'_> {
             .or_else(|| extended(both[1], &own))
     }
 
+    /// The words that the name of a `file` has beside its place, as `Hall budget` has.
+    pub(super) fn subject(&self, file: &FileCount) -> String {
+        let place = self.place(file).filter(|_| file.is_named_as_place()).unwrap_or_default();
+        let is_place = |word: &&str| {
+            ["room", "in-person", "way", "remote", "proxy", "station", "batch"].iter().any(|what| is_named(word, what))
+        };
+        let is_all_place = !place.split(' ').any(|word| is_place(&word));
+        place.split(' ').filter(|word| !is_all_place && !is_place(word)).collect::<Vec<_>>().join(" ")
+    }
+
     /// Whether their names are like `Hall budget` and `Hall merger`.
     pub(super) fn are_of_one_room(&self, both: [&FileCount; 2]) -> bool {
         let words = |file: &FileCount| {
@@ -216,8 +226,17 @@ impl Parts<'_> {
                     say!("Does “{name}” repeat the votes of other files?"),
                     [skip(other)].into_iter().chain(is_converted.then(name_as_place)),
                 );
-            } else if let Some(station) = shared.filter(|_| one.are_totals || other.are_totals || is_recount) {
-                let question = say!("{} both have station {}. Which counts?", names(both), visible(&station));
+            } else if let Some(station) = shared.as_deref().map(visible) {
+                // The ballots of one station may be typed in two files.
+                if !(one.are_totals || other.are_totals || is_recount) {
+                    ledger.remark(say!(
+                        "{} both have ballots of station {}, and all are counted",
+                        names(both),
+                        station
+                    ));
+                    continue;
+                }
+                let question = say!("{} both have station {}. Which counts?", names(both), station);
                 let advice =
                     say!("If both have other stations too, take it out of one. If these are two stations, rename one.");
                 let skips = both.into_iter().filter(|_| one.name() != other.name()).map(skip);

@@ -107,7 +107,8 @@ impl Layout<'_> {
         let further: BTreeSet<usize> =
             self.single_votes().filter(|at| !is_bare(*at) && !self.settled.contains(at)).collect();
         for at in further.into_iter().filter(|at| self.votes.iter().any(|own| !own.contains(at))) {
-            if has_bare || is_unexplained(&self.headers[at]) || is_all(&self.headers[at], "admits") {
+            let describes_voter = ["admits", "proxy", "signs"].iter().any(|meaning| is_all(&self.headers[at], meaning));
+            if has_bare || is_unexplained(&self.headers[at]) || describes_voter {
                 ledger.remark(counted_as_vote(&self.headers[at], &range(&[at])));
             }
         }

@@ -33,7 +33,12 @@ impl Layout<'_> {
         let are_votes = |at: &usize| self.may_be_votes(*at, *at > names);
         let after: Vec<usize> = (names + 1..self.headers.len()).filter(are_votes).collect();
         let first = after.first().copied().or_else(|| names.checked_sub(1).filter(are_votes));
-        let Some(first) = first.filter(|first| self.has_each_once(names, names.min(*first))) else { return Ok(()) };
+        // Figures that are taken for titles leave each vote a single ballot, whatever stands before them.
+        let are_titles = |at: usize| suggested_role(&self.headers[at]) == Some(Role::Contest);
+        let is_once = |first: &usize| {
+            self.has_each_once(names, names.min(*first)) || (are_titles(*first) && self.has_each_once(names, 0))
+        };
+        let Some(first) = first.filter(is_once) else { return Ok(()) };
         let options = |role, at: &[usize]| [Argument::column("choice", names + 1), Argument::column(role, range(at))];
         let header = visible(&self.headers[first]);
         let as_ballots = Answer::new(

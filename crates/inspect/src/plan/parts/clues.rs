@@ -54,7 +54,8 @@ pub(super) fn read(head: &Head, plan: &Plan, filters: &[RowFilter]) -> Result<Cl
     let texts: BTreeSet<_> = all.iter().flatten().chain(&head.titles).chain(&head.headers).collect();
     clues.texts = texts.into_iter().filter(|text| !is_address(text)).map(|text| words_of_name(text)).collect();
     let folder = head.path.parent().and_then(|folder| folder.file_name()?.to_str());
-    let sheets = plan.tables.iter().filter_map(|table| table.file.1.as_deref());
+    let own = head.text.read_as.as_ref().and_then(|read_as| read_as.part.as_deref());
+    let sheets = plan.tables.iter().filter_map(|table| table.file.1.as_deref()).chain(own);
     clues.labels.extend(sheets.chain(folder).map(str::to_owned));
     for (at, header) in head.headers.iter().enumerate().filter(|(at, _)| !choices.contains(at)) {
         let only = cells(at).next().filter(|first| cells(at).all(|other| other == *first));

@@ -38,7 +38,7 @@ pub(crate) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<Table> {
     let start = yes - rows[..yes].iter().rev().take_while(is_of_table).count();
     let (body, below) = rows[start..].split_at(rows[start..].iter().take_while(is_of_table).count());
     let ((_, header), above) = rows[..start].split_last()?;
-    // The members may be counted above the table, and its rows may be numbered.
+    // The members may be counted above the table, and its rows may be numbered or labelled.
     let has_more = |rows: &[(u64, Vec<&str>)], allowed: usize| {
         rows.iter().any(|(_, cells)| {
             cells.iter().filter(|cell| is_figure(cell)).count() > allowed
@@ -46,7 +46,7 @@ pub(crate) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<Table> {
         })
     };
     let is_bare = body.iter().zip(1..).all(|((_, cells), number)| {
-        cells[..labels].iter().all(|cell| cell.is_empty() || whole_number(cell) == Some(number))
+        cells[..labels].iter().all(|cell| !has_digit(cell) || whole_number(cell) == Some(number))
     });
     if has_more(above, 1) || has_more(below, 0) || !is_bare {
         return None;
