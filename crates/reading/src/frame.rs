@@ -8,17 +8,18 @@ use saylau_columns::headers::{self, Says};
 
 use crate::grid::Grid;
 use crate::letterhead::{Row, SEARCHED_ROWS, heads_figures, is_account};
-use crate::table::looks_like_number;
+use crate::table::{MAX_HEADER_ROWS, looks_like_number};
 use crate::words::{self, Header, Word};
-
-/// A header has at most so many rows, with the fields right above it.
-const MAX_HEADER_ROWS: usize = 5;
 
 impl Grid {
     /// The rows with such figures above the table; none if they may be votes, or are rows of the table.
     #[doc(hidden)]
     pub fn figures_above(&self) -> Range<usize> {
-        let rows = self.first_rows();
+        self.figures_among(&self.first_rows())
+    }
+
+    /// The same, given the first `rows` of the sheet.
+    pub(crate) fn figures_among(&self, rows: &[Row]) -> Range<usize> {
         let all: Vec<Entry> = rows.iter().map_while(Entry::of).collect();
         let is_last = |at: usize| rows.get(at + 1).is_some_and(|next| rows[at].line + 1 < next.line);
         let figures = || (0..all.len()).filter(|at| all[*at].is_figure);
@@ -34,7 +35,7 @@ impl Grid {
         figures().next_back().and_then(up_to).or_else(|| up_to(figures().find(|at| is_last(*at))?)).unwrap_or_default()
     }
 
-    /// The same below the table. Without a gap, they have to be known lines in the column of its places: a row that has
+    /// Those below the table. Without a gap, they have to be known lines in the column of its places: a row that has
     /// lost its other figures looks the same.
     #[doc(hidden)]
     pub fn figures_below(&self) -> Range<usize> {

@@ -23,7 +23,7 @@ impl Grid {
     #[doc(hidden)]
     pub fn letterhead(&self) -> usize {
         let rows = self.first_rows();
-        let figures = self.figures_above().end;
+        let figures = self.figures_among(&rows).end;
         figures.max(self.end_of_fields(&rows[rows.partition_point(|row| row.at < figures)..]))
     }
 

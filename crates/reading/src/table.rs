@@ -14,7 +14,7 @@ use saylau_tally::message::Message;
 
 use self::names::{headings, mark_answers, move_merged_headers, reclassify_large_invalid};
 use self::sorting::RowClassifier;
-pub(crate) use self::sorting::looks_like_number;
+pub(crate) use self::sorting::{MAX_HEADER_ROWS, looks_like_number};
 use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
 use crate::files::File;

@@ -46,7 +46,7 @@ impl Grid {
 const MIN_WIDTH_PERCENT: usize = 70;
 
 /// The most rows in a header.
-const MAX_HEADER_ROWS: usize = 5;
+pub(crate) const MAX_HEADER_ROWS: usize = 5;
 
 /// The fewest cells 1, 2, 3, … that are column numbers rather than votes.
 const MIN_NUMBERED_COLUMNS: usize = 4;

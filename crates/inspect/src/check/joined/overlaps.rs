@@ -166,8 +166,9 @@ impl Parts<'_> {
         let is_place = |word: &&str| {
             ["room", "in-person", "way", "remote", "proxy", "station", "batch"].iter().any(|what| is_named(word, what))
         };
-        let is_all_place = !place.split(' ').any(|word| is_place(&word));
-        place.split(' ').filter(|word| !is_all_place && !is_place(word)).collect::<Vec<_>>().join(" ")
+        let (places, others): (Vec<&str>, Vec<&str>) = place.split(' ').partition(is_place);
+        // A place may be a phrase, such as `in person`.
+        if places.is_empty() { String::new() } else { others.join(" ") }
     }
 
     /// Whether their names are like `Hall budget` and `Hall merger`.

@@ -43,16 +43,16 @@ fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
                 .any(|what| has(label, what))
             || request.filters.iter().any(|filter| filter.fits(label))
     };
-    let figures = notes.iter().filter_map(|note| match &note[..] {
+    let mut figures = notes.iter().filter_map(|note| match &note[..] {
         [label, figure] if label.contains(char::is_alphabetic) => Some((label, whole_number(figure)?)),
         _ => None,
     });
-    let mut open = figures.filter(|(label, figure)| {
+    let first = figures.find(|(label, figure)| {
         !is_line(label)
             && papers.iter().all(|paper| !paper.votes.contains(figure))
             && papers.iter().any(|paper| paper.depends_on_missing(*figure))
     });
-    if let Some((label, figure)) = open.next() {
+    if let Some((label, figure)) = first {
         let label = visible(label);
         ledger.remark(say!("“{label}” ({figure}) stands outside the table, and is not counted; if these are votes, put them into the table"));
     }

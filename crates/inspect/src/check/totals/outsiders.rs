@@ -113,11 +113,12 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
     let is_far_from_sides =
         |at: usize| has_sides && !request.choices.answers() && is_person(&paper.names[at]) && stands_apart(paper, at);
     for (at, name) in paper.names.iter().enumerate() {
-        if (phrases.contains(name) || is_far_from_sides(at) || is_odd_word(at) || is_odd_end(at) || is_odd_term(at))
+        let is_far = is_far_from_sides(at);
+        if (phrases.contains(name) || is_far || is_odd_word(at) || is_odd_end(at) || is_odd_term(at))
             && !request.hints.explains(name)
             && let Some(option) = exclude_option(paper, at)
         {
-            if (is_odd_word(at) && is_asked(at)) || is_far_from_sides(at) || follows_spoilt_heading(paper, at) {
+            if (is_odd_word(at) && is_asked(at)) || is_far || follows_spoilt_heading(paper, at) {
                 let ways = [
                     Answer::new([option], say!("no votes of its own")),
                     Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
