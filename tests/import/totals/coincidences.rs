@@ -1,7 +1,7 @@
 //! Votes that happen to make a pattern.
 
 use super::blocks::QUESTION;
-use super::{CLUB, Election, PRESIDENT, TWO_VOTES};
+use super::{CLUB, Election, MAJORITY, PRESIDENT, TWO_VOTES};
 
 /// Twenty numbered ballots that go through these `rows`.
 fn ballots(header: &str, rows: &[&str]) -> String {
@@ -40,6 +40,81 @@ fn a_name_that_is_taken_for_the_sum_of_the_others_gets_a_warning() {
     let election = Election::of(&CLUB, table);
     election.finds(&[], "--column option=2-4");
     assert_eq!(election.certify(&["--column=option=2-4"]).votes, "Ann Ash 32, Bo Elm 25, Cy Oak 57");
+}
+
+#[test]
+fn so_does_a_surname_that_is_the_sum_or_exceeds_it() {
+    for (table, option, votes) in [
+        ("station,Ash,Elm,Oak\n1,30,41,11\n2,8,13,5\n3,17,37,20\n", "option=2-4", "Ash 55, Elm 91, Oak 36"),
+        (
+            "Chapter,voters,Ash,Elm,Oak\nNorth,583,94,43,48\nSouth,1002,308,158,148\nEast,1571,644,378,264\n",
+            "option=3-5",
+            "Ash 1046, Elm 579, Oak 460",
+        ),
+        (
+            "Candidate,Hill,Lake,Dale,Moor\nAsh,229,391,90,710\nElm,36,295,329,660\nOak,274,223,210,707\n",
+            "votes=2-5",
+            "Ash 1420, Elm 1320, Oak 1414",
+        ),
+    ] {
+        let election = Election::of(&MAJORITY, table);
+        election.finds(&[], &format!("to count it, add --column {option}"));
+        assert_eq!(election.certify(&["--column", option]).votes, votes, "{table}");
+    }
+}
+
+#[test]
+fn stations_with_the_same_votes_show_no_more_of_a_sum_than_one_does() {
+    let table = "station,voters,Ash,Elm,Oak\n437,99,26,19,7\n438,109,26,19,7\n439,111,26,19,7\n440,102,26,19,7\n";
+    Election::of(&PRESIDENT, table).ends_in(&[], "Ash and Elm go to a runoff", "Ash 104, Elm 76, Oak 28");
+}
+
+/// A row for each of three names in each place.
+fn by_names(header: &str, places: &[(&str, [u64; 3])]) -> Election {
+    let rows = places.iter().flat_map(|(place, votes)| {
+        ["Ash", "Elm", "Oak"].iter().zip(votes).map(move |(name, votes)| format!("{place},{name},{votes}\n"))
+    });
+    Election::of(&MAJORITY, &format!("{header},Candidate,Votes\n{}", rows.collect::<Vec<_>>().concat()))
+}
+
+#[test]
+fn a_name_with_the_sum_of_the_others_counts_in_branches_and_gets_a_warning_elsewhere() {
+    let places = [("North", [1, 123, 124]), ("South", [163, 272, 435]), ("East", [333, 329, 662])];
+    let all = "Ash 497, Elm 724, Oak 1221";
+    assert_eq!(by_names("Branch", &places).certify(&[]).votes, all);
+    let unknown = by_names("Chapter", &places);
+    unknown.finds(&[], "“Oak” is not counted as votes");
+    assert_eq!(unknown.certify(&["--candidates=Ash,Elm,Oak"]).votes, all);
+}
+
+#[test]
+fn a_place_that_is_dropped_under_an_unknown_header_gets_a_warning() {
+    for labels in [["North", "South", "East"], ["101", "102", "103"]] {
+        let places: Vec<_> = labels.into_iter().zip([[4, 7, 15], [33, 32, 20], [37, 39, 35]]).collect();
+        let (election, same) = (by_names("Chapter", &places), format!("{0}={0}", labels[2]));
+        election.finds(&[], &format!("--same {same}"));
+        let accepted = ["--same", &same, "--accept=station-sum-of-others", "--reason=It is a place"];
+        let options = if labels[2] == "East" { &accepted[..] } else { &accepted[..2] };
+        assert_eq!(election.certify(options).votes, "Ash 74, Elm 78, Oak 70");
+    }
+    let alike = by_names("Филиал", &["1", "2", "3", "4", "5"].map(|place| (place, [26, 32, 6])));
+    alike.finds(&[], "to add them up, add --column station=Филиал");
+    assert_eq!(alike.certify(&["--column=station=Филиал"]).votes, "Ash 130, Elm 160, Oak 30");
+}
+
+#[test]
+fn the_numbers_of_branches_are_not_elected() {
+    let table = |header: &str| format!("{header},Ash,Elm,Oak,invalid\n101,16,8,1,4\n102,12,6,3,1\n");
+    for header in ["Branch", "Филиал", "Building no.", "Class"] {
+        assert_eq!(Election::of(&PRESIDENT, &table(header)).votes(&[]), "Ash 28, Elm 14, Oak 4", "{header}");
+    }
+    let unknown = Election::of(&PRESIDENT, &table("Chapter"));
+    unknown.finds(&[], "--column none=Chapter");
+    assert_eq!(unknown.certify(&["--column=none=Chapter"]).votes, "Ash 28, Elm 14, Oak 4");
+    let alone = Election::of(&PRESIDENT, "Branch,Ash,Elm,invalid\n437,25,15,1\n");
+    alone.finds(&[], "“Branch” is read as a place");
+    assert_eq!(alone.certify(&[]).votes, "Ash 25, Elm 15");
+    assert_eq!(alone.certify(&["--candidates=Branch,Ash,Elm"]).votes, "Ash 25, Branch 437, Elm 15");
 }
 
 #[test]

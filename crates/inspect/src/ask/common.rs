@@ -4,6 +4,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::{Answer, Argument, Remark};
+use crate::words::wording::sanitized;
 
 /// The answer that a file is the runoff of the others.
 pub(crate) fn is_the_runoff(file: &str) -> Answer {
@@ -167,5 +168,11 @@ pub(crate) fn name_as_place() -> Answer {
 pub(crate) fn take_out_repeat() -> Answer {
     Answer::advice(say!(
         "Take the ballot that does not count out of its file. If these are two people, tell their names apart."
+    ))
+}
+
+pub(crate) fn may_be_on_the_paper(label: &str) -> Message {
+    sanitized(&say!(
+        "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
     ))
 }

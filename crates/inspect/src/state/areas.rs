@@ -16,7 +16,7 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{may_be_line, names_station, role};
 use crate::words::header_role;
 use crate::words::rounds::round_named;
-use crate::words::votes::{constituency_numbers, number_of};
+use crate::words::votes::{constituency_numbers, heads_units, number_of};
 
 /// Adds a column of constituencies to stations that are named like `Constituency 1, station 7`. Returns whether it did.
 pub(super) fn write_out(table: &mut Table, given: &[AssignedRole], choices: &DraftChoices) -> bool {
@@ -31,12 +31,42 @@ pub(super) fn write_out(table: &mut Table, given: &[AssignedRole], choices: &Dra
     true
 }
 
-/// The columns of the constituencies, or those of the votes in each station.
+/// The columns of the constituencies or units, or those of the votes in each station.
 pub(super) fn roles(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Vec<(usize, Role)> {
     let own = labelled(table, given, choices).filter(|(labels, numbers)| named(labels).count() == *numbers);
     let constituency = own.map(|(labels, _)| labels.at).or_else(|| headed(table, given, choices));
     let votes = stations(table, given, choices).into_iter().flatten().map(|column| (column.at, Role::Votes));
-    constituency.map(|at| (at, Role::Constituency)).into_iter().chain(votes).collect()
+    constituency
+        .map(|at| (at, Role::Constituency))
+        .into_iter()
+        .chain(votes)
+        .chain(units(table, given, choices))
+        .collect()
+}
+
+/// A first column with the numbers of a society's branches or buildings, if nothing else names the rows. Its header
+/// could pass for a surname.
+fn units(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<(usize, Role)> {
+    let (first, others) = own_columns(table)?;
+    let is_name = |column: &&&Column| column.account.is_none() && column.kind == Kind::Figure;
+    (choices.decides()
+        && choices.reading.is_none()
+        && given.iter().all(|given| !given.role.is_place() && !given.columns.contains(&first.at))
+        && first.kind == Kind::Figure
+        && heads_units(&first.name)
+        && others.iter().all(|column| column.kind != Kind::Text && column.header.is_none())
+        && others.iter().filter(is_name).count() > 1)
+        .then_some((first.at, if first.distinct == first.filled { Role::Station } else { Role::Place }))
+}
+
+/// The first column and the others, without those for the file and the title.
+fn own_columns(table: &Table) -> Option<(&Column, Vec<&Column>)> {
+    let (first, others) = table.columns.split_first()?;
+    Some((first, others.iter().filter(|column| !is_added(table, column.at)).collect()))
+}
+
+fn is_added(table: &Table, at: usize) -> bool {
+    [table.file_column(), table.title_column()].into_iter().flatten().any(|added| added.at == at)
 }
 
 fn is_open(given: &[AssignedRole], choices: &DraftChoices) -> bool {
@@ -107,9 +137,7 @@ fn labelled<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices
 
 /// The columns that follow the names, if each is headed as a numbered station.
 fn stations<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<Vec<&'t Column>> {
-    let (names, others) = table.columns.split_first()?;
-    let added = [table.file_column(), table.title_column()].map(|column| column.map(|column| column.at));
-    let others: Vec<&Column> = others.iter().filter(|column| !added.contains(&Some(column.at))).collect();
+    let (names, others) = own_columns(table)?;
     let is_station = |column: &&Column| {
         column.kind == Kind::Figure
             && column.account.is_none()
@@ -120,7 +148,7 @@ fn stations<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices
     (choices.kind != DraftKind::Custom
         // The first reading has to be the one that the question showed.
         && choices.reading.is_none_or(|number| number == 1)
-        && given.iter().all(|given| added.contains(&given.columns.first().copied()))
+        && given.iter().all(|given| given.columns.first().is_some_and(|at| is_added(table, *at)))
         && names.kind == Kind::Text
         && (names.header.is_some_and(|header| header != Header::Place)
             || names.texts.iter().any(|label| is_line(label)))

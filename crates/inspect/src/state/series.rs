@@ -8,8 +8,8 @@ use saylau_reading::words::{self, Account, is_way};
 use crate::Role;
 use crate::words::choices::{abstains, is_personal_name};
 use crate::words::figures::follows;
-use crate::words::votes::{is_remote_voting, names_part};
-use crate::words::{answer, has, has_digit, header_role, is_all};
+use crate::words::votes::{is_remote_voting, names_part, names_unit};
+use crate::words::{answer, has, has_digit, header_role, is_all, is_unknown_name};
 
 #[derive(PartialEq)]
 pub(crate) enum Series {
@@ -18,6 +18,8 @@ pub(crate) enum Series {
     Ways,
     Answers,
     People,
+    /// Single words that may be the names of people, lists or places.
+    Words,
 }
 
 impl Series {
@@ -27,7 +29,7 @@ impl Series {
             () if answer(name).is_some() || abstains(name) => Self::Answers,
             () if is_way(name) || is_remote_voting(name) => Self::Ways,
             () if header.is_some() || account.is_some() => return None,
-            () if has_digit(name) && (names_part(name) || !name.contains(char::is_alphabetic)) => {
+            () if has_digit(name) && (names_part(name) || names_unit(name) || !name.contains(char::is_alphabetic)) => {
                 Self::Places(name.replace(char::is_numeric, ""))
             }
             () if is_personal_name(name)
@@ -37,8 +39,14 @@ impl Series {
             {
                 Self::People
             }
+            () if !name.contains(' ') && !has_digit(name) && is_unknown_name(name) => Self::Words,
             () => return None,
         })
+    }
+
+    /// A list may have a name of one word or of several.
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
+        self == other || [self, other].iter().all(|series| matches!(series, Self::People | Self::Words))
     }
 }
 
@@ -49,11 +57,14 @@ pub(super) fn restore_votes(table: &mut Table) {
         let is_padded = || own.texts.iter().any(|text| text.len() > 1 && text.starts_with('0'));
         let Some(series) = (own.numbering && !is_padded()).then(|| Series::of(own)).flatten() else { continue };
         let is_fellow = |at: usize| {
-            table.columns.get(at).is_some_and(|other| !other.numbering && Series::of(other).as_ref() == Some(&series))
+            table
+                .columns
+                .get(at)
+                .is_some_and(|other| !other.numbering && Series::of(other).is_some_and(|other| series.is_like(&other)))
         };
         // Beside the candidates, a code may be headed like a name. Before the answers, `No.` numbers the motions.
         let is_inside = match series {
-            Series::People => is_fellow(at - 1) && is_fellow(at + 1),
+            Series::People | Series::Words => is_fellow(at - 1) && is_fellow(at + 1),
             Series::Answers if answer(&own.name) == Some(false) => is_fellow(at - 1),
             _ => is_fellow(at - 1) || is_fellow(at + 1),
         };

@@ -182,6 +182,17 @@ pub(crate) fn suggested_role(header: &str) -> Option<Role> {
     ours.filter(|hint| *hint != Role::RowNumber).or_else(of_tables).or(ours)
 }
 
+/// Whether a label is written as a name is, and no vocabulary knows it as anything else.
+pub(crate) fn is_unknown_name(label: &str) -> bool {
+    label.starts_with(char::is_uppercase)
+        && header_role(label).is_none()
+        && suggested_role(label).is_none()
+        && words::is_name(label)
+        && !Word::Notes.heads(label)
+        && words::account(label).is_none()
+        && !choices::may_be_line(label)
+}
+
 /// Whether a header such as `is_test` or `present` names a flag that says if the row counts. Such a column holds no
 /// votes.
 pub(crate) fn is_flag(header: &str) -> bool {

@@ -119,6 +119,16 @@ pub(crate) fn names_part(heading: &str) -> bool {
     names_place(heading) || is_named(heading, "bundle") || (has(heading, "papers") && heading.split(' ').any(is_range))
 }
 
+/// Whether a heading has a word for a part of a society or of its premises: `Branch`, `Building 2`.
+pub(crate) fn names_unit(heading: &str) -> bool {
+    has(heading, "of-voter") || has(heading, "premises")
+}
+
+/// Whether a header is just such a word.
+pub(crate) fn heads_units(header: &str) -> bool {
+    ["of-voter", "premises"].iter().any(|unit| consists_of(header, unit, &["serial"]))
+}
+
 /// Whether a heading has a word for an office, a round, a motion or a constituency.
 pub(crate) fn may_name_vote(heading: &str) -> bool {
     Word::Office.is_in(heading) || ["round", "motion", "constituency"].iter().any(|meaning| is_named(heading, meaning))

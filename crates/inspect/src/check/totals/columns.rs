@@ -10,7 +10,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
-use super::{apart, slips, titles};
+use super::{apart, dropped, slips, titles};
 use crate::Role;
 use crate::ask::common::counted_in_favour;
 use crate::ask::ledger::Ledger;
@@ -25,13 +25,12 @@ use crate::state::MAX_CATEGORIES;
 use crate::state::columns::{column_word, role_of};
 use crate::state::headers::is_flag;
 use crate::state::rows::values;
-use crate::state::series::Series;
 use crate::words::choices::heads_status;
 use crate::words::header_role;
-use crate::words::votes::heads_rejection;
+use crate::words::votes::{heads_rejection, heads_units};
 
-use crate::words::wording::{range, sanitized, value_counts};
-use crate::words::{has, has_digit, is_address, is_all, is_marked};
+use crate::words::wording::{sanitized, value_counts};
+use crate::words::{answer, has, has_digit, is_address, is_all, is_marked};
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
 /// rows count.
@@ -122,7 +121,7 @@ fn check_role(
             [Answer::advice(say!("Correct the file.")), unused],
         );
     }
-    if open.statement.is_some() && stated.is_none() {
+    if stated.is_none() {
         check_proposed(taken, column, role, ledger);
     }
     if table.title_column().is_some_and(|titles| titles.at == column.at) {
@@ -132,7 +131,7 @@ fn check_role(
         slips::check_column(taken, column, ledger);
     }
     if stated.is_none() && !matches!(role, Role::Votes | Role::Option) {
-        check_series(taken, column, request, ledger);
+        dropped::check_column(taken, column, request, ledger);
     }
     if role == Role::Votes {
         slips::check_header(taken, column, ledger);
@@ -162,30 +161,31 @@ fn check_role(
 /// Warns of a column at the edge of the candidates that may be a code, and of a place among them that may be a name.
 fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mut Ledger) {
     let (name, choices) = (&column.name, &taken.reading.roles.choices);
-    if role == Role::Option && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at)) {
+    let (rows, has_statement) = (taken.table.rows(), taken.open.statement.is_some());
+    let is_code = has_statement && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at));
+    // Several rows need something to tell them apart.
+    let may_name_rows = || {
+        let numbers = taken.reading.facts.list.iter().map(|fact| (fact.row, column.number(fact.row as usize)));
+        column.at == 0
+            && rows > 1
+            && taken.reading.roles.places.is_empty()
+            && taken.reading.roles.contests.is_empty()
+            && answer(name).is_none()
+            && numbers.is_sorted_by(|one, next| one.0 == next.0 || one.1 < next.1)
+    };
+    if role == Role::Option && (is_code || may_name_rows()) {
         let option = Argument::column("none", column_word(taken.open, column.at));
         let text = say!("“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out");
         ledger.remark(Remark::new(&text, [option]));
-    } else if role.is_place() && taken.is_wide() && column.kind == Kind::Figure && choices[0] < column.at {
+    } else if has_statement
+        && role.is_place()
+        && taken.is_wide()
+        && column.kind == Kind::Figure
+        && (choices[0] < column.at || (rows == 1 && heads_units(name)))
+    {
         ledger.remark(sanitized(&say!(
             "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
         )));
-    }
-}
-
-/// Warns of figures that are not counted, although they are headed like the votes beside them.
-fn check_series(taken: &TableReading, column: &Column, request: &Request, ledger: &mut Ledger) {
-    let (table, roles) = (taken.table, &taken.reading.roles);
-    let (role, counted) = if taken.is_wide() { ("option", &roles.choices) } else { ("votes", &roles.votes) };
-    let is_stated = request.choices.describe_votes() || (taken.is_wide() && request.hints.candidates.is_some());
-    let Some(series) = Series::of(column).filter(|series| *series != Series::Answers) else { return };
-    let is_fellow = |at: &usize| Series::of(&table.columns[*at]).as_ref() == Some(&series);
-    let is_next = counted.iter().any(|at| at.abs_diff(column.at) == 1 && is_fellow(at));
-    if is_next && !is_stated && !taken.is_chosen && column.whole() > 0 {
-        let all: Vec<usize> = (0..table.columns.len()).filter(|at| counted.contains(at) || is_fellow(at)).collect();
-        let (name, option) = (&column.name, Argument::column(role, range(&all)));
-        let text = say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
     }
 }
 

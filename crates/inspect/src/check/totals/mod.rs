@@ -3,6 +3,7 @@
 mod added;
 mod apart;
 mod columns;
+mod dropped;
 mod files;
 mod frame;
 pub(crate) mod further_tables;
@@ -100,7 +101,9 @@ pub(crate) fn check(
             gaps::check_contests(taken, ledger);
             gaps::check_empty(taken, &request.choices, ledger);
             sums::check_excess(taken, papers, request, ledger);
-            sums::check_places(taken, ledger);
+            dropped::check_names(taken, request, ledger);
+            dropped::check_copies(taken, ledger);
+            dropped::check_places(taken, ledger);
             sums::check_ways(taken, ledger);
         }
     }

@@ -12,7 +12,7 @@ use saylau_tally::message::say;
 use super::names::exclude_option;
 use super::papers::{Figure, Paper, PlaceResult};
 use super::places::has_ballots;
-use crate::ask::common::is_on_the_paper;
+use crate::ask::common::{is_on_the_paper, may_be_on_the_paper};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
@@ -257,9 +257,7 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
                 [is_on_the_paper(), Answer::new([unused], say!("no votes of its own"))],
             );
         } else {
-            ledger.remark(sanitized(&say!(
-                "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
-            )));
+            ledger.remark(may_be_on_the_paper(label));
         }
     }
 }

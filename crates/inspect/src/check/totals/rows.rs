@@ -185,7 +185,13 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
     };
     if let Some((note, ballots)) = notes.iter().find_map(ballots) {
         let doubt = say!("the invalid ballots in “{}” are not counted", visible(&note));
-        let advice = say!("give their number a row of its own below the votes, or a column beside them");
+        let advice = if taken.reading.facts.places.count() > taken.open.files.len() {
+            say!(
+                "give them a column or a row in the table, with a figure for each place; if only their sum is known, add a place that has them and 0 for each choice"
+            )
+        } else {
+            say!("give their number a row of its own below the votes, or a column beside them")
+        };
         let decides = |paper: &Paper| paper.changes_outcome(&paper.votes, sum([paper.invalid(), ballots]));
         if request.is_unreconciled() && Paper::of_table(papers, taken).any(decides) {
             ledger.doubt(&taken.open.called(), doubt, true, [Answer::advice(advice)]);

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::words::{self, is_name, is_way, norm};
+use saylau_reading::words::{self, is_way, norm};
 use saylau_statement::{Basis, Meaning, Role, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -135,24 +135,6 @@ pub(super) fn check_voters(papers: &[Paper], request: &Request, ledger: &mut Led
         let question =
             say!("“{header}” equals the ballots in every row, and the quorum depends on it. Whom does it count?");
         ledger.ask(&taken.open.called(), question, ways);
-    }
-}
-
-/// Warns of a place that is taken for a total by its figures alone, among places that have no numbers either.
-pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
-    let (table, Some(statement)) = (taken.table, &taken.open.statement) else { return };
-    let Some(place) = taken.station.last().filter(|at| statement.role(**at).is_some()).map(|at| &table.columns[*at])
-    else {
-        return;
-    };
-    let is_unlabelled = |row: &usize| !table.columns[..place.at].iter().any(|area| says_total(area.text(*row)));
-    let mut labels = taken.total_rows().filter(is_unlabelled).map(|row| place.text(row));
-    let is_name = |label: &&str| !label.is_empty() && !says_total(label) && is_name(label);
-    if let Some(label) = labels.find(is_name).filter(|_| !place.texts.iter().any(|label| has_digit(label))) {
-        let option = Argument::same(label, label);
-        let text =
-            say!("“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
     }
 }
 

@@ -20,6 +20,11 @@ use crate::words::{repeated, suggested_role};
 const MIN_CODE_DIGITS: usize = 5;
 const CODE_FACTOR: u128 = 10;
 
+/// Whether the figures of a column make a pattern, and are far too large to be compared with these `votes`.
+pub(crate) fn has_long_codes(column: &Column, votes: u128) -> bool {
+    column.numbering && column.text(0).len() >= MIN_CODE_DIGITS && column.whole() > CODE_FACTOR * votes
+}
+
 /// Whether a header may be the name of a candidate: no vocabulary knows it as anything else.
 fn is_name(column: &Column) -> bool {
     let header = column.name.as_str();
@@ -91,7 +96,7 @@ impl<'t> Stated<'t> {
                 // Votes stand side by side, so a running number that words part from them names the row.
                 (true, _) if column.at == 0 && self.table.rows() > 2 && is_second_text => true,
                 (true, true) => column.distinct == 1,
-                (true, false) => column.text(0).len() >= MIN_CODE_DIGITS && column.whole() > CODE_FACTOR * others(),
+                (true, false) => has_long_codes(column, others()),
             }
         };
         named.iter().filter(|column| !is_code(column)).map(|column| column.at).collect()
@@ -244,10 +249,12 @@ impl<'t> Stated<'t> {
             .filter(|column| !Word::Notes.is(&column.name));
         let counted: Vec<&Column> =
             counted.filter(|column| matches!(self.statement.role(column.at), None | Some(Role::Option))).collect();
+        // A sum is no likelier for holding in several rows with the same votes.
+        let are_alike = self.table.rows() > 1 && self.table.at(&named).iter().all(|column| column.distinct == 1);
         named.retain(|at| {
             let column = &self.table.columns[*at];
-            let is_misread = column.numbering || column.kind != Kind::Figure;
-            is_misread && self.is_election && guess.votes != Votes::Sum
+            let is_misread = (column.numbering || column.kind != Kind::Figure) && guess.votes != Votes::Sum;
+            self.is_election && (is_misread || are_alike)
         });
         named.extend(counted.iter().map(|column| column.at));
         named

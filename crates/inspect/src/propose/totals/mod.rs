@@ -3,7 +3,7 @@
 
 pub(crate) mod accounts;
 mod boxes;
-mod columns;
+pub(crate) mod columns;
 mod elsewhere;
 mod figures;
 pub(crate) mod reading;

@@ -17,6 +17,7 @@ use saylau_statement::{Meaning, Role, Vote, says_total};
 use super::{Stated, reading};
 use crate::state::statement::may_split_figures;
 use crate::words::figures::station_number;
+use crate::words::votes::heads_units;
 
 /// The rows that hold no votes to add up.
 #[derive(Default, PartialEq)]
@@ -64,11 +65,12 @@ impl Stated<'_> {
         let is_open = |row: &usize| !is_station[*row] && !totals.contains(row);
         let has_open_places = has_open_totals || all().any(|row| is_open(&row));
         let named = if roles.votes.is_empty() { Vec::new() } else { table.at(&roles.choices) };
-        let are_placed = self.statement.has(Role::Station)
-            || roles
-                .places
-                .iter()
-                .all(|at| self.statement.role(*at).is_some() || table.file_column().is_some_and(|file| file.at == *at));
+        let is_known = |place: &&Column| {
+            self.statement.role(place.at).is_some()
+                || heads_units(&place.name)
+                || table.file_column().is_some_and(|file| file.at == place.at)
+        };
+        let are_placed = self.statement.has(Role::Station) || table.at(&roles.places).iter().all(is_known);
         let mut open_names =
             rows_where(&named, table.rows(), |column, name| self.is_open_name(column, name, are_placed));
         // A bare list of names may end in their total, under any word.
