@@ -18,7 +18,7 @@ pub(crate) struct Ballots {
     #[arg(long, value_name = "FILE")]
     second_round: Vec<PathBuf>,
     /// The day of the runoff
-    #[arg(long, value_name = "DAY", value_parser = day)]
+    #[arg(long, value_name = "DAY", value_parser = day, overrides_with = "second_date")]
     second_date: Option<Date>,
     /// 2 if the files are of a runoff whose first round is not at hand
     #[arg(long, value_name = "N", value_parser = ["1", "2"], hide_possible_values = true, conflicts_with_all = ["second_round", "second_date"])]

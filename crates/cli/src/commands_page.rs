@@ -36,8 +36,8 @@ const JSON: &str = "
 One object, or a list of them, on standard output. `written` names the files that a command wrote. Errors and findings go to the error stream, with `--message-format json` as JSON too.
 
 `tally` and `init` have the reading under `read`: `columns` with their roles and samples, `ballot_papers`, `loose_ends` and `names_voters`. Where a command stops with a question, \
-its last line on the error stream has `questions`, and so has the output of `inspect`. Each has a `message` and `answers`. Add the `arguments` of `choose` answers to the command, \
-in place of any earlier `--date` or `--kind`; those of an answer that is not `complete` have a placeholder, such as `N` or `FILE`.
+its last line on the error stream has `questions`, and so has the output of `inspect`. Each has a `message` and `answers`. Add the `arguments` of `choose` answers to the command; \
+those of an answer that is not `complete` have a placeholder, such as `N` or `FILE`.
 
 | Command | |
 |---|---|

@@ -22,7 +22,8 @@ pub(crate) struct Drafting {
     #[command(flatten)]
     pub(crate) by: By,
     /// The day of voting, such as 2004-09-19
-    #[arg(long, value_parser = day)]
+    // A question may offer another day or kind, which the user adds to the same command.
+    #[arg(long, value_parser = day, overrides_with = "date")]
     pub(crate) date: Option<Date>,
     /// Decide by this edition of the law instead of the one in force on that day: 1998 has the 7% threshold and the Senate
     #[arg(long, value_name = "EDITION")]
@@ -69,7 +70,7 @@ fn filter(given: &str) -> Result<String, &'static str> {
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct By {
     /// What is elected, by the law of Kazakhstan; `custom` uses the rule that you name
-    #[arg(long, value_parser = one_of(DraftKind::ALL, DraftKind::name, |_| None), default_value = "custom")]
+    #[arg(long, value_parser = one_of(DraftKind::ALL, DraftKind::name, |_| None), default_value = "custom", overrides_with = "kind")]
     pub(crate) kind: DraftKind,
     /// The rule that says who is elected
     #[arg(long, value_parser = crate::rules::named())]

@@ -163,4 +163,41 @@ fn the_day_of_a_runoff_is_offered_with_its_own_option() {
     let first = Election::of(&PRESIDENT, "station,Ash,Elm,Oak\n1,40,35,25\n2,41,30,20\n");
     let both = first.and("--second-round=b.csv", "station,date,Ash,Elm\n1,1999-01-24,40,55\n2,1999-01-24,41,50\n");
     both.asks(&["--second-date=1999-01-17"], "--second-date 1999-01-24");
+    let run = both.certify(&["--second-date=1999-01-17", "--second-date=1999-01-24"]).run;
+    assert!(run.stdout.contains("Elm is elected"), "{}", run.said());
+}
+
+#[test]
+fn an_offered_day_or_kind_can_be_added_to_the_same_command() {
+    let dated = Election::of(&PRESIDENT, "station,date,Ash,Elm\n1,2005-12-04,40,55\n2,2005-12-04,41,50\n");
+    assert_eq!(dated.answered("Which is right?", &["--date", "2005-12-04"]), "Ash 81, Elm 105");
+    let deputies = Election::of(&PRESIDENT, "constituency,candidate,votes\n1,Ash,40\n1,Elm,20\n2,Oak,35\n2,Yew,15\n");
+    deputies.ends_in(&["--kind=majilis-constituency", "--date=1999-10-10"], "Oak", "Ash 40, Elm 20, Oak 35, Yew 15");
+}
+
+#[test]
+fn a_reading_is_not_applied_to_a_file_that_raised_no_question() {
+    let files = [
+        ("north.csv", "Motion,For,Against\nBudget,2,30\nMerger,31,1\n"),
+        ("south.csv", "Choice,Budget,Merger\nFor,25,11\nAgainst,11,26\nAbstain,4,3\n"),
+    ];
+    let election = Election::of_files(&QUESTION, &files);
+    election.ends_in(&["--reading=1"], "“north.csv Merger” is adopted", "Against 68, For 69");
+    election.ends_in(&["--reading=3"], "“north.csv Merger” is adopted", "Against 42, For 58");
+}
+
+#[test]
+fn the_votes_against_a_sole_candidate_are_what_an_option_says() {
+    let table = "station,candidate,for,against,invalid\n31,Ash,212,305,7\n32,Ash,188,274,9\n";
+    for answer in [["--invalid", "against"], ["--column", "none=against"]] {
+        assert_eq!(Election::of(&CLUB, table).answered("What is “against”?", &answer), "Ash 400");
+        Election::of(&MAJORITY, table).ends_in(&answer, "Ash is elected", "Ash 400");
+    }
+}
+
+#[test]
+fn one_table_can_be_picked_after_another_is_left_out() {
+    let table = "Left,,,Right,,,Draft,\nCandidate,Votes,,Candidate,Votes,,Candidate,Votes\nAnn Ash,70,,Cy Oak,20,,Ann Ash,10\nBo Elm,30,,Di Yew,60,,Bo Elm,55\n";
+    let election = Election::of(&[&CLUB[..], &["--skip=sheet=Draft"]].concat(), table);
+    assert_eq!(election.answered("several tables", &["--sheet", "Right"]), "Cy Oak 20, Di Yew 60");
 }

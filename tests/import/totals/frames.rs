@@ -181,3 +181,12 @@ fn an_unknown_line_far_from_yes_and_no_is_not_elected() {
     let skip = ["--skip", "1=Состав совета утвержден в количестве"];
     assert!(Election::of(&MAJORITY, sheet).answered("What is it?", &skip).ends_with("за 31, против 6"));
 }
+
+#[test]
+fn an_unknown_figure_gets_its_warning_in_a_numbered_line_and_before_its_unit() {
+    for lines in ["1,Members,140\n2,Ballots returned,100\n3,Late envelopes,30", "Members,140\nLate envelopes,30,votes"]
+    {
+        let sheet = format!("Report\n{lines}\n\nStation,Ann Ash,Bo Elm\n1,30,20\n2,25,25\n");
+        Election::of(&MAJORITY, &sheet).finds(&[], "“Late envelopes” (30) stands outside the table");
+    }
+}

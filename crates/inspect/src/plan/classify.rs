@@ -127,6 +127,18 @@ pub(super) fn classify_sheets<'t>(
     Ok((sorted.results.len() >= asked.max(1)).then_some(sorted))
 }
 
+/// The names of the files that `--reading` answers no question about, if it does so for others.
+pub(super) fn clear_files(opened: &OpenFiles, choices: &DraftChoices) -> Vec<String> {
+    let offers_readings = |open: &&OpenTable| {
+        let checked = totals::read(open, choices);
+        checked.verdict.first().is_some() && choose_reading(open, checked, choices).is_err()
+    };
+    let (asking, clear): (Vec<_>, Vec<_>) =
+        opened.tables.iter().filter(|open| Register::detect(&open.table).is_none()).partition(offers_readings);
+    let files = clear.into_iter().flat_map(|open| &open.files).filter(|_| !asking.is_empty() && !opened.are_sheets);
+    files.map(|file| file.name.clone()).collect()
+}
+
 /// Classifies tables with different columns. A table without votes is left out if another has votes or `others` says
 /// that other files do; else it is an error.
 pub(super) fn classify<'t>(
@@ -152,9 +164,11 @@ pub(super) fn classify<'t>(
             sorted.leave_out(open, not_counted(&open.called(), &say!("it is no table")));
             continue;
         }
-        let Checked { verdict, check } = totals::read(open, choices);
         // `--column` applies to one table only.
         let told = if !open.given.is_empty() || std::mem::take(&mut is_open) { choices } else { &untold };
+        let [choices, told] = &[choices, told]
+            .map(|choices| DraftChoices { reading: choices.reading.filter(|_| open.takes_reading), ..choices.clone() });
+        let Checked { verdict, check } = totals::read(open, choices);
         match verdict {
             Verdict::Ask(question)
                 if open.given.is_empty()

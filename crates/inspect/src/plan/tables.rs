@@ -16,7 +16,8 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 
 use super::classify::{
-    ClassifiedTables, check_sources, classify, classify_sheets, not_counted, voters_with_invalid, voting_sheets,
+    ClassifiedTables, check_sources, classify, classify_sheets, clear_files, not_counted, voters_with_invalid,
+    voting_sheets,
 };
 use super::reading::choose_reading;
 use super::{alternatives, ballot_sheets, ballots, cut, spellings};
@@ -68,6 +69,11 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         request.hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?.map(|list| list.paper());
     let said = RowOptions { paper: paper.as_ref(), ..RowOptions::from_request(request) };
     let open = |look: &InspectOptions| Grids::open(paths, look, choices, may_be_long, request.held_bytes);
+    let unanswered = &DraftChoices { reading: None, ..choices.clone() };
+    let is_one_file = matches!(paths, [only] if !only.is_dir());
+    let clear = (choices.reading.is_some() && !is_one_file)
+        .then(|| Some(clear_files(&state::tables(open(look).ok()?, unanswered, said).ok()?, unanswered)));
+    let said = RowOptions { clear: &clear.flatten().unwrap_or_default(), ..said };
     let mut grids = open(look);
     if let Ok(grids) = &mut grids {
         grids.keep_sheets(request.sheets);

@@ -74,6 +74,11 @@ impl RowFilter {
         !self.is_only && self.column == "sheet" && self.fits(sheet)
     }
 
+    /// Whether it is `--skip sheet=…` for any sheet but this.
+    pub(crate) fn skips_other_sheet(&self, sheet: &str) -> bool {
+        !self.is_only && self.column == "sheet" && !self.fits(sheet)
+    }
+
     /// Whether it is `--skip file=…` for this file, with or without its extension.
     pub(crate) fn skips_file(&self, path: &Path) -> bool {
         let mut names = path.file_name().into_iter().chain(path.file_stem());

@@ -73,6 +73,8 @@ pub(crate) struct OpenTable {
     pub has_derived: bool,
     /// Whether its statement has the role of every column, with one for the motions.
     pub has_motions: bool,
+    /// Whether `--reading` is given, and meant for it.
+    pub takes_reading: bool,
     /// The effects of `--only`, `--skip`, `--same` and `--invalid` on this table.
     pub applied: RowOptionEffects,
     /// For each text that is read in a tidier form than it is written, the ways in which it is written.
@@ -193,7 +195,7 @@ fn build_tables(
     let is_unwrapped = grids.iter().any(|(grid, _)| grid.is_unwrapped());
     let (mut files, mut sheets, mut cells) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
     for (mut grid, file) in grids {
-        sheets.insert(file.name.clone(), Sheet::prepare(&mut grid, choices, said));
+        sheets.insert(file.name.clone(), Sheet::prepare(&mut grid, &said.choices_for(&file.name, choices), said));
         cells.push((grid, file.name.clone()));
         files.insert(file.name.clone(), file);
     }
@@ -204,6 +206,7 @@ fn build_tables(
     let first = of_votes.clone().find(has_columns).or_else(|| of_votes.next()).unwrap_or(0);
     let finished = |(at, mut table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
+        let choices = &*said.choices_for(&files[0].name, choices);
         let mut applied = RowOptionEffects::default();
         let has_short_labels = choices.decides() && labels::write_out(&mut table, &files, said);
         let mut table = said.filtered(table, &mut applied);
@@ -273,6 +276,7 @@ fn build_tables(
         Ok(OpenTable {
             has_derived: files.iter().any(|file| sheets[&file.name].has_derived()),
             has_motions: motions.is_some(),
+            takes_reading: choices.reading.is_some(),
             frames: files.iter().filter(|_| table.turned).map(|file| sheets[&file.name].frame.clone()).collect(),
             table,
             files,

@@ -1,5 +1,6 @@
 //! Applies `--only`, `--skip`, `--same` and `--invalid` to a table before it is read.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Groups, Kind};
@@ -35,6 +36,10 @@ pub(crate) struct RowOptions<'s> {
     pub same: &'s [(String, String)],
     pub invalid: &'s [String],
     pub paper: Option<&'s Paper>,
+    /// The only sheet that is opened, by `--sheet`.
+    pub sheet: Option<&'s str>,
+    /// The names of the files that raise no question, so that `--reading` is not meant for them.
+    pub clear: &'s [String],
 }
 
 /// The effects of the row and name options on one table.
@@ -108,7 +113,17 @@ pub(crate) fn values(column: &Column) -> Vec<(&str, u64)> {
 
 impl<'s> RowOptions<'s> {
     pub(crate) fn from_request(request: &Request<'s>) -> Self {
-        Self { filters: request.filters, same: &request.hints.same, invalid: &request.hints.invalid, paper: None }
+        let Request { filters, hints, look, .. } = request;
+        Self { filters, same: &hints.same, invalid: &hints.invalid, paper: None, sheet: look.sheet, clear: &[] }
+    }
+
+    /// The `choices` that hold for the file of this `name`.
+    pub(crate) fn choices_for<'c>(self, name: &str, choices: &'c DraftChoices) -> Cow<'c, DraftChoices> {
+        if self.clear.iter().any(|clear| clear == name) {
+            Cow::Owned(DraftChoices { reading: None, ..choices.clone() })
+        } else {
+            Cow::Borrowed(choices)
+        }
     }
 
     /// Removes the rows that `--only` and `--skip` exclude, and records the effects in `applied`.
@@ -281,17 +296,21 @@ impl<'s> RowOptions<'s> {
         };
         let elects =
             (choices.kind != DraftKind::Custom && !choices.answers()) || choices.rule == Some(DraftRule::Majority);
-        if elects
-            && self.same.is_empty()
+        if self.same.is_empty()
             && !choices.describe_votes()
             && choices.reading.is_none()
             && let Some((at, name)) = sole_candidate(table)
             && let (&[yes], &[ref numbers @ .., no]) = (&headed(true)[..], &headed(false)[..])
             // A first `No.` numbers the rows.
             && numbers.iter().all(|numbers| *numbers < at.min(yes))
+            && let is_explained = role_of(given, no).is_some()
+            && (elects || (is_explained && choices.decides() && !choices.answers()))
         {
-            given.extend([AssignedRole::new(Role::Option, vec![yes, no]), AssignedRole::new(Role::Beside, vec![at])]);
-            for (at, name) in [(yes, name), (no, AGAINST_ALL.to_owned())] {
+            let mut options = vec![(yes, name)];
+            options.extend((!is_explained).then(|| (no, AGAINST_ALL.to_owned())));
+            let columns = options.iter().map(|(at, _)| *at).collect();
+            given.extend([AssignedRole::new(Role::Option, columns), AssignedRole::new(Role::Beside, vec![at])]);
+            for (at, name) in options {
                 table.notes.push(say!("“{written}” is counted as “{name}”.", written = table.columns[at].name));
                 table.columns[at].rename_header(name);
             }
@@ -318,7 +337,8 @@ impl<'s> RowOptions<'s> {
     /// Fails if an option matched nothing in these tables, or if a filter was given for a table too long for memory.
     pub(crate) fn ensure_matched(self, tables: &[&OpenTable]) -> Result<(), DraftError> {
         let is_met = |option: &Argument| tables.iter().any(|open| open.applied.met.contains(option));
-        if let Some(filter) = self.filters.iter().find(|filter| !is_met(&filter.option())) {
+        let is_obeyed = |filter: &RowFilter| self.sheet.is_some_and(|sheet| filter.skips_other_sheet(sheet));
+        if let Some(filter) = self.filters.iter().find(|filter| !is_met(&filter.option()) && !is_obeyed(filter)) {
             return Err(filter.unmet(tables.iter().find_map(|open| open.applied.unmet.get(&filter.option()))));
         }
         if let Some(filter) = self.filters.first().filter(|_| !tables.iter().all(|open| open.is_whole())) {

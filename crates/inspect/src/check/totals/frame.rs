@@ -11,7 +11,7 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::protocol::lines;
 use crate::words::choices::{is_head_count, may_be_line, role};
-use crate::words::{has, header_role, whole_number};
+use crate::words::{has, header_role};
 
 /// More files than this are not kept by hand.
 const MAX_FILES: usize = 200;
@@ -43,10 +43,8 @@ fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
                 .any(|what| has(label, what))
             || request.filters.iter().any(|filter| filter.fits(label))
     };
-    let mut figures = notes.iter().filter_map(|note| match &note[..] {
-        [label, figure] if label.contains(char::is_alphabetic) => Some((label, whole_number(figure)?)),
-        _ => None,
-    });
+    // A single cell is a title, which may end in a number.
+    let mut figures = notes.iter().filter(|note| note.len() > 1).filter_map(|note| lines::labelled(note));
     let first = figures.find(|(label, figure)| {
         !is_line(label)
             && papers.iter().all(|paper| !paper.votes.contains(figure))

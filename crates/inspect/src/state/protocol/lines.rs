@@ -55,19 +55,23 @@ pub(crate) fn by_place(table: &Table) -> Option<(Vec<&Column>, BTreeMap<usize, L
     Some((others, is_sound.then(|| rows.iter().map(of_row).collect::<Option<_>>())??))
 }
 
+/// The label and the figure of a `note`, given by its filled cells. The number of its line may stand before them, and
+/// the figure's share or words after them.
+pub(crate) fn labelled<T: AsRef<str>>(note: &[T]) -> Option<(&str, u64)> {
+    let (label, figure) = match note.iter().map(AsRef::as_ref).collect::<Vec<_>>()[..] {
+        [text] => labelled_figure(text)?,
+        [label, figure] => (label, figure),
+        [number, label, figure, ..] if !number.contains(char::is_alphabetic) => (label, figure),
+        [label, figure, last] if !is_figure(last) => (label, figure),
+        _ => return None,
+    };
+    label.contains(char::is_alphabetic).then_some((label, whole_number(figure)?))
+}
+
 /// Those of the `notes` around a table: labels with their figures, or a sentence about the invalid ballots.
 pub(crate) fn among(notes: &[Vec<String>]) -> Option<Lines> {
-    let lines = notes.iter().filter_map(|note| match &note[..] {
-        [text] => labelled_figure(text),
-        [label, figure] => Some((label.as_str(), figure.as_str())),
-        [number, label, figure, ..] if !number.contains(char::is_alphabetic) => Some((label.as_str(), figure.as_str())),
-        // Its share or its words may follow a figure.
-        [label, figure, last] if !is_figure(last) => Some((label.as_str(), figure.as_str())),
-        _ => None,
-    });
-    let lines = lines.filter(|(label, _)| is_protocol_line(label));
-    let (labels, figures): (Vec<_>, _) =
-        lines.filter_map(|(label, figure)| Some((label, whole_number(figure)?))).unzip();
+    let lines = notes.iter().filter_map(|note| labelled(note));
+    let (labels, figures): (Vec<_>, _) = lines.filter(|(label, _)| is_protocol_line(label)).unzip();
     let mut all = repeated(labels.iter().copied()).is_empty().then(|| add_up(&labels, figures))??;
     if let [invalid] = notes.iter().flatten().flat_map(|text| spoilt_in_sentence(text)).collect::<Vec<_>>()[..] {
         all.entry(Account::Invalid).or_insert(invalid);
