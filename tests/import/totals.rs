@@ -43,6 +43,7 @@ mod rulings;
 mod sheets;
 mod side_questions;
 mod sides;
+mod small;
 mod spellings;
 mod stacked;
 mod stated;

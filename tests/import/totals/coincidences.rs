@@ -47,7 +47,7 @@ fn so_does_a_surname_that_is_the_sum_or_exceeds_it() {
     for (table, option, votes) in [
         ("station,Ash,Elm,Oak\n1,30,41,11\n2,8,13,5\n3,17,37,20\n", "option=2-4", "Ash 55, Elm 91, Oak 36"),
         (
-            "Chapter,voters,Ash,Elm,Oak\nNorth,583,94,43,48\nSouth,1002,308,158,148\nEast,1571,644,378,264\n",
+            "Lodge,voters,Ash,Elm,Oak,invalid\nNorth,583,94,43,48,3\nSouth,1002,308,158,148,2\nEast,1571,644,378,264,3\n",
             "option=3-5",
             "Ash 1046, Elm 579, Oak 460",
         ),
@@ -82,7 +82,7 @@ fn a_name_with_the_sum_of_the_others_counts_in_branches_and_gets_a_warning_elsew
     let places = [("North", [1, 123, 124]), ("South", [163, 272, 435]), ("East", [333, 329, 662])];
     let all = "Ash 497, Elm 724, Oak 1221";
     assert_eq!(by_names("Branch", &places).certify(&[]).votes, all);
-    let unknown = by_names("Chapter", &places);
+    let unknown = by_names("Lodge", &places);
     unknown.finds(&[], "“Oak” is not counted as votes");
     assert_eq!(unknown.certify(&["--candidates=Ash,Elm,Oak"]).votes, all);
 }
@@ -91,7 +91,7 @@ fn a_name_with_the_sum_of_the_others_counts_in_branches_and_gets_a_warning_elsew
 fn a_place_that_is_dropped_under_an_unknown_header_gets_a_warning() {
     for labels in [["North", "South", "East"], ["101", "102", "103"]] {
         let places: Vec<_> = labels.into_iter().zip([[4, 7, 15], [33, 32, 20], [37, 39, 35]]).collect();
-        let (election, same) = (by_names("Chapter", &places), format!("{0}={0}", labels[2]));
+        let (election, same) = (by_names("Lodge", &places), format!("{0}={0}", labels[2]));
         election.finds(&[], &format!("--same {same}"));
         let accepted = ["--same", &same, "--accept=station-sum-of-others", "--reason=It is a place"];
         let options = if labels[2] == "East" { &accepted[..] } else { &accepted[..2] };
@@ -108,9 +108,9 @@ fn the_numbers_of_branches_are_not_elected() {
     for header in ["Branch", "Филиал", "Building no.", "Class"] {
         assert_eq!(Election::of(&PRESIDENT, &table(header)).votes(&[]), "Ash 28, Elm 14, Oak 4", "{header}");
     }
-    let unknown = Election::of(&PRESIDENT, &table("Chapter"));
-    unknown.finds(&[], "--column none=Chapter");
-    assert_eq!(unknown.certify(&["--column=none=Chapter"]).votes, "Ash 28, Elm 14, Oak 4");
+    let unknown = Election::of(&PRESIDENT, &table("Lodge"));
+    unknown.finds(&[], "--column station=Lodge");
+    assert_eq!(unknown.certify(&["--column=station=Lodge"]).votes, "Ash 28, Elm 14, Oak 4");
     let alone = Election::of(&PRESIDENT, "Branch,Ash,Elm,invalid\n437,25,15,1\n");
     alone.finds(&[], "“Branch” is read as a place");
     assert_eq!(alone.certify(&[]).votes, "Ash 25, Elm 15");

@@ -13,6 +13,7 @@ use crate::request::Request;
 use crate::state::columns::role_of;
 use crate::state::rows::cells;
 use crate::words::choices::{are_people, is_personal_name, role};
+use crate::words::votes::{names_part, names_unit};
 use crate::words::wording::range;
 use crate::words::{has, header_role, is_all};
 
@@ -29,7 +30,9 @@ pub(super) fn check_totals(
     }
     for column in table.at(&reading.roles.places).into_iter().filter(|column| role_of(&open.given, column.at).is_none())
     {
-        check(&open.headers, (column.at, &cells(column)), &reading.roles.choices, request, ledger);
+        if is_all(&open.headers[column.at], "surname") || are_people(&cells(column)) {
+            check(&open.headers, column.at, &reading.roles.choices, request, ledger);
+        }
     }
 }
 
@@ -39,19 +42,18 @@ pub(super) fn check_points(BallotSet { files, .. }: &BallotSet, request: &Reques
         && question.holds == Holds::Scores
         && question.positions().chain([voter.0]).all(|at| files.told[at].is_none())
     {
-        let cells: Vec<&str> = files.rows.iter().map(|row| row[voter.0].as_str()).collect();
-        check(&files.headers, (voter.0, &cells), &question.positions().collect::<Vec<_>>(), request, ledger);
+        check(&files.headers, voter.0, &question.positions().collect::<Vec<_>>(), request, ledger);
     }
 }
 
-/// Warns if the `cells` of a column are people, and the headers of the counted `choices` are not.
-fn check(headers: &[String], (at, cells): (usize, &[&str]), choices: &[usize], request: &Request, ledger: &mut Ledger) {
+/// Warns if the headers of the counted `choices` are no people, as the names in the column `at` are.
+fn check(headers: &[String], at: usize, choices: &[usize], request: &Request, ledger: &mut Ledger) {
     let header = &headers[at];
-    let is_choice = |at: &&usize| is_personal_name(&headers[**at]) || role(&headers[**at]).is_some();
+    let is_person = |name: &str| is_personal_name(name) && !names_part(name) && !names_unit(name);
+    let is_choice = |at: &&usize| is_person(&headers[**at]) || role(&headers[**at]).is_some();
     if request.hints.candidates.is_none()
         && !request.choices.describe_votes()
         && !(header_role(header).is_some_and(Role::is_place) || has(header, "voter") || has(header, "teller"))
-        && (is_all(header, "surname") || are_people(cells))
         && 2 * choices.iter().filter(is_choice).count() < choices.len()
     {
         let options = [Argument::column("choice", at + 1), Argument::column("votes", range(choices))];

@@ -7,8 +7,9 @@ use rayon::prelude::*;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Wanted, is_workbook};
-use saylau_statement::Assumed;
 use saylau_statement::compile::visible;
+use saylau_statement::{Assumed, Paper, Shape, Statement};
+use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::classify::{OtherFiles, open_other_files, voting_sheets};
@@ -24,6 +25,7 @@ use crate::open::strays::Stated;
 use crate::open::{self, files};
 use crate::propose::sample::{ColumnMatches, FileSet};
 use crate::propose::{BallotContext, Stop};
+use crate::request::choices::DraftChoices;
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
 use crate::words::choices::names_station;
@@ -114,17 +116,29 @@ fn describe(
     asking: &BallotContext,
     met: &mut ColumnMatches,
 ) -> Result<Option<FileSet>, Stop> {
-    // A row for each choice and a column for each station hold totals, whatever their cells look like.
-    if let [first, places @ ..] = &heads[0].headers[..]
-        && header_role(first) == Some(Role::Choice)
-        && places.iter().filter(|header| names_station(header)).count() >= places.len().clamp(1, 2)
-    {
+    if head_totals(&heads[0].headers, asking.choices) {
         return Ok(None);
     }
     FileSet::describe(heads, asking, met).map_err(|stop| match (stop, heads) {
         (Stop::Error(error), [only]) if has_others => Stop::Error(error.offering(&[members::skip(only)])),
         (stop, _) => stop,
     })
+}
+
+/// Whether these `headers` say that a table has totals, whatever its cells look like: it has a column for each station,
+/// or a row for each with its answers and its ballots.
+fn head_totals(headers: &[String], choices: &DraftChoices) -> bool {
+    let headers: Vec<&str> = headers.iter().map(String::as_str).collect();
+    let Some((first, places)) = headers.split_first() else { return false };
+    let statement = Statement::new(&headers, &[], &Paper::default(), choices.vote());
+    let has_protocols = choices.columns.is_empty()
+        && statement.shape() == Some(Shape::Wide)
+        && !statement.has_ballots()
+        && statement.has(Role::Station)
+        && [Account::InBoxes, Account::OnList].into_iter().any(|account| statement.has(Role::Account(account)));
+    has_protocols
+        || (header_role(first) == Some(Role::Choice)
+            && places.iter().filter(|header| names_station(header)).count() >= places.len().clamp(1, 2))
 }
 
 fn is_roll_call(heads: &[Head], asking: &BallotContext) -> bool {

@@ -14,9 +14,9 @@ use super::columns::{AssignedRole, role_of};
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{may_be_line, names_station, role};
-use crate::words::header_role;
 use crate::words::rounds::round_named;
 use crate::words::votes::{constituency_numbers, heads_units, number_of};
+use crate::words::{answer, header_role, is_unknown_name};
 
 /// Adds a column of constituencies to stations that are named like `Constituency 1, station 7`. Returns whether it did.
 pub(super) fn write_out(table: &mut Table, given: &[AssignedRole], choices: &DraftChoices) -> bool {
@@ -31,7 +31,7 @@ pub(super) fn write_out(table: &mut Table, given: &[AssignedRole], choices: &Dra
     true
 }
 
-/// The columns of the constituencies or units, or those of the votes in each station.
+/// The columns of the constituencies or places, or those of the votes in each station.
 pub(super) fn roles(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Vec<(usize, Role)> {
     let own = labelled(table, given, choices).filter(|(labels, numbers)| named(labels).count() == *numbers);
     let constituency = own.map(|(labels, _)| labels.at).or_else(|| headed(table, given, choices));
@@ -40,23 +40,37 @@ pub(super) fn roles(table: &Table, given: &[AssignedRole], choices: &DraftChoice
         .map(|at| (at, Role::Constituency))
         .into_iter()
         .chain(votes)
-        .chain(units(table, given, choices))
+        .chain(numbered_places(table, given, choices))
         .collect()
 }
 
-/// A first column with the numbers of a society's branches or buildings, if nothing else names the rows. Its header
-/// could pass for a surname.
-fn units(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<(usize, Role)> {
+/// A first column with the numbers of places, if nothing else names the rows. It could pass for a candidate's votes.
+fn numbered_places(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<(usize, Role)> {
     let (first, others) = own_columns(table)?;
-    let is_name = |column: &&&Column| column.account.is_none() && column.kind == Kind::Figure;
-    (choices.decides()
+    let names: Vec<_> =
+        others.iter().filter(|column| column.account.is_none() && column.kind == Kind::Figure).collect();
+    let is_open = choices.decides()
         && choices.reading.is_none()
         && given.iter().all(|given| !given.role.is_place() && !given.columns.contains(&first.at))
         && first.kind == Kind::Figure
-        && heads_units(&first.name)
+        && first.account.is_none()
         && others.iter().all(|column| column.kind != Kind::Text && column.header.is_none())
-        && others.iter().filter(is_name).count() > 1)
-        .then_some((first.at, if first.distinct == first.filled { Role::Station } else { Role::Place }))
+        && names.len() > 1;
+    if !is_open {
+        return None;
+    } else if heads_units(&first.name) {
+        // A society may also choose among its teams, and then the columns are those who vote.
+        let are_votes = choices.kind != DraftKind::Custom || others.iter().any(|column| column.account.is_some());
+        return Some((first.at, if are_votes && first.distinct == first.filled { Role::Station } else { Role::Place }));
+    }
+    // Beside answers, these would number the motions. Beside marks, they would number the ballots.
+    let has_totals = !choices.answers()
+        && names.iter().all(|column| answer(&column.name).is_none())
+        && names.iter().any(|column| (0..table.rows()).any(|row| column.number(row) > 1));
+    let is_label = first.header.is_none()
+        && (first.texts.iter().any(|label| says_total(label))
+            || (is_unknown_name(&first.name) && others[0].account == Some(Account::Electors)));
+    (has_totals && is_label).then_some((first.at, Role::Place))
 }
 
 /// The first column and the others, without those for the file and the title.

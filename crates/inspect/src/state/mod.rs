@@ -230,7 +230,7 @@ fn build_tables(
         }
         let has_suffixes = choices.decides() && without_suffixes(&mut table);
         series::restore_votes(&mut table);
-        series::number_few_rows(&mut table);
+        series::number_rows(&mut table);
         let areas = areas::roles(&table, &given, choices);
         let (statement, motions) = state(&mut table, &given, &areas, said.paper, gathered, choices);
         let mut unused = table.at(&columns::columns(&given, Role::Beside));

@@ -74,17 +74,19 @@ pub(super) fn restore_votes(table: &mut Table) {
     }
 }
 
-/// Takes a first column `No.` with 1 and 2, or only 1, for the numbers of the rows. In a longer table, the figures show that.
-pub(super) fn number_few_rows(table: &mut Table) {
+/// Takes a first column `No.` for the numbers of the rows, even if they are too few to show it, or have gaps. A header
+/// of letters alone may be a name, and then the numbers have to count up.
+pub(super) fn number_rows(table: &mut Table) {
     let answers = |side| table.columns.iter().filter(|column| answer(&column.name) == Some(side)).count();
     let has_one_no = answers(true) > 0 && answers(false) == 1;
     let Some(first) = table.columns.iter_mut().find(|column| column.filled > 0) else { return };
     let numbers: Vec<&str> = first.texts.iter().map(AsRef::as_ref).filter(|text| has_digit(text)).collect();
+    let is_serial = ["№", "#"].contains(&first.name.as_str()) || is_all(&first.name, "row-number");
+    let counts_up = numbers == ["1"] || matches!(numbers[..], [one, two] if follows(one, two));
+    let is_abbreviated = !first.name.chars().all(char::is_alphabetic) && first.distinct == first.filled;
     first.numbering |= first.kind == Kind::Figure
         && !has_digit(&first.name)
-        && (numbers == ["1"] || matches!(numbers[..], [one, two] if follows(one, two)))
-        && (["№", "#"].contains(&first.name.as_str())
-            || is_all(&first.name, "row-number")
-            || header_role(&first.name).is_some_and(Role::is_place))
+        && (counts_up || (is_serial && is_abbreviated))
+        && (is_serial || header_role(&first.name).is_some_and(Role::is_place))
         && !(has_one_no && answer(&first.name).is_some());
 }

@@ -121,12 +121,12 @@ pub(crate) fn names_part(heading: &str) -> bool {
 
 /// Whether a heading has a word for a part of a society or of its premises: `Branch`, `Building 2`.
 pub(crate) fn names_unit(heading: &str) -> bool {
-    has(heading, "of-voter") || has(heading, "premises")
+    has(heading, "subdivision")
 }
 
 /// Whether a header is just such a word.
 pub(crate) fn heads_units(header: &str) -> bool {
-    ["of-voter", "premises"].iter().any(|unit| consists_of(header, unit, &["serial"]))
+    consists_of(header, "subdivision", &["serial"])
 }
 
 /// Whether a heading has a word for an office, a round, a motion or a constituency.

@@ -163,17 +163,19 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     let (name, choices) = (&column.name, &taken.reading.roles.choices);
     let (rows, has_statement) = (taken.table.rows(), taken.open.statement.is_some());
     let is_code = has_statement && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at));
+    let roles = &taken.reading.roles;
     // Several rows need something to tell them apart.
-    let may_name_rows = || {
-        let numbers = taken.reading.facts.list.iter().map(|fact| (fact.row, column.number(fact.row as usize)));
-        column.at == 0
-            && rows > 1
-            && taken.reading.roles.places.is_empty()
-            && taken.reading.roles.contests.is_empty()
-            && answer(name).is_none()
-            && numbers.is_sorted_by(|one, next| one.0 == next.0 || one.1 < next.1)
-    };
-    if role == Role::Option && (is_code || may_name_rows()) {
+    let may_name_rows = column.at == 0
+        && column.distinct == column.filled
+        && taken.reading.facts.list.iter().any(|fact| fact.row != taken.reading.facts.list[0].row)
+        && roles.places.is_empty()
+        && roles.contests.is_empty()
+        && answer(name).is_none();
+    if role == Role::Option && may_name_rows {
+        let option = Argument::column("station", column_word(taken.open, column.at));
+        let text = say!("“{name}” is counted as votes; if it has the numbers of the places, add {option}");
+        ledger.remark(Remark::new(&text, [option]));
+    } else if role == Role::Option && is_code {
         let option = Argument::column("none", column_word(taken.open, column.at));
         let text = say!("“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out");
         ledger.remark(Remark::new(&text, [option]));

@@ -143,7 +143,8 @@ pub(super) fn check_counted_totals(paper: &Paper, ledger: &mut Ledger) {
     let taken = paper.places[0].taken;
     let (table, roles) = (taken.table, &taken.reading.roles);
     let is_unused = |at: &usize| [&roles.places, &roles.contests].iter().all(|used| !used.contains(at));
-    let Some(labels) = table.columns.iter().find(|column| column.kind == Kind::Text && is_unused(&column.at)) else {
+    let has_labels = |column: &&Column| column.kind == Kind::Text || (column.at == 0 && !roles.choices.contains(&0));
+    let Some(labels) = table.columns.iter().filter(has_labels).find(|column| is_unused(&column.at)) else {
         return;
     };
     if !taken.is_wide() || !labels.texts.iter().any(|label| says_total(label)) {

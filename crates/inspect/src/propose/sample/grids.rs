@@ -181,6 +181,19 @@ impl Grid {
         })
     }
 
+    /// The index of a first or last column that has a number on every ballot, and not always the same, while the others
+    /// have just one mark between them. It describes the voter, as an age does.
+    pub(super) fn numbers_beside_marks(&self) -> Option<usize> {
+        let last = self.rows.first()?.len().checked_sub(1).filter(|last| *last > 1 && self.rows.len() > *last)?;
+        [0, last].into_iter().find(|edge| {
+            let marks = |row: &&Vec<u64>| row.iter().sum::<u64>() - row[*edge];
+            let others_are_marks = |row: &Vec<u64>| (0..=last).all(|at| at == *edge || row[at] < 2);
+            self.rows.iter().all(|row| row[*edge] > 0 && others_are_marks(row))
+                && self.rows.iter().any(|row| row[*edge] != self.rows[0][*edge])
+                && 2 * self.rows.iter().filter(|row| marks(row) == 1).count() > self.rows.len()
+        })
+    }
+
     /// Whether no ballot has more than one mark, but for slips, and the marks are not all in one column.
     pub(super) fn has_one_mark_each(&self) -> bool {
         self.columns_with_marks(1) > 1 && is_slip(self.with_marks(2..), self.rows.len())

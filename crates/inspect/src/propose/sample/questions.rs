@@ -364,6 +364,12 @@ impl QuestionFinder<'_, '_> {
                 self.sample.columns[run.remove(total)].kind = Kind::Is(Role::Beside);
                 self.sample.counts_marks = true;
                 grid = Grid::new(self.sample, &run);
+            } else if let Some(edge) = grid.numbers_beside_marks()
+                && title.is_empty()
+                && grid.holds("", true) != Some(Holds::Marks)
+            {
+                self.sample.columns[run.remove(edge)].kind = Kind::Is(Role::Beside);
+                grid = Grid::new(self.sample, &run);
             }
             if run.len() < 2 || run.iter().all(|at| self.sample.columns[*at].filled == 0) {
                 continue;

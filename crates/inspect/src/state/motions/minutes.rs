@@ -15,7 +15,7 @@ use crate::state::cells::column;
 use crate::words::choices::{bare_name, has_capitals, is_personal_name, is_protocol_line};
 use crate::words::figures::is_figure;
 use crate::words::tallies::{self, Side, Tally};
-use crate::words::votes::{names_part, names_unit};
+use crate::words::votes::names_part;
 use crate::words::{has, has_digit, is_all, is_named, repeated, whole_number};
 
 /// The name of a place has no more words, as in `North branch`. A longer title may be a motion about one.
@@ -111,7 +111,7 @@ fn motions(grid: &Grid) -> Option<Vec<Motion<'_>>> {
 
 fn may_be_part(title: &str) -> bool {
     let name = bare_name(title);
-    let is_place = || names_part(name) || names_unit(name) || is_all(name, "summary");
+    let is_place = || names_part(name) || has(name, "of-voter") || has(name, "premises") || is_all(name, "summary");
     is_named(name, "round") || is_named(name, "station") || (name.split(' ').count() <= PLACE_WORDS && is_place())
 }
 

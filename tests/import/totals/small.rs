@@ -1,0 +1,72 @@
+//! The tables of a small body. Its few rows and low figures show little of what a column is.
+
+use super::blocks::QUESTION;
+use super::{CLUB, Election, MAJORITY, PRESIDENT};
+
+#[test]
+fn first_numbers_in_any_order_name_the_places() {
+    for header in ["Team", "Урна", "Отделение", "No.", "№"] {
+        let table = format!("{header},Ash,Elm,Spoilt\n99,9,5,2\n265,3,9,3\n140,3,2,2\n");
+        assert_eq!(Election::of(&CLUB, &table).votes(&[]), "Ash 15, Elm 16", "{header}");
+    }
+    let unknown = Election::of(&CLUB, "Lodge,Ash,Elm,Spoilt\n99,9,5,2\n265,3,9,3\n140,3,2,2\n");
+    unknown.finds(&[], "if it has the numbers of the places, add --column station=Lodge");
+    assert_eq!(unknown.votes(&["--column=station=Lodge"]), "Ash 15, Elm 16");
+}
+
+#[test]
+fn a_column_before_the_voters_or_above_a_total_is_no_candidate() {
+    let apart = Election::of(&MAJORITY, "Lodge,Eligible,Ash,Elm\n14,330,141,3\n");
+    assert_eq!(apart.certify(&[]).votes, "Ash 141, Elm 3");
+    let unheaded = ",Voters,Ann Ash,Bo Elm,Spoilt\n1,461,111,86,0\n2,529,119,98,0\nTotal,990,230,184,0\n";
+    assert_eq!(Election::of(&MAJORITY, unheaded).votes(&[]), "Ann Ash 230, Bo Elm 184");
+}
+
+#[test]
+fn a_society_may_choose_among_its_numbered_teams() {
+    Election::of(&CLUB, "Team,Jury,Public\n1,30,20\n2,25,40\n3,10,12\n").asks(&[], "Are these votes?");
+}
+
+#[test]
+fn the_total_of_school_years_is_not_added_to_them() {
+    let election = Election::of(&QUESTION, "Year,Yes,No,Invalid\n7,2,3,0\n8,2,5,2\n9,1,2,3\nTotal,5,10,5\n");
+    assert_eq!(election.answered("Is it their total?", &["--skip", "Year=Total"]), "No 10, Yes 5");
+}
+
+#[test]
+fn candidates_with_few_votes_in_each_place_are_no_voters_who_give_points() {
+    let by_rows = ["--column", "choice=Name", "--column", "votes=2-3"];
+    let with_invalid = Election::of(&CLUB, "Name,North,South\nAsh,14,3\nElm,2,31\nInvalid,0,0\n");
+    assert_eq!(with_invalid.answered("Are these votes?", &by_rows), "Ash 17, Elm 33");
+    let by_ways = Election::of(&CLUB, "ФИО,Очно,Заочно\nИванов,4,20\nПетрова,35,28\nКим,0,24\n");
+    assert_eq!(by_ways.answered("How should", &["--reading", "1"]), "Иванов 24, Ким 24, Петрова 63");
+}
+
+#[test]
+fn where_nothing_tells_them_from_points_there_is_a_warning() {
+    for table in
+        ["Name,Hill,Lake\nAsh,4,3\nElm,1,4\nOak,9,0\n", "Name,Group A,Group B\nAnn Ash,4,3\nBo Elm,1,4\nCy Oak,9,0\n"]
+    {
+        let election = Election::of(&CLUB, table);
+        election.finds(&[], "if each row is a candidate, add --column choice=1 --column votes=2-3");
+        assert!(election.votes(&["--column=choice=1", "--column=votes=2-3"]).ends_with("Oak 9"));
+    }
+}
+
+#[test]
+fn the_age_of_a_voter_beside_marks_of_1_and_0_is_not_elected() {
+    let marks = ["1,0,0", "0,1,0", "0,0,1", "0,0,1", "1,0,0", "0,0,1", "0,0,1", "0,1,0"];
+    let rows = marks.iter().zip('A'..).zip([26, 39, 5, 4, 21, 1, 2, 9]);
+    let rows: Vec<String> = rows.map(|((marks, name), years)| format!("{name}al Moor,{years},{marks}\n")).collect();
+    let table = format!("Member,Years in club,Ann Ash,Bo Elm,Cy Oak\n{}", rows.concat());
+    assert_eq!(Election::of(&CLUB, &table).certify(&[]).votes, "Ann Ash 2, Bo Elm 2, Cy Oak 4");
+}
+
+#[test]
+fn stations_that_each_vote_one_way_are_no_ballots() {
+    let rows = ["437,273,0,0,273", "438,0,51,0,51", "439,514,0,0,514", "440,0,37,0,37", "441,348,0,0,348"];
+    let rows = ["Жер", "Тіл"].map(|question| rows.map(|row| format!("{question},{row}\n")).concat());
+    let table = format!("сұрақ,учаске,иә,жоқ,жарамсыз,бюллетеньдер\n{}", rows.concat());
+    let referendum = ["--kind=referendum", PRESIDENT[1], "--voters=2000"];
+    assert_eq!(Election::of(&referendum, &table).certify(&[]).votes, "жоқ 176, иә 2270");
+}
