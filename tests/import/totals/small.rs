@@ -1,7 +1,7 @@
 //! The tables of a small body. Its few rows and low figures show little of what a column is.
 
 use super::blocks::QUESTION;
-use super::{CLUB, Election, MAJORITY, PRESIDENT};
+use super::{CLUB, Election, MAJORITY, PRESIDENT, TWO_VOTES};
 
 #[test]
 fn first_numbers_in_any_order_name_the_places() {
@@ -69,4 +69,37 @@ fn stations_that_each_vote_one_way_are_no_ballots() {
     let table = format!("сұрақ,учаске,иә,жоқ,жарамсыз,бюллетеньдер\n{}", rows.concat());
     let referendum = ["--kind=referendum", PRESIDENT[1], "--voters=2000"];
     assert_eq!(Election::of(&referendum, &table).certify(&[]).votes, "жоқ 176, иә 2270");
+}
+
+#[test]
+fn initials_that_spell_an_abbreviation_do_not_hide_a_candidate() {
+    for name in ["Петров П.П.", "Досанов Р.С.", "П. П. Петров"] {
+        let table = format!("№,Иванов И.И.,Ким А.С.,{name}\n1,x,x,\n2,x,,x\n3,x,,x\n");
+        let votes = Election::of(&TWO_VOTES, &table).votes(&[]);
+        assert!(votes.contains(&format!("{name} 2")) && votes.contains("Иванов И.И. 3"), "{votes}");
+    }
+}
+
+#[test]
+fn a_unanimous_motion_does_not_hide_the_others_of_a_weighted_vote() {
+    let rows = "Al Barton,1,For,Against\nBo Carton,4,For,For\nCy Darton,2,For,For\nDi Farton,2,For,Against\nEd Garton,6,For,Against\n";
+    let election = Election::of(&QUESTION, &format!("Name,Votes,Budget,Roof repair\n{rows}"));
+    let votes = election.answered("Is it a further motion?", &["--column", "voter=1", "--column", "weight=2"]);
+    assert!(votes.starts_with("Against 9, For 21"), "{votes}");
+}
+
+#[test]
+fn numbered_questions_are_added_up_over_numbered_branches() {
+    for table in [
+        "Branch,Question,For,Against\n1,1,6,12\n2,1,4,10\n1,2,12,0\n2,2,7,9\n",
+        "Question,Branch,For,Against\n1,1,6,12\n1,2,4,10\n2,1,12,0\n2,2,7,9\n",
+    ] {
+        Election::of(&QUESTION, table).ends_in(&[], "Adopted: 1 of 2", "Against 31, For 29");
+    }
+}
+
+#[test]
+fn one_or_two_votes_for_and_against_are_no_ranks() {
+    let table = "Question,Station,Yes,No\n1,1,1,0\n1,2,2,1\n2,1,1,2\n2,2,1,2\n";
+    Election::of(&QUESTION, table).ends_in(&[], "Adopted: 1 of 2", "No 5, Yes 5");
 }

@@ -47,6 +47,10 @@ pub(super) fn roles(table: &Table, given: &[AssignedRole], choices: &DraftChoice
 /// A first column with the numbers of places, if nothing else names the rows. It could pass for a candidate's votes.
 fn numbered_places(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<(usize, Role)> {
     let (first, others) = own_columns(table)?;
+    // The numbers of the questions may stand before or after those of the places.
+    let is_question = |column: &&Column| column.kind == Kind::Figure && documented(&column.name) == Some(Role::Contest);
+    let mut others: Vec<&Column> = [first].into_iter().chain(others).filter(|column| !is_question(column)).collect();
+    let first = (!others.is_empty()).then(|| others.remove(0))?;
     let names: Vec<_> =
         others.iter().filter(|column| column.account.is_none() && column.kind == Kind::Figure).collect();
     let is_open = choices.decides()

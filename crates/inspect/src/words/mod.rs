@@ -66,9 +66,18 @@ pub(crate) fn padded(text: &str) -> String {
     [" ", &norm(text), " "].concat()
 }
 
+/// A surname without the initials beside it, which may spell an abbreviation: `Петров П.П.` numbers no rows.
+fn without_initials(text: &str) -> String {
+    let is_initial = |part: &str| part.chars().count() == 1 && part.starts_with(char::is_uppercase);
+    let are_initials = |word: &&str| word.contains('.') && word.split_terminator('.').all(is_initial);
+    let others: Vec<&str> = text.split(' ').filter(|word| !are_initials(word)).collect();
+    let is_surname = matches!(others[..], [only] if only.starts_with(char::is_uppercase) && only.chars().count() > 1);
+    if is_surname { others.concat() } else { text.to_owned() }
+}
+
 /// The column roles, as named in `words.txt`, that have a phrase in the header `text`, in the order of that file.
 fn meanings(text: &str) -> impl Iterator<Item = &'static str> {
-    let said = padded(text);
+    let said = padded(&without_initials(text));
     let of_headers = LINES.iter().take_while(|line| line.meaning != "chosen");
     of_headers.filter(move |line| line.sought.iter().any(|phrase| said.contains(phrase))).map(|line| line.meaning)
 }

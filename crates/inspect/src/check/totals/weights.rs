@@ -96,15 +96,28 @@ impl<'t> WeightedVoters<'t> {
     }
 }
 
-/// The question to ask if such voters would be counted as the choices. It comes before any about their names.
+/// The question to ask if such voters would be counted as the choices, or on only one of their motions. It comes before any about their names.
 pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> Option<DraftError> {
     let is_open =
         choices.decides() && !(choices.describe_votes() || taken.is_chosen || taken.reading.roles.votes.is_empty());
     let found = is_open.then(|| WeightedVoters::find(taken.open, choices))??;
-    taken.reading.roles.choices.contains(&found.voters.at).then(|| {
-        let question = say!("Does “{}” name the voters or the choices?", visible(&found.voters.name));
-        DraftError::ask(taken.open.called(), question, [found.answer(choices), as_read(taken)])
-    })
+    let chosen = &taken.reading.roles.choices;
+    let is_lost_motion = |column: &&Column| {
+        let answers = || cells(column).into_iter().filter(|cell| is_answer(cell)).count();
+        choices.answers()
+            && column.kind == Kind::Text
+            && !chosen.contains(&column.at)
+            && role_of(&taken.open.given, column.at).is_none()
+            && suggested_role(&column.name).is_none()
+            && 2 * answers() > taken.table.rows()
+    };
+    let question = if chosen.contains(&found.voters.at) {
+        say!("Does “{}” name the voters or the choices?", visible(&found.voters.name))
+    } else {
+        let lost = taken.table.columns.iter().find(is_lost_motion)?;
+        say!("“{}” has answers too, and would not be counted. Is it a further motion?", visible(&lost.name))
+    };
+    Some(DraftError::ask(taken.open.called(), question, [found.answer(choices), as_read(taken)]))
 }
 
 /// Warns of unused numbers beside ballots, if they would give another outcome as their weights.

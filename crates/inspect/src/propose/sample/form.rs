@@ -350,7 +350,7 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
             && Grid::new(sample, &question.positions().collect::<Vec<_>>()).highest() > USUAL_SCALE as u64
     };
     if are_totals
-        || (!around.is_form && questions.iter().any(|question| has_votes_by_place(sample, question)))
+        || (!around.is_form && questions.iter().any(|question| has_counts(sample, question)))
         || (!around.is_form && questions.iter().any(has_stations))
         || lists_votes
         || lists_answers
@@ -399,9 +399,9 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     Ok(Some(guess))
 }
 
-/// Whether what looks like points or ranks is a row of votes for each candidate: no voter is called `Invalid ballots`,
-/// and no choice `Postal`.
-fn has_votes_by_place(sample: &Sample, question: &Question) -> bool {
+/// Whether what looks like points or ranks is a table of votes: no voter is called `Invalid ballots`,
+/// no choice is called `Postal`, and nobody ranks yes and no.
+fn has_counts(sample: &Sample, question: &Question) -> bool {
     let columns = || question.positions().map(|at| &sample.columns[at]);
     let is_line = |name: &&str| is_protocol_line(name) && !has_digit(name) && !is_all(name, "voter");
     let mut labels = sample.columns[..question.columns[0].0].iter().flat_map(|column| column.values.keys());
@@ -409,9 +409,11 @@ fn has_votes_by_place(sample: &Sample, question: &Question) -> bool {
     let is_remote = |header: &str| is_remote_voting(header) || is_all(header, "remote");
     let is_place = |header: &str| is_remote(header) || names_part(header) || is_all(header, "room");
     let has_ways = question.holds == Holds::Scores && headers().all(is_place) && headers().any(is_remote);
+    let ranks_answers =
+        question.holds == Holds::Ranks && headers().filter(|header| answer(header).is_some()).count() > 1;
     matches!(question.holds, Holds::Scores | Holds::Ranks)
         && columns().all(|column| !column.is_told)
-        && (has_ways || labels.any(is_line))
+        && (has_ways || ranks_answers || labels.any(is_line))
 }
 
 /// Finds a weight column that each voter has already distributed over the candidates. Multiplying by it would apply the
