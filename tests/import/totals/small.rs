@@ -103,3 +103,52 @@ fn one_or_two_votes_for_and_against_are_no_ranks() {
     let table = "Question,Station,Yes,No\n1,1,1,0\n1,2,2,1\n2,1,1,2\n2,2,1,2\n";
     Election::of(&QUESTION, table).ends_in(&[], "Adopted: 1 of 2", "No 5, Yes 5");
 }
+
+#[test]
+fn a_number_before_the_name_of_each_place_is_no_candidate() {
+    let table = "Plot,Holder,Ash,Elm,Oak,Invalid\n1,Abbott,11,0,5,1\n3,Barnes,4,7,1,0\n17,Dawson,3,9,1,0\n";
+    assert_eq!(Election::of(&PRESIDENT, table).votes(&[]), "Ash 18, Elm 16, Oak 7");
+}
+
+#[test]
+fn a_leader_who_stands_apart_gets_a_warning_although_it_trails_in_one_place() {
+    let table = "Station,Ash,Elm,Oak,Invalid,Booths\n1,11,0,5,1,2\n2,4,7,1,0,14\n3,3,9,1,0,8\n";
+    Election::of(&PRESIDENT, table).finds(&[], "--column none=Booths");
+}
+
+#[test]
+fn a_total_with_the_votes_against_elects_nobody_unasked() {
+    for [yes, no] in [["For", "Against"], ["Support", "Oppose"], ["Поддержали", "Не поддержали"]]
+    {
+        let table = format!("Candidate,{yes},{no},Total\nAnn Ash,16,3,19\nBo Elm,13,15,28\nCy Oak,12,4,16\n");
+        let answer = ["--column", "choice=Candidate", "--column", &format!("votes={yes}"), "--column", "none=Total"];
+        let votes = Election::of(&CLUB, &table).answered("Which column holds the votes?", &answer);
+        assert_eq!(votes, "Ann Ash 16, Bo Elm 13, Cy Oak 12");
+    }
+}
+
+#[test]
+fn numbered_places_after_the_candidates_are_added_up_and_so_are_those_that_a_total_adds() {
+    let numbered = "Кандидат;Урна 1;Урна 2\nКим А.Л.;12;3\nЦой М.Ю.;6;2\nНедействительных бюллетеней;1;0\n";
+    assert_eq!(Election::of(&MAJORITY, numbered).votes(&[]), "Ким А.Л. 15, Цой М.Ю. 8");
+    let named = |header: &str| format!("Candidate,{header},Total\nAnn Ash,6,1,2,9\nBo Elm,3,4,1,8\nCy Oak,2,0,4,6\n");
+    assert_eq!(Election::of(&CLUB, &named("History,Classics,Philosophy")).votes(&[]), "Ann Ash 9, Bo Elm 8, Cy Oak 6");
+    Election::of(&CLUB, &named("First,Second,Third")).asks(&[], "How should this table be read?");
+}
+
+#[test]
+fn shares_weigh_the_ballots_although_their_header_explains_them() {
+    let rows = "B. Abbott,40,Against\nE. Dawson,25,For\nB. Gallagher,10,Against\nL. Jarvis,10,For\nL. Mistry,5,For\n";
+    let table = format!("Shareholder,Shares (one vote per share),Vote\n{rows}");
+    Election::of(&QUESTION, &table).ends_in(&[], "is not adopted", "Against 50, For 40");
+}
+
+#[test]
+fn marks_beside_voters_under_an_unknown_header_are_offered_as_ballots() {
+    let marks =
+        [";;+", ";+;", "+;;", "+;;", ";+;", ";;+", "+;;", ";+;", ";+;"].iter().zip('A'..).zip([8, 9, 10].repeat(3));
+    let rows: Vec<String> = marks.map(|((marks, name), form)| format!("{name}al Moor;{form};{marks}\n")).collect();
+    let election = Election::of(&CLUB, &format!("Scout;Troop;Ann Ash;Bo Elm;Cy Oak\n{}", rows.concat()));
+    let answer = ["--column", "option=3-5", "--column", "none=2", "--column", "voter=1"];
+    assert_eq!(election.answered("", &answer), "Ann Ash 3, Bo Elm 4, Cy Oak 2");
+}

@@ -17,8 +17,11 @@ use crate::check::totals::weights::WeightedVoters;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 use crate::state::columns::{column_word, position};
+use crate::state::rows::cells;
 use crate::state::rows::values;
-use crate::words::choices::{abstains, has_capitals, is_personal_name, is_protocol_line, names_station, role};
+use crate::words::choices::{
+    abstains, are_people, has_capitals, is_personal_name, is_protocol_line, names_station, role,
+};
 use crate::words::votes::{are_parts_of_vote, office};
 use crate::words::wording::range;
 use crate::words::{answer, has, suggested_role, whole_number};
@@ -233,7 +236,18 @@ fn marks_in_columns(open: &OpenTable) -> Option<Answer> {
             && column.texts[1..].iter().all(|text| is_mark(text) || column.name.ends_with(&**text))
     });
     let figures = those(open, |column| column.kind == Kind::Figure);
-    (marks.len() > 1 && !figures.is_empty()).then(|| as_ballots(open, "option", &marks, &figures))
+    let mut answer = (marks.len() > 1 && !figures.is_empty()).then(|| as_ballots(open, "option", &marks, &figures))?;
+    // Under an unknown header, the names of the voters would pass for those of places.
+    let has_people = |column: &&Column| {
+        column.kind == Kind::Text
+            && column.header.is_none()
+            && column.at < marks[0]
+            && suggested_role(&column.name).is_none()
+            && !["voter", "attendee", "person"].iter().any(|meaning| has(&column.name, meaning))
+            && are_people(&cells(column))
+    };
+    answer.arguments.extend(those(open, has_people).first().map(|at| Argument::column("voter", at + 1)));
+    Some(answer)
 }
 
 fn as_ballots(open: &OpenTable, role: &str, votes: &[usize], unused: &[usize]) -> Answer {

@@ -1,11 +1,12 @@
 //! Chooses the reading of a table, or builds the question for the user if none is certain. Every question ends with a
 //! way to resolve it.
 
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Columns, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES};
 use saylau_reading::words::{self, Account, Header};
 use saylau_reading::{Question, Reading, Verdict};
+use saylau_statement::says_total;
 use saylau_tally::count;
 use saylau_tally::message::{Message, say};
 
@@ -26,9 +27,12 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
 use crate::state::columns::ensure_obeyed;
+use crate::state::series::Series;
 use crate::words::choices::{bare_name, role};
-use crate::words::has;
+use crate::words::rounds::round_named;
+use crate::words::votes::may_name_vote;
 use crate::words::wording::sanitized;
+use crate::words::{has, is_all};
 
 /// A plausible reading sets aside at most one row in this many, or two rows of a short table.
 const ROWS_PER_SET_ASIDE: usize = 10;
@@ -89,6 +93,11 @@ pub(crate) fn choose_reading<'t>(
             question.readings.swap_remove(0)
         }
         (Verdict::Ask(mut question), None)
+            if check == SEVERAL_READINGS && choices.decides() && adds_places(open, &question.readings[0]) =>
+        {
+            question.readings.swap_remove(0)
+        }
+        (Verdict::Ask(mut question), None)
             if check == "counts-voters"
                 && is_landslide(open, &question.readings, choices)
                 && are_people(open, &question.readings[0]) =>
@@ -108,6 +117,35 @@ pub(crate) fn choose_reading<'t>(
     unclosed_quote_question(&taken)
         .or_else(|| second_table_question(&taken).or_else(|| voters_question(&taken, choices)).map(Into::into))
         .map_or(Ok(taken), Err)
+}
+
+/// Whether a `reading` adds up all columns after that of the candidates, and those are places: they are numbered like
+/// `Box 1` and `Box 2`, or a last `Total` has their sum.
+fn adds_places(OpenTable { table, .. }: &OpenTable, reading: &Reading) -> bool {
+    let ([names], parts) = (&table.at(&reading.roles.choices)[..], table.at(&reading.roles.votes)) else {
+        return false;
+    };
+    let file = table.file_column().map(|column| column.at);
+    let is_other = |column: &&Column| {
+        column.kind != Kind::Empty && !reading.roles.votes.contains(&column.at) && Some(column.at) != file
+    };
+    let has_total = match table.columns[names.at + 1..].iter().filter(is_other).collect::<Vec<_>>()[..] {
+        [] => false,
+        [total] if says_total(&total.name) && (0..table.rows()).all(|row| parts.sum_in(row) == total.number(row)) => {
+            true
+        }
+        _ => return false,
+    };
+    let is_place = |part: &&Column| match Series::of(part) {
+        Some(Series::Places(word)) => word.contains(char::is_alphabetic) && Series::of(part) == Series::of(parts[0]),
+        Some(Series::Words) => has_total && !is_all(&part.name, "ordinal") && round_named(&part.name).is_none(),
+        _ => false,
+    };
+    names.header == Some(Header::Choice)
+        && has(&names.name, "candidates")
+        && reading.misfit.is_none()
+        && parts.len() > 1
+        && parts.iter().all(|part| is_place(part) && !may_name_vote(&part.name))
 }
 
 fn counts_votes_for(open: &OpenTable, reading: &Reading) -> bool {

@@ -79,11 +79,20 @@ pub(super) fn restore_votes(table: &mut Table) {
 pub(super) fn number_rows(table: &mut Table) {
     let answers = |side| table.columns.iter().filter(|column| answer(&column.name) == Some(side)).count();
     let has_one_no = answers(true) > 0 && answers(false) == 1;
+    let is_choice =
+        |column: &&Column| column.kind == Kind::Figure && column.header.is_none() && column.account.is_none();
+    // Candidates stand side by side, so no column of texts parts one from the others.
+    let stands_apart = matches!(&table.columns[..], [first, labels, others @ ..] if is_unknown_name(&first.name)
+        && !is_personal_name(&first.name)
+        && first.kind == Kind::Figure
+        && labels.kind == Kind::Text
+        && others.iter().filter(is_choice).count() > 1);
     let Some(first) = table.columns.iter_mut().find(|column| column.filled > 0) else { return };
     let numbers: Vec<&str> = first.texts.iter().map(AsRef::as_ref).filter(|text| has_digit(text)).collect();
     let is_serial = ["№", "#"].contains(&first.name.as_str()) || is_all(&first.name, "row-number");
     let counts_up = numbers == ["1"] || matches!(numbers[..], [one, two] if follows(one, two));
     let is_abbreviated = !first.name.chars().all(char::is_alphabetic) && first.distinct == first.filled;
+    first.numbering |= stands_apart && first.distinct == first.filled;
     first.numbering |= first.kind == Kind::Figure
         && !has_digit(&first.name)
         && (counts_up || (is_serial && is_abbreviated))

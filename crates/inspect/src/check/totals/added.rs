@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::tolerance::Tolerance;
+use saylau_statement::says_total;
 use saylau_tally::count::Account;
 
 use super::papers::{Paper, PlaceResult};
@@ -99,7 +100,7 @@ fn added_column<'t>(
         at: column.at,
         called: column_word(open, column.at),
         role: Role::Place,
-        values: values(column),
+        values: values(column).into_iter().filter(|(value, _)| !says_total(value)).collect(),
         rows: if are_titles {
             AddedRows::Tables(paper.map(|_| lines_above(taken, column)).unwrap_or_default())
         } else {

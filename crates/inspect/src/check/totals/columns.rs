@@ -25,8 +25,9 @@ use crate::state::MAX_CATEGORIES;
 use crate::state::columns::{column_word, role_of};
 use crate::state::headers::is_flag;
 use crate::state::rows::values;
-use crate::words::choices::heads_status;
+use crate::words::choices::{abstains, heads_status};
 use crate::words::header_role;
+use crate::words::rounds::round_named;
 use crate::words::votes::{heads_rejection, heads_units};
 
 use crate::words::wording::{sanitized, value_counts};
@@ -191,8 +192,8 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     }
 }
 
-/// Asks about the proposed column of the `votes` if it is a part of another, or if the lines of the protocol have their
-/// figures in another.
+/// Asks about the proposed column of the `votes` if it is a part of another, if it includes votes against or later
+/// preferences, or if the lines of the protocol have their figures in another.
 fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let (&[names], [_]) = (&table.at(&roles.choices)[..], &roles.votes[..]) else { return };
@@ -213,8 +214,22 @@ fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
             && !lines.is_empty()
             && lines.iter().all(|row| votes.text(*row).is_empty() && has_digit(other.text(*row)))
     };
-    if let Some(other) = others().find(|other| is_whole(other) || has_lines(other)) {
-        let answer = |(column, unused): (&Column, &Column)| {
+    let parts: Vec<&Column> = others().filter(|part| part.kind == Kind::Figure).collect();
+    let is_no_vote = |part: &&Column| {
+        let name = &part.name;
+        answer(name) == Some(false)
+            || heads_rejection(name)
+            || has(name, "negation")
+            || abstains(name)
+            || round_named(name) == Some(true)
+    };
+    let includes_others = || {
+        parts.iter().any(|part| is_no_vote(part) && part.whole() > 0)
+            && (0..table.rows()).all(|row| parts.sum_in(row) == votes.number(row))
+    };
+    let own = || parts.iter().copied().find(|part| !is_no_vote(part)).filter(|_| includes_others());
+    if let Some(other) = others().find(|other| is_whole(other) || has_lines(other)).or_else(own) {
+        let only = |(column, unused): (&Column, &Column)| {
             let options = [("choice", names), ("votes", column), ("none", unused)];
             let options = options.map(|(role, column)| Argument::column(role, column_word(taken.open, column.at)));
             Answer::new(options, say!("only “{}” counts", column.name))
@@ -222,7 +237,7 @@ fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
         ledger.ask(
             &taken.open.called(),
             say!("Which column holds the votes?"),
-            [(other, votes), (votes, other)].map(answer),
+            [(other, votes), (votes, other)].map(only),
         );
     }
 }

@@ -57,7 +57,7 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
 }
 
 /// Warns of names that may be lines of the protocol: a phrase among people, a bare word beside them, and a first or last
-/// name that is unlike the others and, without leading, takes a seat or denies a majority.
+/// name that is unlike the others and, without leading everywhere, takes a seat or denies a majority.
 pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.hints.candidates.is_some() {
         return;
@@ -69,7 +69,7 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
     let is_odd_end = |at: usize| {
         [0, paper.names.len() - 1].contains(&at)
             && !is_reconciled
-            && paper.votes.iter().any(|votes| *votes > paper.votes[at])
+            && !paper.places.iter().all(|place| leads(place, at))
             && (is_outside(paper, at, is_full_name) || is_outside(paper, at, has_capitals) || stands_apart(paper, at))
             && role(paper.names[at]).is_none()
             && paper.depends_on(|_, figure| figure.name == at)
@@ -296,17 +296,19 @@ fn votes_of(place: &PlaceResult, name: usize) -> u64 {
     sum(place.figures.iter().filter(|one| one.name == name).map(|one| one.votes))
 }
 
+fn leads(place: &PlaceResult, name: usize) -> bool {
+    let own = votes_of(place, name);
+    place.figures.iter().all(|one| one.votes <= own)
+}
+
 /// Whether a name leads everywhere from outside the block of candidates, by its wording or its position. No sum gives
 /// away a number of ballots where voters have several votes, or where a second such line stands beside it.
 fn leads_from_outside(paper: &Paper, name: usize, request: &Request) -> bool {
     let lacks_keywords =
         |name: &str| !["of-ballots", "handled", "members", "voters", "present"].iter().any(|words| has(name, words));
     let traits: [fn(&str) -> bool; 4] = [lacks_keywords, is_full_name, has_capitals, |name| !name.contains(' ')];
-    let leads = |place: &PlaceResult| {
-        let own = votes_of(place, name);
-        place.figures.iter().all(|one| one.votes <= own) && !(request.choices.has_one_vote() && has_ballots(place))
-    };
-    paper.places.iter().all(leads)
+    let is_reconciled = |place: &PlaceResult| request.choices.has_one_vote() && has_ballots(place);
+    paper.places.iter().all(|place| leads(place, name) && !is_reconciled(place))
         && (traits.into_iter().any(|is_usual| is_outside(paper, name, is_usual)) || stands_apart(paper, name))
 }
 

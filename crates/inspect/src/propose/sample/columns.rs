@@ -18,6 +18,7 @@ use crate::words::address::without_your;
 use crate::words::choices::{is_full_name, is_head_count};
 use crate::words::figures::follows;
 use crate::words::heads_weight;
+use crate::words::near::in_brackets;
 use crate::words::votes::office;
 use crate::words::{counts, has, has_digit, is, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
@@ -323,6 +324,8 @@ impl Column<'_> {
             self.has_figures()
                 && (counts(text) || is_head_count(text) || (is_all(text, "members") && self.values.len() < self.filled))
         };
+        // `Shares (one vote for each)`.
+        let glosses_weight = || of.is_none() && in_brackets(text).is_some_and(|(bare, _)| is_all(bare, "weight"));
         // Where the address is optional, most voters may write something else.
         let addresses = self.count_cells(is_address);
         if 2 * addresses > self.filled || (addresses > 0 && has(text, "voter")) {
@@ -331,7 +334,8 @@ impl Column<'_> {
             Kind::Is(Role::Time)
         } else if says("response") && !is_all(text, "chosen") && differs || ["#", "№"].contains(&text.as_str()) {
             Kind::Voter(Voter::Response)
-        } else if is_short && (heads_weight(text) || has(text, "portion")) && self.has_figures() {
+        } else if ((is_short && (heads_weight(text) || has(text, "portion"))) || glosses_weight()) && self.has_figures()
+        {
             Kind::Is(Role::Weight)
         } else if says("beside") || is_all(own, "of-voter") || is_all(without_your(text), "of-voter") || self.names_tellers()
             || self.says_which_rows_count()
