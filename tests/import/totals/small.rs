@@ -152,3 +152,20 @@ fn marks_beside_voters_under_an_unknown_header_are_offered_as_ballots() {
     let answer = ["--column", "option=3-5", "--column", "none=2", "--column", "voter=1"];
     assert_eq!(election.answered("", &answer), "Ann Ash 3, Bo Elm 4, Cy Oak 2");
 }
+
+#[test]
+fn a_zero_does_not_turn_the_votes_for_and_against_each_candidate_into_points() {
+    for header in ["За,Против", "Кол-во,Стаж", "Результат,Против"] {
+        let election = Election::of(&CLUB, &format!("ФИО,{header}\nИванов,0,17\nПетрова,10,2\nКим,7,3\n"));
+        assert!(!election.certify(&[]).run.stdout.contains("points for"), "{header}");
+    }
+    let election = Election::of(&CLUB, "ФИО,За,Против\nИванов,0,17\nПетрова,10,2\nКим,7,3\n");
+    assert_eq!(election.answered("How should", &["--reading", "1"]), "Иванов 0, Ким 7, Петрова 10");
+}
+
+#[test]
+fn a_count_that_would_be_elected_gets_a_warning_with_its_own_column() {
+    let election = Election::of(&PRESIDENT, "Name,Count,Service,Spoilt\nAsh,5,2,4\nElm,246,5,4\nOak,165,4,4\n");
+    election.finds(&[], "if each row is a candidate, add --column choice=1 --column votes=2.");
+    assert_eq!(election.certify(&["--column=choice=1", "--column=votes=2"]).votes, "Ash 5, Elm 246, Oak 165");
+}

@@ -13,9 +13,9 @@ use crate::request::Request;
 use crate::state::columns::role_of;
 use crate::state::rows::cells;
 use crate::words::choices::{are_people, is_personal_name, role};
-use crate::words::votes::{names_part, names_unit};
+use crate::words::votes::{heads_votes, names_part, names_unit};
 use crate::words::wording::range;
-use crate::words::{has, header_role, is_all};
+use crate::words::{answer, has, header_role, is_all};
 
 /// With more rows, the people are more likely the voters.
 const MAX_CANDIDATES: usize = 15;
@@ -28,12 +28,20 @@ pub(super) fn check_totals(
     if !taken.is_wide() || taken.is_chosen || table.turned || open.is_rearranged || table.rows() > MAX_CANDIDATES {
         return;
     }
+    let choices = &reading.roles.choices;
+    let has_votes = choices.iter().any(|at| has_own_votes(&open.headers[*at], request));
     for column in table.at(&reading.roles.places).into_iter().filter(|column| role_of(&open.given, column.at).is_none())
     {
-        if is_all(&open.headers[column.at], "surname") || are_people(&cells(column)) {
-            check(&open.headers, column.at, &reading.roles.choices, request, ledger);
+        let header = &open.headers[column.at];
+        if is_all(header, "surname") || are_people(&cells(column)) || (is_all(header, "person") && has_votes) {
+            check(&open.headers, column.at, choices, request, ledger);
         }
     }
+}
+
+/// Whether a header would stand above the votes of each candidate.
+fn has_own_votes(header: &str, request: &Request) -> bool {
+    heads_votes(header) || (!request.choices.answers() && answer(header) == Some(true))
 }
 
 pub(super) fn check_points(BallotSet { files, .. }: &BallotSet, request: &Request, ledger: &mut Ledger) {
@@ -50,13 +58,17 @@ pub(super) fn check_points(BallotSet { files, .. }: &BallotSet, request: &Reques
 fn check(headers: &[String], at: usize, choices: &[usize], request: &Request, ledger: &mut Ledger) {
     let header = &headers[at];
     let is_person = |name: &str| is_personal_name(name) && !names_part(name) && !names_unit(name);
-    let is_choice = |at: &&usize| is_person(&headers[**at]) || role(&headers[**at]).is_some();
+    let has_sides = choices.iter().any(|at| answer(&headers[*at]) == Some(false));
+    let is_answer = |name: &str| role(name).is_some() && (has_sides || answer(name).is_none());
+    let is_choice = |at: &&usize| is_person(&headers[**at]) || is_answer(&headers[**at]);
     if request.hints.candidates.is_none()
         && !request.choices.describe_votes()
         && !(header_role(header).is_some_and(Role::is_place) || has(header, "voter") || has(header, "teller"))
         && 2 * choices.iter().filter(is_choice).count() < choices.len()
     {
-        let options = [Argument::column("choice", at + 1), Argument::column("votes", range(choices))];
+        let own = choices.iter().find(|at| has_own_votes(&headers[**at], request));
+        let votes = own.map_or(choices, std::slice::from_ref);
+        let options = [Argument::column("choice", at + 1), Argument::column("votes", range(votes))];
         let (name, all) = (visible(&headers[choices[0]]), Argument::typed(&options));
         let text = say!("headers such as “{name}” are taken for the choices; if each row is a candidate, add {all}");
         ledger.remark(Remark::new(&text, options));

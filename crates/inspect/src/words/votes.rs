@@ -1,6 +1,7 @@
 //! Says which vote a title, or the name of a file, a folder or a sheet, speaks of.
 
 use saylau_columns::words::{Word, is_way, norm};
+use saylau_statement::says_total;
 
 use super::{
     consists_of, has, has_digit, header_role, is_all, is_named, match_key, padded, whole_number, words_of_name,
@@ -211,6 +212,11 @@ pub(crate) fn reverses_codes(header: &str) -> bool {
     let legend: Vec<_> = header.split(|sign: char| !sign.is_alphanumeric()).filter_map(word).collect();
     let is_reversed = |pair: &&[(bool, bool)]| pair[0].0 != pair[1].0 && pair[0].1 != pair[1].1;
     legend.rchunks_exact(2).take(2).filter(is_reversed).count() == 2
+}
+
+/// Whether a header says that its column has the votes of each row, and names nobody: `Total`, `Count`, `Result`.
+pub(crate) fn heads_votes(header: &str) -> bool {
+    says_total(header) || header_role(header) == Some(Role::Votes) || is_all(header, "result")
 }
 
 /// Whether a header says only that voters rejected what stands under it: `Struck out`, `Голосовал против`.

@@ -159,18 +159,18 @@ fn check_role(
     }
 }
 
-/// Warns of a column at the edge of the candidates that may be a code, and of a place among them that may be a name.
+/// Warns of a column at the edge of the candidates that may have codes or the numbers of places, and of a place among
+/// them that may be a name.
 fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mut Ledger) {
-    let (name, choices) = (&column.name, &taken.reading.roles.choices);
-    let (rows, has_statement) = (taken.table.rows(), taken.open.statement.is_some());
+    let (name, roles, facts) = (&column.name, &taken.reading.roles, &taken.reading.facts.list);
+    let (choices, has_statement) = (&roles.choices, taken.open.statement.is_some());
     let is_code = has_statement && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at));
-    let roles = &taken.reading.roles;
     // Several rows need something to tell them apart.
     let may_name_rows = column.at == 0
-        && column.distinct == column.filled
-        && taken.reading.facts.list.iter().any(|fact| fact.row != taken.reading.facts.list[0].row)
         && roles.places.is_empty()
         && roles.contests.is_empty()
+        && column.distinct == column.filled
+        && facts.iter().any(|fact| fact.row != facts[0].row)
         && answer(name).is_none();
     if role == Role::Option && may_name_rows {
         let option = Argument::column("station", column_word(taken.open, column.at));
@@ -184,7 +184,7 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
         && role.is_place()
         && taken.is_wide()
         && column.kind == Kind::Figure
-        && (choices[0] < column.at || (rows == 1 && heads_units(name)))
+        && (choices[0] < column.at || (taken.table.rows() == 1 && heads_units(name)))
     {
         ledger.remark(sanitized(&say!(
             "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
@@ -192,8 +192,8 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     }
 }
 
-/// Asks about the proposed column of the `votes` if it is a part of another, if it includes votes against or later
-/// preferences, or if the lines of the protocol have their figures in another.
+/// Asks about the proposed column of the `votes` if it is a part of another, if it includes votes against or a later
+/// round, or if the lines of the protocol have their figures in another.
 fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let (&[names], [_]) = (&table.at(&roles.choices)[..], &roles.votes[..]) else { return };
@@ -214,20 +214,17 @@ fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
             && !lines.is_empty()
             && lines.iter().all(|row| votes.text(*row).is_empty() && has_digit(other.text(*row)))
     };
-    let parts: Vec<&Column> = others().filter(|part| part.kind == Kind::Figure).collect();
-    let is_no_vote = |part: &&Column| {
-        let name = &part.name;
+    let is_no_vote = |Column { name, .. }: &&Column| {
         answer(name) == Some(false)
             || heads_rejection(name)
             || has(name, "negation")
             || abstains(name)
             || round_named(name) == Some(true)
     };
-    let includes_others = || {
-        parts.iter().any(|part| is_no_vote(part) && part.whole() > 0)
-            && (0..table.rows()).all(|row| parts.sum_in(row) == votes.number(row))
-    };
-    let own = || parts.iter().copied().find(|part| !is_no_vote(part)).filter(|_| includes_others());
+    let (rest, parts): (Vec<&Column>, Vec<_>) = others().filter(|part| part.kind == Kind::Figure).partition(is_no_vote);
+    let is_left =
+        |part: &&Column| (0..table.rows()).all(|row| sum([part.number(row), rest.sum_in(row)]) == votes.number(row));
+    let own = || parts.iter().copied().filter(|_| rest.whole() > 0).find(is_left);
     if let Some(other) = others().find(|other| is_whole(other) || has_lines(other)).or_else(own) {
         let only = |(column, unused): (&Column, &Column)| {
             let options = [("choice", names), ("votes", column), ("none", unused)];

@@ -31,11 +31,13 @@ pub(super) fn check_column(taken: &TableReading, column: &Column, request: &Requ
     let series_of = |at: &usize| Series::of(&table.columns[*at]);
     let is_fellow = |at: &usize| series_of(at).is_some_and(|other| series.is_like(&other));
     // A single word beside nothing but full names is no further one.
-    let is_unlike = series == Series::Words
-        && (counted.iter().all(|at| series_of(at) != Some(Series::Words))
-            || has_long_codes(column, table.at(counted).whole()));
+    let is_unlike = || {
+        series == Series::Words
+            && (counted.iter().all(|at| series_of(at) != Some(Series::Words))
+                || has_long_codes(column, table.at(counted).whole()))
+    };
     let is_next = counted.iter().any(|at| at.abs_diff(column.at) == 1 && is_fellow(at));
-    if is_next && !is_unlike && !is_stated && !taken.is_chosen && column.whole() > 0 {
+    if is_next && !is_stated && !taken.is_chosen && column.whole() > 0 && !is_unlike() {
         let all: Vec<usize> = (0..table.columns.len()).filter(|at| counted.contains(at) || is_fellow(at)).collect();
         let (name, option) = (&column.name, Argument::column(role, range(&all)));
         let text = say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
@@ -101,7 +103,7 @@ pub(super) fn check_copies(taken @ TableReading { open, table, reading, .. }: &T
 /// Warns of a place that is taken for a total, unless it lacks the number that the others have.
 pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
     let table = taken.table;
-    let Some(place) = taken.station.last().map(|at| &table.columns[*at]) else { return };
+    let Some(place) = taken.station.last().filter(|_| !taken.is_chosen).map(|at| &table.columns[*at]) else { return };
     let is_numbered = taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station));
     let is_unlabelled = |row: &usize| !table.columns[..place.at].iter().any(|area| says_total(area.text(*row)));
     let has_numbers = place.texts.iter().any(|label| has_digit(label));

@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 
 use saylau_sheets::form::{self, Form, Holds, Keep, Marker, Position, Question};
+use saylau_statement::Paper;
 use saylau_statement::compile::visible;
-use saylau_statement::{Paper, says_total};
 use saylau_tally::message::{Message, say};
 
 use super::cells::{is_answer, takes_no_side};
@@ -24,7 +24,7 @@ use crate::ask::{Answer, Argument};
 use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::{is_protocol_line, role};
-use crate::words::votes::{is_remote_voting, names_part};
+use crate::words::votes::{heads_votes, is_remote_voting, names_part};
 use crate::words::wording::{quoted_names, range};
 use crate::words::{answer, counts, has, has_digit, heads_blank, is_all, parse_boolean, suggested_role};
 
@@ -350,7 +350,7 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
             && Grid::new(sample, &question.positions().collect::<Vec<_>>()).highest() > USUAL_SCALE as u64
     };
     if are_totals
-        || (!around.is_form && questions.iter().any(|question| has_counts(sample, question)))
+        || (!around.is_form && questions.iter().any(|question| has_counts(sample, question, asked.choices)))
         || (!around.is_form && questions.iter().any(has_stations))
         || lists_votes
         || lists_answers
@@ -399,21 +399,24 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
     Ok(Some(guess))
 }
 
-/// Whether what looks like points or ranks is a table of votes: no voter is called `Invalid ballots`,
-/// no choice is called `Postal`, and nobody ranks yes and no.
-fn has_counts(sample: &Sample, question: &Question) -> bool {
-    let columns = || question.positions().map(|at| &sample.columns[at]);
+/// Whether what looks like points or ranks is a table of votes. No voter is called `Invalid ballots`, nobody ranks yes
+/// and no, and no points go to `Postal`, to `Votes` or, in an election, to `Against`.
+fn has_counts(sample: &Sample, question: &Question, choices: &DraftChoices) -> bool {
+    let headers = || question.positions().map(|at| sample.columns[at].heading.text.as_str());
     let is_line = |name: &&str| is_protocol_line(name) && !has_digit(name) && !is_all(name, "voter");
-    let mut labels = sample.columns[..question.columns[0].0].iter().flat_map(|column| column.values.keys());
-    let headers = || columns().map(|column| column.heading.text.as_str()).filter(|header| !says_total(header));
+    let has_lines = || sample.columns[..question.columns[0].0].iter().any(|column| column.values.keys().any(is_line));
     let is_remote = |header: &str| is_remote_voting(header) || is_all(header, "remote");
     let is_place = |header: &str| is_remote(header) || names_part(header) || is_all(header, "room");
-    let has_ways = question.holds == Holds::Scores && headers().all(is_place) && headers().any(is_remote);
-    let ranks_answers =
-        question.holds == Holds::Ranks && headers().filter(|header| answer(header).is_some()).count() > 1;
-    matches!(question.holds, Holds::Scores | Holds::Ranks)
-        && columns().all(|column| !column.is_told)
-        && (has_ways || ranks_answers || labels.any(is_line))
+    let is_no_name =
+        |header: &str| heads_votes(header) || (choices.decides() && !choices.answers() && answer(header).is_some());
+    question.positions().all(|at| !sample.columns[at].is_told)
+        && match question.holds {
+            Holds::Scores => {
+                has_lines() || headers().any(is_no_name) || (headers().all(is_place) && headers().any(is_remote))
+            }
+            Holds::Ranks => has_lines() || headers().filter(|header| answer(header).is_some()).count() > 1,
+            _ => false,
+        }
 }
 
 /// Finds a weight column that each voter has already distributed over the candidates. Multiplying by it would apply the
