@@ -183,6 +183,13 @@ fn untidy_texts(grids: &[(Grid, File)]) -> Result<BTreeMap<String, BTreeSet<Stri
     Ok(untidy)
 }
 
+/// The rows that the columns of `--column none` tell apart.
+fn groups_by_unused(table: &Table, given: &[AssignedRole]) -> Option<Groups> {
+    let mut unused = table.at(&columns::columns(given, Role::Beside));
+    unused.retain(|column| may_split_figures(&Statement::default(), column));
+    (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()))
+}
+
 /// Joins grids with the same columns into tables and applies the user's options. The `--column` options apply to
 /// the first table that has those columns and is no register, if it `is_meant`.
 fn build_tables(
@@ -233,9 +240,7 @@ fn build_tables(
         series::number_rows(&mut table);
         let areas = areas::roles(&table, &given, choices);
         let (statement, motions) = state(&mut table, &given, &areas, said.paper, gathered, choices);
-        let mut unused = table.at(&columns::columns(&given, Role::Beside));
-        unused.retain(|column| may_split_figures(&Statement::default(), column));
-        let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
+        let unused = groups_by_unused(&table, &given);
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
         let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
             .into_iter()
