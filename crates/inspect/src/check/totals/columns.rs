@@ -31,7 +31,7 @@ use crate::words::rounds::round_named;
 use crate::words::votes::{heads_rejection, heads_units};
 
 use crate::words::wording::{sanitized, value_counts};
-use crate::words::{answer, has, has_digit, is_address, is_all, is_marked};
+use crate::words::{answer, has, has_digit, is_address, is_all, is_marked, is_unknown_name};
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
 /// rows count.
@@ -184,7 +184,7 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
         && role.is_place()
         && taken.is_wide()
         && column.kind == Kind::Figure
-        && (choices[0] < column.at || (taken.table.rows() == 1 && heads_units(name)))
+        && (choices[0] < column.at || (taken.table.rows() == 1 && heads_units(name) && is_unknown_name(name)))
     {
         ledger.remark(sanitized(&say!(
             "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
