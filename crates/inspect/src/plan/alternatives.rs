@@ -17,8 +17,7 @@ use crate::check::totals::weights::WeightedVoters;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 use crate::state::columns::{column_word, position};
-use crate::state::rows::cells;
-use crate::state::rows::values;
+use crate::state::rows::{cells, values};
 use crate::words::choices::{
     abstains, are_people, has_capitals, is_personal_name, is_protocol_line, names_station, role,
 };

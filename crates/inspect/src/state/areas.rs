@@ -46,11 +46,10 @@ pub(super) fn roles(table: &Table, given: &[AssignedRole], choices: &DraftChoice
 
 /// A first column with the numbers of places, if nothing else names the rows. It could pass for a candidate's votes.
 fn numbered_places(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<(usize, Role)> {
-    let (first, others) = own_columns(table)?;
     // The numbers of the questions may stand before or after those of the places.
     let is_question = |column: &&Column| column.kind == Kind::Figure && documented(&column.name) == Some(Role::Contest);
-    let mut others: Vec<&Column> = [first].into_iter().chain(others).filter(|column| !is_question(column)).collect();
-    let first = (!others.is_empty()).then(|| others.remove(0))?;
+    let mut columns = own_columns(table).filter(|column| !is_question(column));
+    let (first, others): (_, Vec<&Column>) = (columns.next()?, columns.collect());
     let names: Vec<_> =
         others.iter().filter(|column| column.account.is_none() && column.kind == Kind::Figure).collect();
     let is_open = choices.decides()
@@ -77,13 +76,13 @@ fn numbered_places(table: &Table, given: &[AssignedRole], choices: &DraftChoices
     (has_totals && is_label).then_some((first.at, Role::Place))
 }
 
-/// The first column and the others, without those for the file and the title.
-fn own_columns(table: &Table) -> Option<(&Column, Vec<&Column>)> {
-    let (first, others) = table.columns.split_first()?;
-    Some((first, others.iter().filter(|column| !is_added(table, column.at)).collect()))
+/// The first column, and the others without those for the file and the title.
+fn own_columns(table: &Table) -> impl Iterator<Item = &Column> {
+    table.columns.iter().filter(|column| column.at == 0 || !is_added(table, column.at))
 }
 
-fn is_added(table: &Table, at: usize) -> bool {
+/// Whether a column holds the names of the files or the titles of the tables, and so is none of the file's own.
+pub(crate) fn is_added(table: &Table, at: usize) -> bool {
     [table.file_column(), table.title_column()].into_iter().flatten().any(|added| added.at == at)
 }
 
@@ -155,7 +154,8 @@ fn labelled<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices
 
 /// The columns that follow the names, if each is headed as a numbered station.
 fn stations<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<Vec<&'t Column>> {
-    let (names, others) = own_columns(table)?;
+    let mut columns = own_columns(table);
+    let (names, others): (_, Vec<&Column>) = (columns.next()?, columns.collect());
     let is_station = |column: &&Column| {
         column.kind == Kind::Figure
             && column.account.is_none()

@@ -1,6 +1,6 @@
 //! Joins files with the same columns into tables, and applies what headers, options and the ballot paper state.
 
-mod areas;
+pub(crate) mod areas;
 mod cells;
 pub(crate) mod columns;
 mod derived;

@@ -22,6 +22,7 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::MAX_CATEGORIES;
+use crate::state::areas::is_added;
 use crate::state::columns::{column_word, role_of};
 use crate::state::headers::is_flag;
 use crate::state::rows::values;
@@ -250,7 +251,7 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
         || column.distinct < 2
         || column.header == Some(Header::Place)
         || header_role(&column.name).is_some_and(Role::is_place)
-        || [taken.table.title_column(), taken.table.file_column()].into_iter().flatten().any(|own| own.at == column.at)
+        || is_added(taken.table, column.at)
         || column.texts.iter().any(|text| is_office(text))
     {
         return;

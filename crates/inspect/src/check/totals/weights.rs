@@ -96,7 +96,8 @@ impl<'t> WeightedVoters<'t> {
     }
 }
 
-/// The question to ask if such voters would be counted as the choices, or on only one of their motions. It comes before any about their names.
+/// The question to ask if such voters would be counted as the choices, or on only one of their motions. It comes
+/// before any about their names.
 pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> Option<DraftError> {
     let is_open =
         choices.decides() && !(choices.describe_votes() || taken.is_chosen || taken.reading.roles.votes.is_empty());

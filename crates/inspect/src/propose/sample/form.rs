@@ -349,9 +349,9 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
             && question.positions().all(|at| !sample.columns[at].is_told && is_figure(&sample.columns[at].heading.text))
             && Grid::new(sample, &question.positions().collect::<Vec<_>>()).highest() > USUAL_SCALE as u64
     };
+    let has_totals = |question: &Question| has_counts(sample, question, asked.choices) || has_stations(question);
     if are_totals
-        || (!around.is_form && questions.iter().any(|question| has_counts(sample, question, asked.choices)))
-        || (!around.is_form && questions.iter().any(has_stations))
+        || (!around.is_form && questions.iter().any(has_totals))
         || lists_votes
         || lists_answers
         || !around.are_ballots(sample, &questions, figures.len(), asked)
