@@ -27,10 +27,12 @@ impl Grid {
             |row: usize| cells(row).count() > 1 && !cells(row).any(|cell| cell.contains(char::is_numeric));
         // A candidate who has withdrawn has a word in place of the votes, but no colon and no second name.
         let is_field = |row: &usize| {
-            let mut own = cells(*row);
-            own.next().is_some_and(|label| label.ends_with(':') && !words::Word::Unnamed.is(label))
-                && own.any(|name| name.split(' ').filter(|word| word.starts_with(char::is_uppercase)).count() > 1)
-                && names_somebody(*row)
+            let text = cells(*row).collect::<Vec<_>>().join(" ");
+            let label = text.find(": ").or_else(|| Some(text.find("ed by ")? + "ed by".len()));
+            label.map(|end| text.split_at(end)).is_some_and(|(label, name)| {
+                !words::Word::Unnamed.is(label)
+                    && name.split(' ').filter(|word| word.starts_with(char::is_uppercase)).count() > 1
+            }) && !text.contains(char::is_numeric)
                 && is_apart(row)
         };
         let first = (last + 1..self.rows()).find(|row| signs(*row) || is_date_line(cells(*row)) || is_field(row))?;

@@ -243,12 +243,8 @@ fn invalid_ballots_may_be_repeated_beside_each_candidate() {
 }
 
 #[test]
-fn a_protocol_may_be_lines_of_text() {
-    let table = "Выписка из протокола\nОказалось в урне: 106\nРезультаты голосования:\n1. Ann Ash — 52 голоса\n2. Bo Elm — 30 голосов\n3. Cy Oak — 18 голосов\nНедействительных бюллетеней: 6\n";
-    Election::of(&PRESIDENT, table).ends_in(&[], "go to a runoff", "Ann Ash 52, Bo Elm 30, Cy Oak 18");
-    for (sound, odd) in [("Ann Ash", "Ash"), ("52 голоса", "много"), ("Cy Oak", "Cy Oak, доцент")] {
-        Election::of(&PRESIDENT, &table.replace("Оказалось в урне: 106\n", "").replace(sound, odd)).stops(&[], "");
-    }
+fn any_subheading_with_a_colon_may_stand_before_the_candidates() {
+    is_runoff("Registered voters,180\nResults:,\nAsh,52\nElm,30\nOak,18\nSpoilt,6\n", &[]);
 }
 
 #[test]

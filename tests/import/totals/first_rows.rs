@@ -26,9 +26,19 @@ fn a_name_that_nobody_else_chose_has_a_warning() {
 }
 
 #[test]
-fn a_day_below_the_title_has_a_warning() {
-    let sheet = format!("Board vote\n10 January 1999\n{}", THREE.repeat(5));
-    Election::of(&CLUB, &sheet).finds(&[], "like headings");
+fn a_day_below_the_title_is_no_ballot() {
+    let ballots = THREE.repeat(5);
+    let votes = Election::of(&CLUB, &format!("choice\n{ballots}")).certify(&[]).votes;
+    for day in ["10 January 1999", "Held on 10 January 1999", "Date: January 10, 1999", "г. Алматы, 10.01.1999"]
+    {
+        assert_eq!(Election::of(&CLUB, &format!("Board vote\n{day}\n{ballots}")).certify(&[]).votes, votes, "{day}");
+    }
+}
+
+#[test]
+fn a_day_is_a_ballot_where_days_are_chosen() {
+    let sheet = format!("Day of the fair\n3 May\n{}", "10 May\n17 May\n10 May\n".repeat(4));
+    assert_eq!(Election::of(&CLUB, &sheet).certify(&["--column=choice=1"]).votes, "10 May 8, 17 May 4, 3 May 1");
 }
 
 #[test]

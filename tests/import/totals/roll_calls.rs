@@ -58,3 +58,17 @@ fn a_mark_for_abstaining_is_a_blank_ballot() {
         "Кв.,ФИО собственника,1. Кровля,,,2. Шлагбаум,,\n,,За,Против,Воздержался,За,Против,Воздержался\n".to_owned();
     Election::of(&QUESTION, &rows.fold(head, |text, row| text + &row)).ends_in(&[], "1 of 2", "За 18, Против 18");
 }
+
+#[test]
+fn an_absent_deputy_has_no_ballot_beside_a_constituency_or_a_party() {
+    let votes = ["За", "Против", "Отсутствовал", "За", "Отсутствовал", "За"];
+    let names = ["Ким А.", "Ли Б.", "Пак В.", "Цой Г.", "Орлов Д.", "Юсупова Е."];
+    for (header, cells) in [
+        ("Округ", ["№ 1", "№ 2", "№ 3", "№ 4", "№ 5", "№ 6"]),
+        ("Партия", ["Ауыл", "Аманат", "Ауыл", "Ауыл", "Аманат", "Аманат"]),
+    ] {
+        let rows = (0..6).map(|at| format!("{},{},{},{}\n", at + 1, names[at], cells[at], votes[at]));
+        let table = rows.fold(format!("№,ФИО,{header},Голос\n"), |all, row| all + &row);
+        assert_eq!(Election::of(&QUESTION, &table).votes(&["--expect=ballots=4"]), "За 3, Против 1", "{header}");
+    }
+}

@@ -85,3 +85,16 @@ fn a_column_that_may_have_another_role_gets_a_warning() {
     let delegates = "Member,Membership,Vote\nAl Fir,120,Yes\nJo Oak,35,No\nCy Elm,40,No\nDi Ash,95,Yes\nEd Yew,20,No\n";
     Election::of(&QUESTION, delegates).finds(&[], "weight=2");
 }
+
+#[test]
+fn a_box_that_all_had_to_tick_is_no_vote_without_a_warning() {
+    for (question, answer) in [
+        ("I agree to the privacy policy", "I agree"),
+        ("Are you a current member?", "Yes"),
+        ("Согласие на обработку персональных данных", "Да"),
+        ("Дербес деректерді өңдеуге келісемін", "Иә"),
+    ] {
+        let result = form(question, [answer; 2], false).certify(&[]);
+        assert!(result.votes == VOTES || result.findings.contains("--column none=3"), "{question}: {}", result.votes);
+    }
+}

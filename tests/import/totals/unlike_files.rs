@@ -60,9 +60,10 @@ fn files_with_the_same_choices_and_a_result_each_get_a_warning() {
 fn a_file_with_its_votes_in_words_is_not_left_out_unasked() {
     for counted in [hall(), totals(14, 9)] {
         for text in ["Result\nAsh - 5\nElm - 17\n", "Results\n1. Ash - 5 votes\n2. Elm - 17 (77%)\n"] {
-            two(&MAJORITY, &counted, text).asks(&[], "has votes that would change the outcome");
+            let election = two(&MAJORITY, &counted, text);
+            election.asks(&[], "--column station=file");
+            election.ends_in(&["--reading=1", "--column=station=file"], "Elm is elected", "Ash 19, Elm 26");
         }
-        two(&MAJORITY, &counted, "Result\nAsh - 5\nElm - 1\n").finds(&[], "has figures, and is not counted");
     }
 }
 

@@ -8,7 +8,7 @@ use saylau_cvr::boxes::is_slip;
 use super::strays::Row;
 use crate::Role;
 use crate::words::choices::{is_full_name, names_the_choice, role};
-use crate::words::figures::follows;
+use crate::words::figures::{follows, without_words};
 use crate::words::{Spoilt, answer, has_digit, is_address, is_marked, whole_number};
 
 /// `Yes` and `For` are answers, while a longer word such as `Approve` may head them.
@@ -43,6 +43,12 @@ pub(super) fn heads_sides(row: &Row, below: &[&Row]) -> bool {
         let is_headed = Word::Called.is(&row[0]) || ["№", "#"].contains(&row[0].as_str());
         is_headed || (!has_other_side && is_slip(below.iter().filter(fills_both).count(), below.len()))
     })
+}
+
+/// Whether the first two `rows` are like `Yes,16 votes`. Beside `Candidate`, `2024 votes` would be a header.
+pub(super) fn has_votes(rows: &[&Row]) -> bool {
+    let has_unit = |row: &&Row| matches!(&row[..], [name, votes] if !is_label(name) && without_words(votes) != votes);
+    rows.get(..2).is_some_and(|rows| rows.iter().all(has_unit))
 }
 
 /// A row that may be a ballot, beside what the others hold.

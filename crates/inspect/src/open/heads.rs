@@ -112,10 +112,11 @@ impl Head {
                 && below.all(|cell| whole_number(cell).is_some())
         };
         let is_ballot = headless::is_ballot(&cells, at, is_known);
+        let has_votes = headless::has_votes(&cells[at..]);
         let may_be_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
             < filled(first).min(REPEATED_CELLS_LIMIT)
             || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first);
-        let has_header = (may_be_header && !is_ballot)
+        let has_header = (may_be_header && !is_ballot && !has_votes)
             || headless::heads_sides(first, &cells[at + 1..])
             || first.iter().enumerate().filter(heads_figures).count() > 1
             || (filled(first) > 1 && heads_figures(&(0, &first[0])));

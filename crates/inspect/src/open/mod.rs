@@ -18,6 +18,7 @@ pub(crate) mod roles;
 pub(crate) mod roll;
 pub(crate) mod stations;
 pub(crate) mod strays;
+pub(crate) mod typed_lines;
 mod uneven;
 
 use std::collections::{BTreeMap, BTreeSet};

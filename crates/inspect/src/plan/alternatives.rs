@@ -16,6 +16,7 @@ use crate::ask::{Answer, Argument};
 use crate::check::totals::weights::WeightedVoters;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
+use crate::state::areas::is_added;
 use crate::state::columns::{column_word, position};
 use crate::state::rows::{cells, values};
 use crate::words::choices::{
@@ -83,11 +84,14 @@ fn each_place_alone(OpenTable { table, .. }: &OpenTable) -> Vec<Answer> {
     table.lines.iter().enumerate().filter(has_votes).map(answer).collect()
 }
 
-/// Where the first column of texts has each name once, the answers that count its votes in one column or in all, unless
+/// Where the first column of texts has each name once in a file, the answers that count its votes in one column or in all, unless
 /// they are `offered`.
 fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answer>> {
     let columns = &open.table.columns;
-    let people = columns.iter().find(|column| column.kind == Kind::Text && column.distinct == column.filled);
+    let is_own = |column: &&Column| !is_added(&open.table, column.at);
+    let has_each_once =
+        |column: &&Column| column.kind == Kind::Text && column.distinct * open.files.len() >= column.filled;
+    let people = columns.iter().filter(is_own).find(has_each_once);
     // In a column that is nearly empty, any texts may differ.
     let people = people.filter(|column| 4 * column.filled > open.table.rows())?;
     let numeric = those(open, |column| column.kind == Kind::Figure);
@@ -122,6 +126,7 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
         let describes = |column: &&Column| {
             let is_before_sum = votes.len() > 1 && column.kind == Kind::Figure && column.at < votes[0];
             column.at > people.at
+                && is_own(column)
                 && !votes.contains(&column.at)
                 && (is_before_sum || column.header.is_some_and(|is| is != Header::Votes))
         };

@@ -1,12 +1,11 @@
 //! Chooses the reading of a table, or builds the question for the user if none is certain. Every question ends with a
 //! way to resolve it.
 
-use saylau_reading::column::{Column, Columns, Kind};
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES};
 use saylau_reading::words::{self, Account, Header};
 use saylau_reading::{Question, Reading, Verdict};
-use saylau_statement::says_total;
 use saylau_tally::count;
 use saylau_tally::message::{Message, say};
 
@@ -27,12 +26,9 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
 use crate::state::columns::ensure_obeyed;
-use crate::state::series::Series;
-use crate::words::choices::{bare_name, role};
-use crate::words::rounds::round_named;
-use crate::words::votes::may_name_vote;
+use crate::words::choices::{abstains, bare_name, is_personal_name, is_written_as_name, role};
 use crate::words::wording::sanitized;
-use crate::words::{has, is_all};
+use crate::words::{answer, has, is_unknown_name};
 
 /// A plausible reading sets aside at most one row in this many, or two rows of a short table.
 const ROWS_PER_SET_ASIDE: usize = 10;
@@ -93,11 +89,6 @@ pub(crate) fn choose_reading<'t>(
             question.readings.swap_remove(0)
         }
         (Verdict::Ask(mut question), None)
-            if check == SEVERAL_READINGS && choices.decides() && adds_places(open, &question.readings[0]) =>
-        {
-            question.readings.swap_remove(0)
-        }
-        (Verdict::Ask(mut question), None)
             if check == "counts-voters"
                 && is_landslide(open, &question.readings, choices)
                 && are_people(open, &question.readings[0]) =>
@@ -117,35 +108,6 @@ pub(crate) fn choose_reading<'t>(
     unclosed_quote_question(&taken)
         .or_else(|| second_table_question(&taken).or_else(|| voters_question(&taken, choices)).map(Into::into))
         .map_or(Ok(taken), Err)
-}
-
-/// Whether a `reading` adds up all columns after that of the candidates, and those are places: they are numbered like
-/// `Box 1` and `Box 2`, or a last `Total` has their sum.
-fn adds_places(OpenTable { table, .. }: &OpenTable, reading: &Reading) -> bool {
-    let ([names], parts) = (&table.at(&reading.roles.choices)[..], table.at(&reading.roles.votes)) else {
-        return false;
-    };
-    let file = table.file_column().map(|column| column.at);
-    let is_other = |column: &&Column| {
-        column.kind != Kind::Empty && !reading.roles.votes.contains(&column.at) && Some(column.at) != file
-    };
-    let has_total = match table.columns[names.at + 1..].iter().filter(is_other).collect::<Vec<_>>()[..] {
-        [] => false,
-        [total] if says_total(&total.name) && (0..table.rows()).all(|row| parts.sum_in(row) == total.number(row)) => {
-            true
-        }
-        _ => return false,
-    };
-    let is_place = |part: &&Column| match Series::of(part) {
-        Some(Series::Places(word)) => word.contains(char::is_alphabetic) && Series::of(part) == Series::of(parts[0]),
-        Some(Series::Words) => has_total && !is_all(&part.name, "ordinal") && round_named(&part.name).is_none(),
-        _ => false,
-    };
-    names.header == Some(Header::Choice)
-        && has(&names.name, "candidates")
-        && reading.misfit.is_none()
-        && parts.len() > 1
-        && parts.iter().all(|part| is_place(part) && !may_name_vote(&part.name))
 }
 
 fn counts_votes_for(open: &OpenTable, reading: &Reading) -> bool {
@@ -186,32 +148,46 @@ fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
         && accounts.all(|account| account == Account::Invalid)
 }
 
-/// Whether the only reading of an election's table has the names of the ballot paper above its votes, or names whose
-/// votes add up to the ballots. The ballot paper of a question is yes and no.
+/// Whether the only reading of an election's table has the names of the ballot paper above or beside its votes, or names
+/// above votes that add up to the ballots, or full names among the lines of a protocol. The ballot paper of a question is yes and no.
 fn is_confirmed(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) -> bool {
     let [reading] = readings else { return false };
     let accounts = find_accounts(open, reading);
-    let names = || {
-        open.table
-            .at(&reading.roles.choices)
-            .into_iter()
-            .map(|column| column.name.as_str())
-            .filter(|name| role(name).is_none())
+    let is_wide = reading.roles.votes.is_empty();
+    let all: Vec<&str> = match (&open.table.at(&reading.roles.choices)[..], &reading.contests[..]) {
+        (columns, _) if is_wide => columns.iter().map(|column| column.name.as_str()).collect(),
+        (_, [only]) if open.table.columns.iter().filter(|column| column.kind == Kind::Figure).count() == 1 => {
+            only.options.iter().map(|(_, name, _)| name.as_str()).collect()
+        }
+        _ => return false,
     };
+    let names = || all.iter().copied().filter(|name| role(name).is_none() && answer(name).is_none() && !abstains(name));
     let is_name = |name: &str| {
         name.contains(char::is_uppercase) && !has(name, "of-lines") && !has(name, "way") && !words::is_of_sex(name)
     };
+    let adds_up_with_invalid =
+        || accounts.contains_key(&count::Account::Invalid) && adds_up(&open.table, reading, &accounts);
+    // Among bare surnames, `Room` would pass for one more.
+    let has_lines = || {
+        let mut lines = reading.facts.choices.iter().filter_map(|name| name.account);
+        names().all(|name| is_personal_name(name) && is_unknown_name(name)) && lines.any(|line| line < Account::Total)
+    };
+    // Without a header, the first candidate passes for one or for a title once their figure is lost.
+    let may_lack_name = || {
+        let notes = open.notes().concat().concat();
+        let header = reading.roles.choices.iter().map(|at| &open.table.columns[*at].name);
+        let is_choice = |text: &String| role(text).is_some() || (is_written_as_name(text) && is_unknown_name(text));
+        notes.iter().chain(header).any(|text| open.paper.has(text) || is_choice(text))
+    };
     choices.decides()
-        && reading.roles.votes.is_empty()
+        && (is_wide || !may_lack_name())
         && !reading.facts.ballots
         && match names().count() {
-            0 => choices.answers() && reading.roles.choices.len() == 2,
+            0 => choices.answers() && all.iter().filter_map(|name| answer(name)).count() == 2,
             1 => false,
             _ => {
                 names().all(|name| open.paper.has(name) || open.paper.has(bare_name(name)))
-                    || (names().all(is_name)
-                        && accounts.contains_key(&count::Account::Invalid)
-                        && adds_up(&open.table, reading, &accounts))
+                    || (names().all(is_name) && if is_wide { adds_up_with_invalid() } else { has_lines() })
             }
         }
 }

@@ -6,11 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::tolerance::Tolerance;
-use saylau_reading::words::{self, Account, Header};
+use saylau_reading::words::{Account, Header};
 use saylau_statement::{Vote, documented, says_total};
 
 use super::cells::column;
 use super::columns::{AssignedRole, role_of};
+use super::nominees;
 use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{may_be_line, names_station, role};
@@ -31,25 +32,28 @@ pub(super) fn write_out(table: &mut Table, given: &[AssignedRole], choices: &Dra
     true
 }
 
-/// The columns of the constituencies or places, or those of the votes in each station.
+/// The columns of the constituencies or places, and those of a table of candidates.
 pub(super) fn roles(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Vec<(usize, Role)> {
     let own = labelled(table, given, choices).filter(|(labels, numbers)| named(labels).count() == *numbers);
     let constituency = own.map(|(labels, _)| labels.at).or_else(|| headed(table, given, choices));
-    let votes = stations(table, given, choices).into_iter().flatten().map(|column| (column.at, Role::Votes));
     constituency
         .map(|at| (at, Role::Constituency))
         .into_iter()
-        .chain(votes)
+        .chain(of_nominees(table, given, choices))
         .chain(numbered_places(table, given, choices))
         .collect()
 }
 
-/// A first column with the numbers of places, if nothing else names the rows. It could pass for a candidate's votes.
+/// A first column with the numbers of places, if nothing else names the rows but their own numbers. It could pass for a candidate's votes.
 fn numbered_places(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<(usize, Role)> {
     // The numbers of the questions may stand before or after those of the places.
     let is_question = |column: &&Column| column.kind == Kind::Figure && documented(&column.name) == Some(Role::Contest);
-    let mut columns = own_columns(table).filter(|column| !is_question(column));
-    let (first, others): (_, Vec<&Column>) = (columns.next()?, columns.collect());
+    let all: Vec<&Column> = own_columns(table).filter(|column| !is_question(column)).collect();
+    let (&first, others) = match &all[..] {
+        [rows, places, ..] if (rows.numbering || rows.kind == Kind::Empty) && heads_units(&places.name) => &all[1..],
+        all => all,
+    }
+    .split_first()?;
     let names: Vec<_> =
         others.iter().filter(|column| column.account.is_none() && column.kind == Kind::Figure).collect();
     let is_open = choices.decides()
@@ -152,24 +156,12 @@ fn labelled<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices
     })
 }
 
-/// The columns that follow the names, if each is headed as a numbered station.
-fn stations<'t>(table: &'t Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<Vec<&'t Column>> {
-    let mut columns = own_columns(table);
-    let (names, others): (_, Vec<&Column>) = (columns.next()?, columns.collect());
-    let is_station = |column: &&Column| {
-        column.kind == Kind::Figure
-            && column.account.is_none()
-            && column.above.is_empty()
-            && names_station(&column.name)
-    };
-    let is_line = |label: &str| words::account(label) == Some(Account::Invalid);
-    (choices.kind != DraftKind::Custom
-        // The first reading has to be the one that the question showed.
-        && choices.reading.is_none_or(|number| number == 1)
-        && given.iter().all(|given| given.columns.first().is_some_and(|at| is_added(table, *at)))
-        && names.kind == Kind::Text
-        && (names.header.is_some_and(|header| header != Header::Place)
-            || names.texts.iter().any(|label| is_line(label)))
-        && others.iter().all(is_station))
-    .then_some(others)
+/// The roles in a table with a row for each candidate, unless an option gives one of its own columns a role.
+fn of_nominees(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Vec<(usize, Role)> {
+    // The first reading has to be the one that the question showed.
+    let is_open = choices.reading.is_none_or(|number| number == 1)
+        && !table.turned
+        && given.iter().all(|given| given.columns.first().is_some_and(|at| is_added(table, *at)));
+    let parts = table.title_column().map_or(1, |titles| titles.distinct).max(table.files.len());
+    if is_open { nominees::roles(&Vec::from_iter(own_columns(table)), parts, choices) } else { Vec::new() }
 }

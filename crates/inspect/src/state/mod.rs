@@ -7,6 +7,7 @@ mod derived;
 pub(crate) mod headers;
 mod labels;
 mod motions;
+pub(crate) mod nominees;
 pub(crate) mod protocol;
 pub(crate) mod rows;
 pub(crate) mod series;
@@ -244,7 +245,10 @@ fn build_tables(
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
         let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
             .into_iter()
-            .chain(statement::names_hint(&table, said.paper, choices))
+            .chain(
+                statement::names_hint(&table, said.paper, choices)
+                    .filter(|(at, _)| !areas.contains(&(*at, Role::Choice))),
+            )
             .chain(ways::hints(&table, choices))
             .chain(areas.iter().map(|(at, role)| (*at, columns::hint(*role))))
             .chain(motions.iter().flat_map(Motions::hints))

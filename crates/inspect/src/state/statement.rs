@@ -45,23 +45,12 @@ pub(super) fn hints(statement: &Statement, table: &Table, no_votes: &BTreeSet<St
 }
 
 /// Says which column names the choices, where the guesser would take the number of a list although the ballot paper has
-/// its name or invalid ballots have a number too, a party although a person is elected, or the stations that
-/// head the columns.
+/// its name or invalid ballots have a number too, or a party although a person is elected.
 pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftChoices) -> Option<(usize, Is)> {
     let headed = |header| table.columns.iter().find(|column| column.header == Some(header));
     let is_listed = |column: &Column| paper.is_some_and(|paper| column.texts[1..].iter().any(|text| paper.has(text)));
     if !choices.decides() || choices.describe_votes() || choices.reading.is_some() {
         return None;
-    }
-    if let [names, places @ ..] = &table.columns[..]
-        && names.kind == Kind::Text
-        && names.header.is_none()
-        && Word::Called.is(&names.name)
-        && names.texts.iter().any(|name| choices::counts_invalid(name))
-        && places.iter().all(|place| place.kind != Kind::Text)
-        && places.iter().filter(|place| choices::names_station(&place.name)).count() > 1
-    {
-        return Some((names.at, Is::Header(Header::Choice)));
     }
     let elects_people = choices.vote() != Vote::Lists && choices.rule != Some(DraftRule::PartyList);
     let has_lines = |numbers: &&Column| {

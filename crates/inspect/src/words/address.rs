@@ -18,6 +18,12 @@ pub(crate) fn addresses_voter(header: &str) -> bool {
         || header.split([' ', '?']).any(|word| YOUR.iter().any(|ending| word.ends_with(ending)))
 }
 
+/// Whether the voter speaks in a header: `I agree to the terms`. In Kazakh, the ending of its last word says so.
+pub(crate) fn is_said_by_voter(header: &str) -> bool {
+    header.split([' ', ',']).take(1).any(|word| is_all(word, "i"))
+        || ["емін", "амын", "ймын", "ймін"].iter().any(|ending| header.ends_with(ending))
+}
+
 /// Whether the voter is the subject of a question. In Kazakh, the ending of its last word says so: `Қайда тұрасыз?`.
 pub(crate) fn asks_what_voter_does(header: &str) -> bool {
     has(header, "you-are") || ["сыз?", "сіз?"].iter().any(|ending| header.ends_with(ending))

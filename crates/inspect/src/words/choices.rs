@@ -20,6 +20,13 @@ pub(crate) fn abstains(name: &str) -> bool {
     headers::read(name) == Some(Says::Account(Account::Blank)) || is_all(name, "abstains")
 }
 
+/// Whether a cell says how a member voted, or that they were absent.
+pub(crate) fn is_position(cell: &str) -> bool {
+    super::answer(cell).is_some()
+        || abstains(cell)
+        || ["agrees", "disagrees", "absent"].iter().any(|meaning| is_all(cell, meaning))
+}
+
 /// The name of the option for votes against a sole candidate.
 pub(crate) const AGAINST_ALL: &str = "Against all";
 

@@ -76,10 +76,15 @@ fn numerals(text: &str) -> Vec<String> {
     all
 }
 
+/// Splits a text at its last colon or dash.
+pub(crate) fn label_and_value(cell: &str) -> Option<(&str, &str)> {
+    let (label, value) = cell.rsplit_once([':', '–', '—']).or_else(|| cell.rsplit_once(" - "))?;
+    Some((label.trim(), value.trim().trim_end_matches(['.', ';'])))
+}
+
 /// Splits `Invalid ballots: 12` into its label and its figure.
 pub(crate) fn labelled_figure(cell: &str) -> Option<(&str, &str)> {
-    let (label, figure) = cell.rsplit_once([':', '–', '—']).or_else(|| cell.rsplit_once(" - "))?;
-    Some((label.trim(), figure.trim().trim_end_matches(['.', ';']))).filter(|(_, figure)| is_figure(figure))
+    label_and_value(cell).filter(|(_, figure)| is_figure(figure))
 }
 
 /// The numbers of spoilt ballots in a sentence such as `118 voted, and 3 ballots were spoiled`. A number that follows

@@ -84,6 +84,17 @@ pub(crate) fn names_day(cell: &str) -> bool {
     days_in(cell).next().is_some() || (is_short && words.windows(2).any(is_written))
 }
 
+/// Whether a text has a day among its words, as `Held on 2 March` does.
+pub(crate) fn has_day(text: &str) -> bool {
+    let words: Vec<&str> = text.split(' ').collect();
+    names_day(text) || words.windows(1).chain(words.windows(2)).any(|words| names_day(&words.join(" ")))
+}
+
+/// Whether a cell is like `Date: 2 March`. It may stand both above and below the ballots, and is no name that recurs.
+pub(crate) fn is_date_field(cell: &str) -> bool {
+    cell.split_once(": ").is_some_and(|(label, _)| super::header_role(label) == Some(crate::Role::Time))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

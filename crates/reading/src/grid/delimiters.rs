@@ -11,8 +11,38 @@ const ROWS_TRIED: usize = 1000;
 
 /// Detects the delimiter of a text: comma, semicolon, tab or `|`, preferred in that order on a tie.
 pub fn delimiter(text: &[u8]) -> u8 {
-    let best = DELIMITERS.into_iter().rev().max_by_key(|&delimiter| regularity(text, delimiter)).unwrap_or(b',');
+    let mut all = Vec::from(DELIMITERS);
+    all.retain(|delimiter| !is_punctuation(text, *delimiter));
+    // A single column may be read by any delimiter that it lacks.
+    let score = |&delimiter: &u8| {
+        let regularity = regularity(text, delimiter);
+        (regularity, regularity == 0 && (delimiter == b',' || !text.contains(&delimiter)))
+    };
+    let best = all.into_iter().rev().max_by_key(score).unwrap_or(b',');
     DELIMITERS.into_iter().find(|&outer| outer != best && holds_lists(text, outer, best)).unwrap_or(best)
+}
+
+/// Whether a sign stands only in sentences, such as titles and signatures: before a space, in at most half of the lines,
+/// and beside no figure but the year of a date.
+fn is_punctuation(text: &[u8], sign: u8) -> bool {
+    let lines = || text.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii).filter(|line| !line.is_empty());
+    let is_figure = |part: &[u8]| part.trim_ascii().iter().all(u8::is_ascii_digit);
+    let is_sentence = |line: &[u8]| {
+        let parts: Vec<&[u8]> = line.split(|byte| *byte == sign).collect();
+        let is_date = matches!(parts[..], [day, year] if ends_in_day(day) && year.len() == " 2025".len());
+        parts[1..].iter().all(|part| part.starts_with(b" ")) && (is_date || !parts.into_iter().any(is_figure))
+    };
+    let divided = || lines().take(ROWS_TRIED).filter(|line| times(line, sign) > 0);
+    sign != b'\t'
+        && text.contains(&sign)
+        && divided().all(is_sentence)
+        && (1..=lines().take(ROWS_TRIED).count() / 2).contains(&divided().count())
+}
+
+/// Whether a text ends like `March 2`.
+fn ends_in_day(text: &[u8]) -> bool {
+    let last = text.rsplit(|byte| *byte == b' ').next().unwrap_or_default();
+    last.len() < text.len() && (1..=2).contains(&last.len()) && last.iter().all(u8::is_ascii_digit)
 }
 
 /// Whether `outer` divides the columns, and `inner` only the names within a cell, as in `9:00;Ash, Elm, Oak`: the first

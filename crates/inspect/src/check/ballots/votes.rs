@@ -17,7 +17,7 @@ use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election};
 use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::questions::heads_vote;
-use crate::words::address::{addresses_voter, asks_what_voter_does};
+use crate::words::address::{addresses_voter, asks_what_voter_does, is_said_by_voter};
 use crate::words::choices::{is_personal_name, is_written_as_name, names_the_choice};
 use crate::words::wording::range;
 use crate::words::{has, has_digit, is_all, is_marked, suggested_role};
@@ -91,6 +91,13 @@ impl<'v> Vote<'v> {
         self.is_about_voter() && self.header.split(' ').take(OPENING_WORDS).any(|word| has(word, "comes"))
     }
 
+    /// Whether all voters say yes to something about themselves, as they do to a box that a form requires.
+    fn may_be_declaration(&self) -> bool {
+        matches!(Vec::from_iter(self.names.keys())[..], [only] if is_answer(only))
+            && !self.is_told
+            && (self.is_about_voter() || is_said_by_voter(self.header) || has(self.header, "part-beside"))
+    }
+
     /// Whether it stands before all the `others`. A form asks who the voter is, and then for the vote.
     fn precedes(&self, others: &[&Self]) -> bool {
         others.iter().all(|vote| self.columns < vote.columns)
@@ -146,7 +153,8 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
                 vote.warn(ledger);
             }
         }
-        for vote in votes.iter().filter(|vote| votes.len() > 1 && vote.asks_about_attendance()) {
+        let is_aside = |vote: &&Vote| vote.asks_about_attendance() || vote.may_be_declaration();
+        for vote in votes.iter().filter(|_| votes.len() > 1).filter(is_aside) {
             vote.warn(ledger);
         }
         let (people, others): (Vec<&Vote>, Vec<&Vote>) =

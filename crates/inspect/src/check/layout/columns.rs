@@ -23,7 +23,8 @@ use crate::words::notes::heads_remarks;
 use crate::words::votes::heads_rejection;
 use crate::words::wording::{quoted_names, range};
 use crate::words::{
-    has, has_digit, heads_voters, is, is_address, is_all, is_flag, is_marked, suggested_role, whole_number,
+    has, has_digit, heads_voters, is, is_address, is_all, is_flag, is_marked, is_unknown_name, suggested_role,
+    whole_number,
 };
 
 impl Layout<'_> {
@@ -153,14 +154,22 @@ impl Layout<'_> {
         }
     }
 
-    /// Warns of marks beside those of the candidates that are passed over for a surname such as `Box`.
+    /// Warns of marks beside those of the candidates that are passed over for a surname such as `Box`, and of figures that
+    /// are passed over for being greater than the ones and zeros beside them.
     pub(super) fn check_uncounted_marks(&self, ledger: &mut Ledger) {
         let is_person = |at: &usize| is_personal_name(&self.headers[*at]);
         let [counted] = &self.votes[..] else { return };
+        let has_votes = |at: &usize| {
+            is_unknown_name(&self.headers[*at]) && self.cells(*at).all(|cell| whole_number(cell).is_some())
+        };
         let is_lost = |at: &usize| {
-            let is_like =
-                |other: &usize| other.abs_diff(*at) == 1 && is_person(other) && self.values(*other) == self.values(*at);
-            is_person(at) && !counted.contains(at) && !self.settled.contains(at) && counted.iter().any(is_like)
+            let is_like = |other: &&usize| {
+                (is_person(at) && is_person(other) && self.values(**other) == self.values(*at))
+                    || (*at > 0 && has_votes(at) && has_votes(other) && is_person(at) == is_person(other))
+            };
+            !counted.contains(at)
+                && !self.settled.contains(at)
+                && counted.iter().filter(is_like).any(|other| other.abs_diff(*at) == 1)
         };
         if let Some(at) = (0..self.headers.len()).find(is_lost).filter(|_| counted.len() > 1) {
             let all = (0..self.headers.len()).filter(|at| counted.contains(at) || is_lost(at)).collect::<Vec<_>>();

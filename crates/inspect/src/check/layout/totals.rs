@@ -40,7 +40,8 @@ impl Layout<'_> {
         };
         let Some(first) = first.filter(is_once) else { return Ok(()) };
         let options = |role, at: &[usize]| [Argument::column("choice", names + 1), Argument::column(role, range(at))];
-        let header = visible(&self.headers[first]);
+        let header = Some(visible(&self.headers[first])).filter(|header| !header.is_empty());
+        let header = header.unwrap_or_else(|| (first + 1).to_string());
         let as_ballots = Answer::new(
             options("none", if after.is_empty() { from_ref(&first) } else { &after }),
             say!("each row is read as a ballot"),
@@ -54,7 +55,7 @@ impl Layout<'_> {
             ));
         }
         // A few ballots may all differ, and their numbers come first.
-        let is_id = documented(&header) == Some(Role::Ballot) || heads_voters(&header);
+        let is_id = after.len() == 1 && (documented(&header) == Some(Role::Ballot) || heads_voters(&header));
         if after.is_empty() || is_id || choices.describe_votes() {
             let options = options("votes", &[first]);
             let all = Argument::typed(&options);

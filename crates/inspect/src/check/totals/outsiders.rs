@@ -21,7 +21,9 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
-use crate::words::choices::{has_capitals, is_full_name, is_personal_name, is_verb_form, names_station, role};
+use crate::words::choices::{
+    abstains, has_capitals, is_full_name, is_personal_name, is_verb_form, names_station, role,
+};
 use crate::words::wording::{range, sanitized};
 use crate::words::{answer, has, header_role, is_all};
 
@@ -74,7 +76,8 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
             && role(paper.names[at]).is_none()
             && paper.depends_on(|_, figure| figure.name == at)
     };
-    let is_person = |name: &&str| role(name).is_none() && !Word::Rest.is(name);
+    let is_person =
+        |name: &&str| role(name).is_none() && !Word::Rest.is(name) && !(request.choices.answers() && abstains(name));
     let (full, bare): (Vec<&str>, Vec<&str>) =
         paper.names.iter().copied().filter(is_person).partition(|name| is_full_name(name));
     // Blank ballots under an unknown word add up as votes do, and the number of tellers hardly shows in the sum.

@@ -6,6 +6,7 @@ use crate::Role;
 use crate::open::strays::MIN_BALLOTS;
 use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::figures::is_figure;
+use crate::words::times::is_date_field;
 use crate::words::votes::{may_name_vote, names_part};
 use crate::words::{Spoilt, has, has_digit, repeated};
 
@@ -47,7 +48,7 @@ pub(super) fn under_labels(lines: &[Line]) -> Option<Vec<Block>> {
         return None;
     }
     let text = |at: usize| lines[at].cell(0);
-    let names = repeated((0..lines.len()).map(text).filter(|text| !text.is_empty()));
+    let names = repeated((0..lines.len()).map(text).filter(|text| !text.is_empty() && !is_date_field(text)));
     let is_label = |text: &str| (names_part(text) || may_name_vote(text)) && !names_the_choice(text);
     let is_single = |at: usize| !names.contains(text(at)) && Spoilt::from_cell(text(at)).is_none();
     let (first, last) = (

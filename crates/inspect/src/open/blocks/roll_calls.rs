@@ -7,7 +7,7 @@ use super::layout::MAX_TITLE_ROWS;
 use super::{Line, Sheet, lines};
 use crate::Role;
 use crate::open::strays::looks::signs;
-use crate::words::choices::{abstains, has_capitals, is_personal_name};
+use crate::words::choices::{has_capitals, is_personal_name, is_position};
 use crate::words::figures::is_nil;
 use crate::words::votes::{heads_motions, number_of};
 use crate::words::{Spoilt, answer, has, has_digit, heads_voters, heads_weight, is_all, is_marked, whole_number};
@@ -112,13 +112,6 @@ impl RollCall {
         let width = if self.is_division() { 2 } else { 3 };
         String::from_utf8_lossy(&lines::write(rows.iter().map(|row| (row, width)), b',')).into_owned()
     }
-}
-
-/// Whether a cell says how a member voted, or that they were absent.
-fn is_position(cell: &str) -> bool {
-    answer(cell).is_some()
-        || abstains(cell)
-        || ["agrees", "disagrees", "absent"].iter().any(|meaning| is_all(cell, meaning))
 }
 
 fn is_one_name(cell: &str) -> bool {

@@ -3,7 +3,7 @@
 use saylau_columns::cell::says_when;
 use saylau_columns::words::{Word, is_signature};
 
-use crate::words::choices::is_sentence;
+use crate::words::choices::{is_personal_name, is_sentence, role};
 use crate::words::figures::{first_number, labelled_figure};
 use crate::words::{Spoilt, has, has_digit, is_address, is_all};
 
@@ -52,6 +52,12 @@ pub(super) fn is_signed(row: &[String]) -> bool {
             let office = cell.find(": ").or_else(|| Some(cell.find("ed by ")? + "ed by".len())).map(|end| &cell[..end]);
             office.is_some_and(|office| signs(&[office.to_owned()]) && (cell.contains(": ") || !has(office, "spoilt")))
         })
+}
+
+/// The same for an office that is not known. A voter who writes in a name may use a colon too.
+pub(super) fn names_holder(row: &[String]) -> bool {
+    let is_held = |(office, name): (&str, &str)| is_personal_name(name) && role(office).is_none() && !is_spoilt(office);
+    is_alone(row) && filled(row).all(|(_, cell)| cell.split_once(": ").is_some_and(is_held))
 }
 
 /// Whether a label is more than what a clerk writes for a missing number.

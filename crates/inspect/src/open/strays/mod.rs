@@ -17,14 +17,14 @@ use saylau_statement::{Role, says_total};
 
 use self::looks::{
     filled, is_alone, is_empty, is_field, is_footer, is_formal, is_key, is_phrase, is_rule, is_signed, is_spoilt,
-    is_worded, names_winner, punctuation, signs,
+    is_worded, names_holder, names_winner, punctuation, signs,
 };
 use self::pattern::Pattern;
 use crate::request::hints::Hints;
 use crate::words::choices::{has_capitals, is_personal_name, is_sentence, role};
 use crate::words::notes::Ruling;
 use crate::words::rounds::round_named;
-use crate::words::times::names_day;
+use crate::words::times::{has_day, names_day};
 use crate::words::votes::{may_name_vote, names_place, number_of, office};
 use crate::words::{has, has_digit, header_role, heads_voters, is_all, is_named, whole_number};
 
@@ -248,7 +248,7 @@ impl<'s> Sheet<'s> {
     fn may_be_title(&self, at: usize) -> bool {
         let top = self.rows.iter().take(MIN_BALLOTS).take_while(|row| !self.pattern.has_vote(row));
         let is_title = |(_, cell): (usize, &String)| {
-            names_day(cell)
+            has_day(cell)
                 || is_all(cell, "person")
                 || (cell.contains(' ')
                     && !(has_capitals(cell)
@@ -260,6 +260,12 @@ impl<'s> Sheet<'s> {
         self.headers.len() == 1
             && at < MIN_BALLOTS
             && top.skip(at).any(|row| is_empty(row) || (may_lack_header() && filled(row).all(is_title)))
+    }
+
+    /// Whether such a row has a day, and the choices are no days or numbers.
+    fn is_dated_title(&self, at: usize) -> bool {
+        let is_numbered = |row: &Row| self.pattern.has_vote(row) && has_digit(&row[0]);
+        self.may_be_title(at) && self.rows[at].iter().any(|cell| has_day(cell)) && !self.rows.iter().any(is_numbered)
     }
 
     /// Whether a row has nothing but a day, in a column where ballots have none.
@@ -349,6 +355,8 @@ impl<'s> Sheet<'s> {
             Some(Kind::Unlikely)
         } else if self.absentees.contains(&at) {
             Some(Kind::Signature)
+        } else if self.is_dated_title(at) {
+            Some(Kind::Remark)
         } else if self.may_head_codes(row)
             || self.may_be_title(at)
             || (at < self.end && self.headers.len() == 1 && is_rule(row))
@@ -489,6 +497,9 @@ impl<'s> Sheet<'s> {
         match () {
             () if is_out_of_place && (signs(row) || is_all(label, "seal")) => Some(Kind::Signature),
             () if is_apart && is_signed(row) && !is_signed(&self.rows[self.end - 1]) => Some(Kind::Signature),
+            () if is_apart && names_holder(row) && !names_holder(&self.rows[self.end - 1]) => {
+                Some(if is_out_of_place { Kind::Signature } else { Kind::Unlikely })
+            }
             () if !is_alone(row) && !is_apart && !is_out_of_place && is_all(label, "elected") => Some(Kind::Unlikely),
             () if is_alone(row) && is_spoilt(label) => {
                 (is_out_of_place && is_sentence(label)).then_some(Kind::Doubtful)

@@ -8,6 +8,7 @@ use super::looks::{filled, is_key, is_spoilt, punctuation};
 use super::{MIN_BALLOTS, Row};
 use crate::Role;
 use crate::words::choices::{is_personal_name, is_sentence};
+use crate::words::times::is_date_field;
 use crate::words::{heads_voters, is_marked, suggested_role, whole_number};
 
 /// Numbers that begin anew, or that the marks of one ballot share, still stand in fewer rows each than this.
@@ -48,10 +49,11 @@ impl<'r> Pattern<'r> {
         let cells = |at: usize| rows.iter().filter_map(move |row| row.get(at)).filter(|cell| !cell.is_empty());
         let column = |at: usize| {
             let mut times = FxHashMap::<&str, usize>::default();
-            cells(at).flat_map(|cell| names(cell)).for_each(|name| *times.entry(name).or_default() += 1);
+            let own = cells(at).filter(|cell| !is_date_field(cell));
+            own.flat_map(|cell| names(cell)).for_each(|name| *times.entry(name).or_default() += 1);
             let count = |fits: &dyn Fn(&str) -> bool| cells(at).filter(|cell| fits(cell)).count();
             let (figures, all) = (count(&is_figure), cells(at).count());
-            let recurring = count(&|cell| !is_figure(cell) && names(cell).any(|name| times[name] > 1));
+            let recurring = count(&|cell| !is_figure(cell) && names(cell).any(|name| times.get(name) > Some(&1)));
             let holds = match () {
                 () if FIGURES_ONE_IN * figures > rows.len() => Holds::Figures,
                 () if 2 * count(&is_mark) > all - figures => Holds::Marks(count(&|cell| is_marked(cell) == Some(true))),

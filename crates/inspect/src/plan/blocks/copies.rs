@@ -76,6 +76,15 @@ impl Sheets<'_> {
 
     /// Plans the blocks in this `arrangement`.
     pub(super) fn plan(&self, arrangement: &Arrangement) -> Result<Plan, TallyError> {
+        self.plan_by(plan_request, arrangement)
+    }
+
+    /// The same with another `planner` for the copies.
+    pub(super) fn plan_by(
+        &self,
+        planner: fn(&Request) -> Result<Plan, TallyError>,
+        arrangement: &Arrangement,
+    ) -> Result<Plan, TallyError> {
         let (request, files) = (self.request, self.files(arrangement));
         let held = files.iter().flatten();
         let store = held.fold(request.store.clone(), |store, (path, text)| store.with(path, text.clone().into_bytes()));
@@ -86,7 +95,7 @@ impl Sheets<'_> {
         inner.choices.columns = [&self.columns[..], &arrangement.columns].concat();
         (inner.choices.encoding, inner.choices.member, inner.choices.sheet) = (None, None, None);
         (inner.look.encoding, inner.look.member, inner.look.sheet) = (None, None, None);
-        let mut plan = plan_request(&inner)?;
+        let mut plan = planner(&inner)?;
 
         let texts: BTreeMap<PathBuf, String> = files.into_iter().flatten().collect();
         let copies = plan.draft.files.extract_if(.., |(path, _)| texts.contains_key(path));

@@ -6,6 +6,7 @@ pub(super) mod copies;
 mod relation;
 mod roll_calls;
 mod sheets;
+mod typed;
 mod votes;
 
 use saylau_tally::count::Account;
@@ -35,7 +36,13 @@ const MAX_OFFERED: usize = 6;
 /// Plans a request, by blocks if its ballots have several.
 pub(super) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let whole = || parts::plan_request(request);
-    let Some([mut all, runoff]) = open_sheets(request) else { return whole() };
+    let Some(mut rounds) = open_sheets(request) else { return whole() };
+    if let Some(plan) = typed::plan(&mut rounds, request)? {
+        return Ok(plan);
+    } else if request.choices.reading.is_some() {
+        return whole();
+    }
+    let [mut all, runoff] = rounds;
     if !prepare_blocks(&mut all, &runoff, request) || are_minutes(request) {
         return roll_calls::plan(all, request);
     }

@@ -27,8 +27,7 @@ const MAX_BLOCKS: usize = 200;
 
 /// The sheets of both rounds; `None` unless all may have been typed by hand.
 pub(super) fn open_sheets(request: &Request) -> Option<[Vec<Sheet>; 2]> {
-    if !request.choices.decides() || request.choices.reading.is_some() || matches!(request.profile, ByProfile::Named(_))
-    {
+    if !request.choices.decides() || matches!(request.profile, ByProfile::Named(_)) {
         return None;
     }
     let wanted = open::wanted("", &request.look).ok()?;

@@ -44,7 +44,7 @@ use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::open::heads::Head;
 use crate::open::strays::{self, Stray};
-use crate::request::choices::DraftKind;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::RowFilter;
 use crate::words::{is_address, is_all, is_marked, suggested_role};
 
@@ -161,6 +161,14 @@ impl FileSet {
         if choices.answers() {
             header::split_motions(&mut header.headings, &rows);
         }
+        // What the name of a file is says nothing of its rows.
+        let is_own = |told: &ColumnOption| told.columns.iter().any(|at| *at < header.headings.len());
+        if !insists
+            && !told.iter().any(is_own)
+            && crate::state::nominees::are_rows(&statement::headers(&header), &rows, choices)
+        {
+            return Ok(None);
+        }
         let statement = statement::statement(&header, &rows, &told, asking);
         let choice = statement::choice(&statement, &header, asking).filter(|at| {
             statement.role(*at) != Some(Role::Party)
@@ -186,12 +194,9 @@ impl FileSet {
         sample.ensure_voters_in_rows(&asked)?;
         let guess = if may_be_form(&sample) { form::detect(&mut answers, &asked)? } else { None };
         let are_stations = choices.has_sheet_for_each_station() && first.dialect.sheet.is_none();
-        // What the name of a file is says nothing of its rows.
-        let are_rows_told = told.iter().flat_map(|told| &told.columns).any(|at| *at < header.headings.len());
+        let are_rows_told = told.iter().any(is_own);
         let grouped = match (&guess, records) {
-            (Some(guess), _)
-                if !(guess.is_plain() && needs_groups(&sample, &told, choices.kind, guess, are_stations)) =>
-            {
+            (Some(guess), _) if !(guess.is_plain() && needs_groups(&sample, &told, choices, guess, are_stations)) => {
                 None
             }
             (None, _) if !are_rows_told && !insists && are_totals(&statement, &rows) => None,
@@ -320,7 +325,7 @@ fn display_name(heads: &[Head]) -> String {
 fn needs_groups(
     sample: &Sample,
     told: &[ColumnOption],
-    kind: DraftKind,
+    choices: &DraftChoices,
     guess: &FormGuess,
     are_stations: bool,
 ) -> bool {
@@ -341,9 +346,13 @@ fn needs_groups(
             && sample.personal_columns().is_empty()
             && guess.form.questions.iter().all(|question| question.holds.is_by_candidate())
     };
-    kind != DraftKind::Custom
-        || (has_role(Role::Constituency) && (guess.form.questions.len() == 1 || sample.own_constituency().is_none()))
-        || [Role::Round, Role::Place, Role::Party].into_iter().any(has_role)
+    // The scanner would give a blank ballot to each member who is absent.
+    let is_roll_call = choices.answers() && guess.needs_reader();
+    let is_one_vote = guess.form.questions.len() == 1 && !is_roll_call;
+    choices.kind != DraftKind::Custom
+        || (has_role(Role::Constituency) && (is_one_vote || sample.own_constituency().is_none()))
+        || (has_role(Role::Party) && !is_roll_call)
+        || [Role::Round, Role::Place].into_iter().any(has_role)
         || (has_role(Role::Status) && !guess.has_slots() && !would_lose_voters())
         || told.iter().any(names_files)
 }

@@ -11,7 +11,7 @@ use crate::propose::BallotContext;
 use crate::words::choices::is_protocol_line;
 use crate::words::{Spoilt, answer, counts, suggested_role, whole_number};
 
-fn headers(header: &Header) -> Vec<&str> {
+pub(super) fn headers(header: &Header) -> Vec<&str> {
     header.headings.iter().map(|heading| heading.text.as_str()).collect()
 }
 

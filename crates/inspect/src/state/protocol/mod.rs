@@ -160,9 +160,13 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
         let is_sentence = label.split(' ').count() > 2
             && label.matches(char::is_uppercase).count() < 2
             && !words::names_choice(label);
-        let is_first = || is_sentence && (0..row).all(|above| lines.contains(&labels.name_of(above)));
+        let follows_lines = || (0..row).all(|above| lines.contains(&labels.name_of(above)));
+        let is_first = || is_sentence && follows_lines();
         if label.ends_with(':') {
-            words::speaks_of_votes(label) || is_first()
+            let has_only_colon = || names(labels).filter(|other| other.ends_with(':')).count() == 1;
+            words::speaks_of_votes(label)
+                || is_first()
+                || (follows_lines() && has_only_colon() && role(label).is_none())
         } else if words::speaks_of_votes(label) && role(label).is_none() && is_first() {
             true
         } else {

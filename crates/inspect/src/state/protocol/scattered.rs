@@ -19,7 +19,7 @@ use crate::state::MAX_ROWS;
 use crate::state::cells::column;
 use crate::words::choices::heads_station;
 use crate::words::choices::may_be_line;
-use crate::words::choices::{bare_name, has_capitals, is_full_name, is_personal_name, is_protocol_line, role};
+use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::figures::{is_figure, labelled_figure, station_number, without_words};
 use crate::words::{Spoilt, has, has_digit, is_all, is_named, repeated, whole_number};
 
@@ -61,8 +61,6 @@ struct Sheet<'g> {
     has_row_of_lines: bool,
     /// Whether a label with a text stands between the first lines and the header.
     has_field_below_lines: bool,
-    /// Whether a note is numbered or ends in a figure, as an entry in a text would.
-    has_note_like_entry: bool,
 }
 
 /// The table of such a protocol, with the columns of its labels and figures; `None` for any other sheet.
@@ -76,7 +74,6 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
         other_figures: 0,
         has_row_of_lines: false,
         has_field_below_lines: false,
-        has_note_like_entry: false,
     };
     if grid.lines().len() > MAX_ROWS {
         return None;
@@ -100,7 +97,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
     }
     // The last lines may only say where the protocol was signed.
     sheet.blocks.pop_if(|block| block.area.is_some() && block.entries.is_empty());
-    let at = sheet.columns().filter(|_| !sheet.may_have_lost_candidate())?;
+    let at = sheet.columns()?;
     (sheet.is_scattered(at) && sheet.is_explained() && sheet.may_ignore_votes_against()).then(|| (sheet.table(at), at))
 }
 
@@ -149,11 +146,8 @@ impl<'g> Sheet<'g> {
                 .find(is_whole)
                 .filter(|_| figures.is_empty() && is_protocol_line(label) && !has(label, "turnout")),
         );
-        // In a text, only its place in a list tells a candidate with votes from a teller with a room.
-        let in_text = labelled_figure(label).and_then(|(label, figure)| match bare_name(label) {
-            _ if !is_name(label) => Some((label, figure)),
-            name => (cells.len() == 1 && name != label && is_personal_name(name)).then_some((name, figure)),
-        });
+        // Beside a table, a name with a figure in one cell may be a teller with a room.
+        let in_text = labelled_figure(label).filter(|(label, _)| !is_name(label));
         let entry = match (&self.head, &figures[..], in_text) {
             (_, [], Some((label, figure))) => Entry { line, label, figure, at: [at; 2], cells: Vec::new() },
             (Some(head), [], None) if at == head.at[0] && head.may_lack_figure(&cells) => return None,
@@ -198,7 +192,6 @@ impl<'g> Sheet<'g> {
         if is_signed {
             return Some(());
         }
-        self.has_note_like_entry |= bare_name(text) != text || labelled_figure(text).is_some();
         let is_area = match self.choices.vote() {
             Vote::Regions => has(text, "region"),
             Vote::Constituencies => is_named(text, "constituency") && has_digit(text),
@@ -244,10 +237,6 @@ impl<'g> Sheet<'g> {
         self.blocks.len() > 1 && self.blocks.iter().all(|block| block.area.is_some() && block.station.is_none())
     }
 
-    fn has_names_in_texts(&self) -> bool {
-        self.entries().any(|entry| entry.at[0] == entry.at[1] && is_name(entry.label))
-    }
-
     /// Whether the wording of the question would pass for a header, or for a choice without its figure.
     fn has_question_like_row(&self) -> bool {
         let is_between =
@@ -255,10 +244,6 @@ impl<'g> Sheet<'g> {
         self.choices.answers()
             && self.head.is_none()
             && self.contests.iter().any(|(text, line)| is_all(text, "question") || is_between(*line))
-    }
-
-    fn may_have_lost_candidate(&self) -> bool {
-        self.has_note_like_entry && self.has_names_in_texts()
     }
 
     /// The columns of the names and their votes, if all have the same.
@@ -271,8 +256,7 @@ impl<'g> Sheet<'g> {
             .filter(|entry| entry.at[0] != entry.at[1] && !is_protocol_line(entry.label));
         let mut all: BTreeSet<[usize; 2]> =
             choices.map(|entry| entry.at).chain(self.head.as_ref().map(|head| head.at)).collect();
-        let is_text = || self.entries().filter(|entry| is_name(entry.label)).count() > 1;
-        all.pop_first().or_else(|| is_text().then_some([0, 1])).filter(|_| all.is_empty())
+        all.pop_first().filter(|_| all.is_empty())
     }
 
     /// Whether the sheet would lose a figure as a table. Voters inside a text are asked for if the law needs them.
@@ -301,7 +285,6 @@ impl<'g> Sheet<'g> {
             || self.has_areas()
             || self.has_row_of_lines
             || self.has_question_like_row()
-            || self.has_names_in_texts()
             || self.head.as_ref().is_some_and(hides_head)
             || self.entries().any(|entry| {
                 is_elsewhere(entry) || entry.figure.ends_with(')') || without_words(entry.figure) != entry.figure

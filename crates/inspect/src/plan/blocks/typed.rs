@@ -1,0 +1,32 @@
+//! Plans texts that are typed line by line, from copies that have the lines in cells.
+
+use saylau_tally::message::say;
+
+use super::copies::Arrangement;
+use super::sheets::Sheets;
+use crate::amend::Election;
+use crate::amend::plan::Plan;
+use crate::ask::error::TallyError;
+use crate::open::blocks::Sheet;
+use crate::open::typed_lines;
+use crate::plan::classify::are_minutes;
+use crate::request::Request;
+
+/// `None` if no file of either round is such a text.
+pub(super) fn plan(rounds: &mut [Vec<Sheet>; 2], request: &Request) -> Result<Option<Plan>, TallyError> {
+    let sheets = || rounds.iter().flatten();
+    let texts: Vec<Option<String>> = sheets().map(typed_lines::in_cells).collect();
+    if texts.iter().all(Option::is_none) || sheets().any(|sheet| sheet.name.is_some()) || are_minutes(request) {
+        return Ok(None);
+    }
+    for (sheet, text) in rounds.iter_mut().flatten().zip(texts) {
+        sheet.blocks.clear();
+        if let Some(text) = text {
+            sheet.text = text;
+        }
+    }
+    let sheets = Sheets { columns: request.choices.columns.clone(), ..Sheets::new(&rounds[0], &rounds[1], request) };
+    let mut election = Election::new(sheets.plan_by(super::plan, &Arrangement::default())?, request)?;
+    election.assume(say!("the typed lines are counted from a copy that has them in columns"))?;
+    election.finished().map(Some)
+}

@@ -1,0 +1,75 @@
+//! Tables with a row for each candidate, under headers that do not say where the votes are.
+
+use super::blocks::QUESTION;
+use super::{CLUB, Election, PRESIDENT};
+
+#[test]
+fn a_row_of_invalid_ballots_or_a_total_shows_the_votes() {
+    for table in [
+        "No.,Name,Result\n1,Ash,23\n2,Elm,11\n,Spoilt,1\n",
+        "ФИО,Результат\nAsh,23\nElm,11\nВсего,34\n",
+        "Nominee,Count,%\nAsh,23,67.6%\nElm,11,32.4%\n",
+        "Name,Polling station 1,Polling station 2\nAsh,13,10\nElm,11,0\n",
+        "Nominee,School,Depot,Total\nAsh,13,10,23\nElm,11,0,11\n",
+    ] {
+        assert_eq!(Election::of(&CLUB, table).votes(&[]), "Ash 23, Elm 11", "{table}");
+    }
+}
+
+#[test]
+fn names_with_figures_and_nothing_else_are_a_question() {
+    for table in ["Name,Result\nAsh,23\nElm,11\n", "Candidate,Age\nAsh,63\nElm,41\n"] {
+        Election::of(&CLUB, table).asks(&[], "--");
+    }
+}
+
+#[test]
+fn the_same_rows_in_each_file_are_no_ballots() {
+    let file = |ash, elm| format!("№,Кандидат,Нәтиже\n1,Ash,{ash}\n2,Elm,{elm}\n,Жарамсыз бюллетень,3\n");
+    let files = [("Ауыл.csv", &*file(263, 356)), ("Орталық.csv", &file(24, 272)), ("Депо.csv", &file(72, 176))];
+    Election::of_files(&PRESIDENT, &files).ends_in(&[], "Elm is elected", "Ash 359, Elm 804");
+}
+
+#[test]
+fn a_question_about_several_files_offers_their_votes() {
+    let files =
+        [("Box 1.csv", "Name,Count\nAsh,2\nElm,7\nOak,2\n"), ("Box 2.csv", "Name,Count\nAsh,5\nElm,11\nOak,11\n")];
+    let votes =
+        Election::of_files(&PRESIDENT, &files).answered("", &["--column", "choice=Name", "--column", "votes=Count"]);
+    assert_eq!(votes, "Ash 7, Elm 18, Oak 13");
+}
+
+#[test]
+fn a_party_beside_a_surname_is_not_elected() {
+    let election =
+        Election::of(&CLUB, "No.,Name,Party,Votes\n1,Ash,Red,9\n2,Elm,Blue,6\n,Spoiled ballots,,2\n,Total,,17\n");
+    election.ends_in(&["--expect=invalid=2"], "Ash is elected", "Ash 9, Elm 6");
+}
+
+#[test]
+fn the_numbers_of_boxes_after_those_of_the_rows_are_no_votes() {
+    let table = "№,Урна,Ann Ash,Bo Elm\n1,101,17,32\n2,102,7,38\n";
+    assert_eq!(Election::of(&CLUB, table).votes(&[]), "Ann Ash 24, Bo Elm 70");
+}
+
+#[test]
+fn votes_beside_ones_and_zeros_are_not_passed_over_in_silence() {
+    let election = Election::of(&CLUB, "No.,Ash,Elm,Oak,Invalid\n5,7,0,1,0\n6,7,0,1,0\n");
+    election.finds(&[], "to count it, add --column option=2-4");
+    election.ends_in(&["--column=option=2-4"], "Ash is elected", "Ash 14, Elm 0, Oak 2");
+}
+
+#[test]
+fn answers_with_their_votes_need_no_question() {
+    for table in ["For,Against,Abstain\n30,12,3\n", "Всего по списку,50\nFor,30\nAgainst,12\nAbstain,3\n"]
+    {
+        assert_eq!(Election::of(&QUESTION, table).votes(&[]), "Against 12, For 30", "{table}");
+    }
+}
+
+#[test]
+fn answers_with_a_column_for_each_unit_are_no_ballots() {
+    let election = Election::of(&QUESTION, ",Unit A,Unit B\nFor,167,66\nAgainst,100,20\nAbstain,3,4\n");
+    let all = ["--column", "choice=1", "--column", "votes=2-3"];
+    assert_eq!(election.answered("Which column holds the votes?", &all), "Against 120, For 233");
+}
