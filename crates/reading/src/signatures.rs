@@ -6,7 +6,7 @@ use crate::grid::Grid;
 use crate::words;
 
 impl Grid {
-    /// The first row of that block: a signature or a date below the last figure in these `columns`.
+    /// The first row of that block: a signature, a date or a sentence below the last figure in these `columns`.
     pub(crate) fn signatures(&self, columns: &[usize]) -> Option<usize> {
         let cells = |row: usize| self.stores.iter().map(move |store| store.text(row)).filter(|cell| !cell.is_empty());
         let has_figures = |row: &usize| {
@@ -35,7 +35,16 @@ impl Grid {
             }) && !text.contains(char::is_numeric)
                 && is_apart(row)
         };
-        let first = (last + 1..self.rows()).find(|row| signs(*row) || is_date_line(cells(*row)) || is_field(row))?;
+        let is_remark = |row: &usize| is_apart(row) && cells(*row).count() == 1 && cells(*row).all(is_sentence);
+        let begins = |row: &usize| signs(*row) || is_date_line(cells(*row)) || is_field(row) || is_remark(row);
+        let first = (last + 1..self.rows()).find(begins)?;
         Some((last + 1..=first).rfind(is_apart).filter(|top| (*top..first).all(names_somebody)).unwrap_or(first))
     }
+}
+
+/// Whether a text is like `The motion was lost.`, and not a name with its figure or its initials.
+fn is_sentence(text: &str) -> bool {
+    text.ends_with('.')
+        && text.split(' ').skip(1).any(|word| word.starts_with(char::is_lowercase) && word.chars().count() > "de".len())
+        && !text.contains(|sign: char| sign.is_numeric() || "-–—".contains(sign))
 }

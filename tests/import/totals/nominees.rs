@@ -7,6 +7,7 @@ use super::{CLUB, Election, PRESIDENT};
 fn a_row_of_invalid_ballots_or_a_total_shows_the_votes() {
     for table in [
         "No.,Name,Result\n1,Ash,23\n2,Elm,11\n,Spoilt,1\n",
+        "Name,All sites\nAsh,23\nElm,11\nVoid papers,1\nTotal,35\n",
         "ФИО,Результат\nAsh,23\nElm,11\nВсего,34\n",
         "Nominee,Count,%\nAsh,23,67.6%\nElm,11,32.4%\n",
         "Name,Polling station 1,Polling station 2\nAsh,13,10\nElm,11,0\n",
@@ -72,4 +73,20 @@ fn answers_with_a_column_for_each_unit_are_no_ballots() {
     let election = Election::of(&QUESTION, ",Unit A,Unit B\nFor,167,66\nAgainst,100,20\nAbstain,3,4\n");
     let all = ["--column", "choice=1", "--column", "votes=2-3"];
     assert_eq!(election.answered("Which column holds the votes?", &all), "Against 120, For 233");
+}
+
+#[test]
+fn one_row_for_each_answer_is_not_one_ballot_for_each() {
+    for table in [
+        "Answer,Number\nFor,5\nAgainst,2 (Ash and Elm)\nAbstained,1 (Oak)\n",
+        "For,5\nAgainst,2 (Ash and Elm)\nAbstained,1 (Oak)\n",
+        "За,единогласно\nПротив,нет\nВоздержались,нет\n",
+        "За – единогласно\nПротив –\nВоздержались –\n",
+        "Vote,Area\nFor,1200.5\nAgainst,300.25\n",
+        "Vote,Hands\nFor,2\nAgainst,1\n",
+    ] {
+        Election::of(&QUESTION, table).asks(&[], "Which column holds the votes?");
+    }
+    let ballots = Election::of(&QUESTION, "Vote,Area\nFor,1200.5\nAgainst,300.25\n");
+    assert_eq!(ballots.votes(&["--column=choice=1", "--column=none=2"]), "Against 1, For 1");
 }

@@ -16,6 +16,7 @@ fn numbered(sign: &str, choices: &[&str]) -> String {
 fn each_line_may_have_a_name_and_its_votes() {
     for text in [
         PROTOCOL,
+        "Oak Lane Society\n\nAnn Ash – 52 дауыс (52,0%)\nBo Elm – 30 дауыс (30,0%)\nCy Oak – 18 дауыс (18,0%)\nSpoilt – 6\n",
         "Ann Ash: 52\nBo Elm: 30\nCy Oak: 18\nSpoilt: 6\n",
         "Election – 2024\n\n- Ann Ash - 52 votes;\n- Bo Elm - 30 votes;\n- Cy Oak - 18 votes;\nSpoilt - 6\n",
         "Ann Ash 52\nBo Elm 30\nCy Oak 18\nSpoilt 6\n\nCounted by J. Hart and M. Cole\n",
@@ -85,6 +86,25 @@ fn rankings_are_not_taken_for_numbered_ballots() {
 fn a_roll_call_may_have_a_dash_before_each_answer() {
     let text = "Иванов И.И. – за\nПетров П.П. – против\nКим А. – за\nЛи Б. – воздержался\nПак В. – за\n";
     assert_eq!(Election::of(&QUESTION, text).votes(&[]), "за 3, против 1");
+    let chosen = ["Ann Ash", "Bo Elm", "Ann Ash"].repeat(4).into_iter().chain(["Cy Oak"]);
+    let lines: Vec<String> =
+        ('A'..='Z').zip(chosen).map(|(initial, name)| format!("Kim {initial}. – {name}\n")).collect();
+    assert_eq!(
+        Election::of(&CLUB, &lines.concat()).certify(&["--column=choice=2"]).votes,
+        "Ann Ash 8, Bo Elm 4, Cy Oak 1"
+    );
+}
+
+#[test]
+fn a_first_ballot_that_is_taken_for_the_header_has_a_warning() {
+    let roll =
+        "Kim A. – Cy Oak\nKim B. – Ann Ash\nKim C. – Bo Elm\nKim D. – Ann Ash\nKim E. – Ann Ash\nKim F. – Bo Elm\n";
+    let list = "Cy Oak\nAnn Ash\nBo Elm\nAnn Ash\nAnn Ash\nBo Elm\n";
+    for (text, column) in [(roll, "--column=choice=2"), (list, "--column=choice=1")] {
+        for answer in [column, "--reading=1"] {
+            Election::of(&CLUB, text).finds(&[answer], "“Cy Oak” is taken for a heading");
+        }
+    }
 }
 
 #[test]
@@ -117,4 +137,68 @@ fn an_unknown_office_and_its_holder_are_no_vote() {
 #[test]
 fn totals_with_a_unit_and_no_header_are_no_ballots() {
     Election::of(&QUESTION, "Yes,16 votes\nNo,8 votes\nAbstained,2\n").asks(&[], "leave only the numbers");
+}
+
+#[test]
+fn a_time_of_day_is_no_figure() {
+    assert_eq!(Election::of(&CLUB, &format!("{PROTOCOL}\nPolls Closed 20:55\n")).certify(&[]).votes, VOTES);
+}
+
+#[test]
+fn a_table_may_be_drawn_or_lined_up() {
+    for table in [
+        "| Candidate | Votes |\n|---|--:|\n| Ann Ash | 52 |\n| Bo Elm | 30 |\n| Cy Oak | 18 |\n| Spoilt | 6 |\n",
+        "┌───┬───┐\n│ Candidate │ Votes │\n├───┼───┤\n│ Ann Ash │ 52 │\n├───┼───┤\n│ Bo Elm │ 30 │\n├───┼───┤\n\
+         │ Cy Oak │ 18 │\n└───┴───┘\n\nSpoilt    6\n",
+        "No.  Candidate  Votes      %\n-----------------\n1    Ann Ash       52  52,0%\n2    Bo Elm        30  30,0%\n\
+         3    Cy Oak        18  18,0%\n     Spoilt         6\n\nChair        A. Moss\n",
+        "Candidate\tVotes\nAnn Ash\t\t52\nBo Elm\t\t30\nCy Oak\t\t18\nInvalid ballots\t6\n",
+    ] {
+        Election::of(&PRESIDENT, &format!("Oak Lane Society\n\n{table}")).ends_in(&[], "go to a runoff", VOTES);
+    }
+}
+
+#[test]
+fn a_figure_stays_in_the_column_that_it_stands_in() {
+    let table =
+        "Station  Ann Ash  Bo Elm  Spoilt\n1             12       9       1\n2                     30       2\n";
+    assert_eq!(Election::of(&CLUB, table).certify(&[]).votes, "Ann Ash 12, Bo Elm 39");
+}
+
+#[test]
+fn a_candidate_whose_figure_lacks_its_gap_is_not_lost() {
+    for second in ["Bo Elm 70      70%", "Bo Elm 70 70%"] {
+        let table = format!("Candidate  Votes  %\nAnn Ash    20     20%\n{second}\nCy Oak     10     10%\n");
+        Election::of(&CLUB, &table).stops(&[], "");
+    }
+}
+
+#[test]
+fn minutes_may_list_the_members_under_each_answer() {
+    for text in [
+        "For (2): Ann Ash and Bo Elm.\nAgainst (3): Fir, Oak, Yew.\nAbsent (1): Di Moss.\n",
+        "For:\n1. Ann Ash\n2. Bo Elm\n\nAgainst:\n1. Di Fir\n2. Cy Oak\n3. Ed Yew\n\nThe motion was lost.\n",
+        "For: Ann Ash, Bo Elm\nAgainst: Di Fir,\nCy Oak, Ed Yew\nAbstained – none\n",
+        "Oak Lane Society\nFor: 2\nAgainst – 3 votes (Fir, Oak, Yew)\n",
+        "The roof\nVote: For – 2, Against – 3, Abstained – none.\n",
+    ] {
+        Election::of(&QUESTION, text).ends_in(&[], "not adopted: 2 of 5", "Against 3, For 2");
+    }
+    let text = "Those in favour: 12\nThose against: -\n";
+    Election::of(&QUESTION, text).ends_in(&[], "is adopted", "Those against 0, Those in favour 12");
+}
+
+#[test]
+fn members_are_not_counted_where_their_number_is_in_doubt() {
+    for text in [
+        "For (3): Ann Ash, Bo Elm\nAgainst (1): Di Fir\n",
+        "For: Five\nAgainst: Di Fir, Cy Oak\n",
+        "For: Ann Ash Bo Elm Ed Yew\nAgainst: Di Fir, Cy Oak\n",
+        "For:\nAnn Ash\nBo Elm (by proxy)\nEd Yew\nAgainst:\nDi Fir\nCy Oak\n",
+        "For: Ann Ash\nAgainst: Di Fir, Cy Oak\n\nBy post: Bo Elm, Ed Yew\n",
+        "For: Ann Ash, Di Fir\nAgainst: Di Fir, Cy Oak\n",
+        "For: 12\nAgainst:\n",
+    ] {
+        Election::of(&QUESTION, text).stops(&[], "");
+    }
 }

@@ -27,7 +27,7 @@ use crate::request::filters::{RowFilter, filter_option, leaves_out};
 use crate::state::MAX_CATEGORIES;
 use crate::words::choices::is_personal_name;
 use crate::words::wording::range;
-use crate::words::{Spoilt, answer, has, is_marked, suggested_role};
+use crate::words::{Spoilt, answer, has, is_marked, is_unknown_name, suggested_role};
 use crate::{Role, open};
 
 /// Whether an outcome depends on these rows.
@@ -79,7 +79,7 @@ impl LooseEnds<'_> {
         let tops: Vec<&String> = match &files.headers[..] {
             all if all.iter().all(String::is_empty) => files.titles.iter().filter_map(|titles| titles.last()).collect(),
             [only] if files.told[0].is_none() || self.asking.paper.has(only) => vec![only],
-            _ => return,
+            all => Vec::from_iter(last_of_people(all)),
         };
         let has_people = || files.rows.iter().flatten().any(|cell| is_personal_name(cell));
         let is_surname = |text: &str| {
@@ -234,6 +234,11 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
     for head in searched(files.collect(), request) {
         doubt_header(&head, |cell| open.headers.iter().any(|header| header == cell), ledger);
     }
+    let has_people =
+        || reading.contests.iter().flat_map(|contest| &contest.options).any(|(_, name, _)| is_personal_name(name));
+    if let Some(name) = last_of_people(&open.headers).filter(|_| reading.facts.ballots && has_people()) {
+        ledger.remark(taken_for_heading(name));
+    }
     let strays = counted_strays(taken, request);
     ask_about_heading(strays.iter(), &open.called(), &open.headers, request, ledger);
     doubt_counted(strays.iter(), &open.called(), &open.headers, &decides, ledger);
@@ -257,6 +262,12 @@ fn doubt_header(head: &Head, is_header: impl Fn(&str) -> bool, ledger: &mut Ledg
     if let Some(cell) = first.iter().rfind(|cell| !cell.is_empty() && is_header(cell)) {
         ledger.remark(taken_for_heading(cell));
     }
+}
+
+/// The choice, if the `headers` may be a ballot: one full name, or that of a voter and another.
+fn last_of_people(headers: &[String]) -> Option<&String> {
+    let is_person = |header: &String| is_personal_name(header) && is_unknown_name(header) && !heads_vote(header);
+    headers.last().filter(|_| headers.len() <= 2 && headers.iter().all(is_person))
 }
 
 pub(super) fn taken_for_heading(cell: &str) -> Message {

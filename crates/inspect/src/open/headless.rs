@@ -8,7 +8,7 @@ use saylau_cvr::boxes::is_slip;
 use super::strays::Row;
 use crate::Role;
 use crate::words::choices::{is_full_name, names_the_choice, role};
-use crate::words::figures::{follows, without_words};
+use crate::words::figures::{follows, opening_figure};
 use crate::words::{Spoilt, answer, has_digit, is_address, is_marked, whole_number};
 
 /// `Yes` and `For` are answers, while a longer word such as `Approve` may head them.
@@ -45,10 +45,13 @@ pub(super) fn heads_sides(row: &Row, below: &[&Row]) -> bool {
     })
 }
 
-/// Whether the first two `rows` are like `Yes,16 votes`. Beside `Candidate`, `2024 votes` would be a header.
+/// Whether the `rows` begin with names and their figures, and some figure has words too, as in `Yes,16 votes`. Beside
+/// `Candidate`, `2024 votes` would be a header.
 pub(super) fn has_votes(rows: &[&Row]) -> bool {
-    let has_unit = |row: &&Row| matches!(&row[..], [name, votes] if !is_label(name) && without_words(votes) != votes);
-    rows.get(..2).is_some_and(|rows| rows.iter().all(has_unit))
+    let has_figure =
+        |row: &&Row| matches!(&row[..], [name, votes] if !is_label(name) && opening_figure(votes).is_some());
+    let has_words = |row: &&Row| row.get(1).is_some_and(|votes| !votes.is_empty() && whole_number(votes).is_none());
+    rows.first().is_some_and(has_figure) && rows.iter().any(has_words)
 }
 
 /// A row that may be a ballot, beside what the others hold.

@@ -18,7 +18,7 @@ pub(crate) mod roles;
 pub(crate) mod roll;
 pub(crate) mod stations;
 pub(crate) mod strays;
-pub(crate) mod typed_lines;
+pub(crate) mod typed;
 mod uneven;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -174,9 +174,12 @@ fn is_confirmed(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
     };
     // Without a header, the first candidate passes for one or for a title once their figure is lost.
     let may_lack_name = || {
-        let notes = open.notes().concat().concat();
+        let above = open.rows(open.table.lines.first().map(|first| first - 1)).into_values();
+        let notes: Vec<String> = above.flat_map(|row| row.cells).collect();
         let header = reading.roles.choices.iter().map(|at| &open.table.columns[*at].name);
-        let is_choice = |text: &String| role(text).is_some() || (is_written_as_name(text) && is_unknown_name(text));
+        let is_choice = |text: &String| {
+            role(text).is_some() || (!choices.answers() && is_written_as_name(text) && is_unknown_name(text))
+        };
         notes.iter().chain(header).any(|text| open.paper.has(text) || is_choice(text))
     };
     choices.decides()

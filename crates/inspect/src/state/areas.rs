@@ -163,5 +163,5 @@ fn of_nominees(table: &Table, given: &[AssignedRole], choices: &DraftChoices) ->
         && !table.turned
         && given.iter().all(|given| given.columns.first().is_some_and(|at| is_added(table, *at)));
     let parts = table.title_column().map_or(1, |titles| titles.distinct).max(table.files.len());
-    if is_open { nominees::roles(&Vec::from_iter(own_columns(table)), parts, choices) } else { Vec::new() }
+    if is_open { nominees::roles(&own_columns(table).collect::<Vec<_>>(), parts, choices) } else { Vec::new() }
 }

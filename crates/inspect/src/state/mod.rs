@@ -232,8 +232,7 @@ fn build_tables(
         let gathered = files.iter().find_map(|file| sheets[&file.name].document.as_ref());
         let is_unused = |at: usize| role_of(&given, at).is_none_or(|role| role == Role::Beside);
         let lines_beside = choices.decides().then(|| protocol::lines::beside(&table)).flatten();
-        let lines_beside = lines_beside.filter(|at| is_unused(*at) && is_unused(at + 1));
-        if let Some(at) = lines_beside {
+        if let Some(at) = lines_beside.filter(|at| is_unused(*at) && is_unused(at + 1)) {
             table = without_columns_from(at, table);
         }
         let has_suffixes = choices.decides() && without_suffixes(&mut table);
@@ -243,12 +242,10 @@ fn build_tables(
         let (statement, motions) = state(&mut table, &given, &areas, said.paper, gathered, choices);
         let unused = groups_by_unused(&table, &given);
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
+        let listed = statement::names_hint(&table, said.paper, choices);
         let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
             .into_iter()
-            .chain(
-                statement::names_hint(&table, said.paper, choices)
-                    .filter(|(at, _)| !areas.contains(&(*at, Role::Choice))),
-            )
+            .chain(listed.filter(|(at, _)| !areas.contains(&(*at, Role::Choice))))
             .chain(ways::hints(&table, choices))
             .chain(areas.iter().map(|(at, role)| (*at, columns::hint(*role))))
             .chain(motions.iter().flat_map(Motions::hints))

@@ -22,7 +22,7 @@ struct Nominees<'t> {
 }
 
 /// Whether these first `rows` of a file are such a table, and so no ballots.
-pub(crate) fn are_rows(headers: &[&str], rows: &[Vec<String>], choices: &DraftChoices) -> bool {
+pub(crate) fn are_in_rows(headers: &[&str], rows: &[Vec<String>], choices: &DraftChoices) -> bool {
     let column = |(at, header): (usize, &&str)| cells::column(at, header, rows.iter().map(|row| row[at].as_str()));
     // This spares most files of ballots a look at their cells.
     headers.iter().any(|header| heads_names(header)) && {
@@ -80,12 +80,13 @@ impl<'t> Nominees<'t> {
         (is_meant && self.figures.iter().all(is_station)).then_some(&self.figures)
     }
 
-    /// The only column of figures, if it is headed as the votes or the result.
+    /// The only column of figures, if two of three show that it has votes: its header, the names and their total.
     fn only(&self) -> Option<&[&'t Column]> {
         let [only] = self.figures[..] else { return None };
         let is_result = only.header == Some(Header::Votes) || (is_all(&only.name, "result") && !only.numbering);
         let is_line = only.account.is_some_and(|account| account < Account::Total);
-        (is_result && !is_line && (self.are_candidates() || self.adds_up(only))).then_some(&self.figures)
+        let signs = [is_result, self.are_candidates(), self.adds_up(only)];
+        (!is_line && signs.into_iter().filter(|sign| *sign).count() > 1).then_some(&self.figures)
     }
 
     /// The columns of places: they are numbered like `Box 1` and `Box 2`, or a last `Total` has their sum.
@@ -124,6 +125,6 @@ impl<'t> Nominees<'t> {
             let rows = (0..votes.cells.len()).filter(|row| says_total(self.names.text(*row)) == is_total);
             rows.map(|row| u128::from(votes.number(row))).sum::<u128>()
         };
-        sum(true) == sum(false)
+        sum(true) > 0 && sum(true) == sum(false)
     }
 }

@@ -7,12 +7,13 @@ use saylau_cvr::ballot::is_write_in;
 use saylau_cvr::words::is_abstention;
 use saylau_reading::words::{self, Word};
 use saylau_statement::compile::visible;
+use saylau_statement::says_total;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::near::in_brackets;
 use super::votes::names_place;
-use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all, lines_of, repeated};
+use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all, is_marked, lines_of, repeated};
 use crate::Role;
 
 /// Whether the name of a choice means an abstention or a blank ballot.
@@ -25,6 +26,21 @@ pub(crate) fn is_position(cell: &str) -> bool {
     super::answer(cell).is_some()
         || abstains(cell)
         || ["agrees", "disagrees", "absent"].iter().any(|meaning| is_all(cell, meaning))
+}
+
+/// Whether a cell of a roll call has one member's name, and nothing else.
+pub(crate) fn is_one_name(cell: &str) -> bool {
+    let says_else = is(cell, "nil") || is_position(cell) || says_outcome(cell) || has(cell, "party");
+    has_capitals(cell)
+        && !(says_else || has_digit(cell) || cell.contains([':', ',', ';', '&', '/', '\n']))
+        && !cell.split(' ').any(|word| is_all(word, "of-title"))
+        && is_marked(cell).is_none()
+        && Spoilt::from_cell(cell).is_none()
+}
+
+/// Whether a text says what became of a motion, or sums up its votes.
+pub(crate) fn says_outcome(text: &str) -> bool {
+    has(text, "outcome") || is_all(text, "of-outcome") || is_all(text, "summary") || says_total(text)
 }
 
 /// The name of the option for votes against a sole candidate.
@@ -50,7 +66,8 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
     // `Number of votes cast against`.
     let counts_answer = || {
         let said = (name.len() <= LONGEST_LINE).then(|| words::norm(name)).filter(|said| {
-            said.contains(' ') && said.split(' ').any(|word| Word::Yes.has(word) || Word::No.has(word))
+            said.contains(' ')
+                && said.split(' ').any(|word| Word::Yes.has(word) || Word::No.has(word) || is(word, "favour"))
         })?;
         // `Не` alone is a no in Bulgarian, but `Не голосовали` counts those who did not vote.
         if is_all(name, "absent") {
@@ -64,6 +81,8 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
         }
         let is_filler = |word: &&str| has(word, "of-lines") || Word::Number.has(word);
         let rest = said.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" ");
+        // `In` is a filler elsewhere, but belongs to `in favour`.
+        let rest = if is(&rest, "favour") && said.contains(" in ") { format!("in {rest}") } else { rest };
         headers::read(&rest).filter(|says| matches!(says, Says::Yes | Says::No))
     };
     // `Votes for the question (“Yes”)`. A party may have such a name.

@@ -8,6 +8,7 @@ use saylau_sheets::form::{Position, Weight};
 use saylau_tally::text::Language;
 use saylau_words::number_words::in_words;
 
+use super::times::names_day;
 use super::{has, has_digit, is, is_all, whole_number};
 use crate::words::near::in_brackets;
 
@@ -22,7 +23,7 @@ const TITLE_WORDS: usize = 5;
 
 /// Whether a cell is meant as a figure, sound or mistyped, and not as a day, a time or a share.
 pub(crate) fn is_figure(cell: &str) -> bool {
-    let digits = in_brackets(cell).map_or(without_unit(cell), |(digits, _)| digits);
+    let digits = without_unit(in_brackets(cell).map_or(cell, |(digits, _)| digits));
     let is_share = digits.rsplit_once(['.', ',']).is_some_and(|(_, last)| ![0, 3].contains(&last.len()));
     let is_day = digits.matches(['.', '/', '-']).count() > 1;
     (has_digit(digits)
@@ -58,7 +59,8 @@ pub(crate) fn without_words(cell: &str) -> &str {
                 || Language::ALL.into_iter().any(|language| numerals(&in_words(number, language)) == numerals(words))
         })
     };
-    in_brackets(cell).filter(agree).map_or(without_unit(cell), |(digits, _)| digits)
+    let parts = in_brackets(cell).map(|(digits, words)| (without_unit(digits), words));
+    parts.filter(agree).map_or(without_unit(cell), |(digits, _)| digits)
 }
 
 /// The digits of `43 votes`.
@@ -76,10 +78,12 @@ fn numerals(text: &str) -> Vec<String> {
     all
 }
 
-/// Splits a text at its last colon or dash.
+/// Splits a text at its last colon or dash, unless that is part of `20:15` or `2025–26`.
 pub(crate) fn label_and_value(cell: &str) -> Option<(&str, &str)> {
     let (label, value) = cell.rsplit_once([':', '–', '—']).or_else(|| cell.rsplit_once(" - "))?;
-    Some((label.trim(), value.trim().trim_end_matches(['.', ';'])))
+    let is_joint = !cell[label.len()..].starts_with(' ');
+    let is_in_number = is_joint && label.ends_with(char::is_numeric) && value.starts_with(char::is_numeric);
+    (!is_in_number).then(|| (label.trim(), value.trim().trim_end_matches(['.', ';'])))
 }
 
 /// Splits `Invalid ballots: 12` into its label and its figure.
@@ -154,6 +158,12 @@ pub(crate) fn could_weigh(header: &str, cells: &[&str]) -> bool {
 /// The numbers in a text, as they are written.
 pub(crate) fn digit_runs(text: &str) -> impl Iterator<Item = &str> {
     text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty())
+}
+
+/// The number that a cell begins with, whatever remark follows it: `2 (Ash, Elm)`, `5*`. A day or a time has none.
+pub(crate) fn opening_figure(cell: &str) -> Option<u64> {
+    let figure = || cell.split([' ', '(', '*', '%']).next().filter(|_| !names_day(cell));
+    whole_number(cell).or_else(|| whole_number(figure()?))
 }
 
 /// The number in a cell such as `14`, `14 votes` or `14 (40%)`.

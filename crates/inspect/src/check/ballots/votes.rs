@@ -93,7 +93,8 @@ impl<'v> Vote<'v> {
 
     /// Whether all voters say yes to something about themselves, as they do to a box that a form requires.
     fn may_be_declaration(&self) -> bool {
-        matches!(Vec::from_iter(self.names.keys())[..], [only] if is_answer(only))
+        self.names.len() == 1
+            && self.names.keys().all(|only| is_answer(only))
             && !self.is_told
             && (self.is_about_voter() || is_said_by_voter(self.header) || has(self.header, "part-beside"))
     }

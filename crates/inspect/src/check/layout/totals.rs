@@ -13,14 +13,18 @@ use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::request::choices::DraftChoices;
-use crate::words::figures::leading_figure;
+use crate::words::choices::is_position;
+use crate::words::figures::opening_figure;
 use crate::words::wording::range;
-use crate::words::{Spoilt, has_digit, heads_voters, suggested_role, whole_number};
+use crate::words::{Spoilt, choice_key, has_digit, heads_voters, suggested_role, whole_number};
 
 impl Layout<'_> {
     /// Doubts ballots that give each choice one vote in each place, beside numbers that are no series.
     pub(super) fn check_totals(&self, choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
         let names = match Vec::from_iter(BTreeSet::from_iter(self.votes.concat()))[..] {
+            [0, ..] if choices.answers() && self.is_headed_by_answer() => {
+                return Err(self.ask_for_numbers(0, if self.is_open(1) { &[1] } else { &[] }));
+            }
             [names] => names,
             // Figures under `Motion 1` may have been taken for the titles of motions.
             [names, titles]
@@ -30,7 +34,11 @@ impl Layout<'_> {
             }
             _ => return Ok(()),
         };
-        let are_votes = |at: &usize| self.may_be_votes(*at, *at > names);
+        // One ballot for and one against are less likely than totals, whatever stands beside them.
+        let are_answers = choices.answers()
+            && self.cells(names).all(is_position)
+            && !self.headers.iter().any(|header| tells_ballots_apart(header));
+        let are_votes = |at: &usize| self.may_be_votes(*at, *at > names) || (are_answers && self.is_open(*at));
         let after: Vec<usize> = (names + 1..self.headers.len()).filter(are_votes).collect();
         let first = after.first().copied().or_else(|| names.checked_sub(1).filter(are_votes));
         // Figures that are taken for titles leave each vote a single ballot, whatever stands before them.
@@ -39,56 +47,76 @@ impl Layout<'_> {
             self.has_each_once(names, names.min(*first)) || (are_titles(*first) && self.has_each_once(names, 0))
         };
         let Some(first) = first.filter(is_once) else { return Ok(()) };
-        let options = |role, at: &[usize]| [Argument::column("choice", names + 1), Argument::column(role, range(at))];
-        let header = Some(visible(&self.headers[first])).filter(|header| !header.is_empty());
-        let header = header.unwrap_or_else(|| (first + 1).to_string());
-        let as_ballots = Answer::new(
-            options("none", if after.is_empty() { from_ref(&first) } else { &after }),
-            say!("each row is read as a ballot"),
-        );
-        if self.cells(first).any(|cell| !cell.is_empty() && whole_number(cell).is_none()) {
-            let advice = Answer::advice(say!("If “{header}” holds the votes, leave only the numbers in it."));
-            return Err(DraftError::ask(
-                self.file.clone(),
-                say!("Which column holds the votes?"),
-                [advice, as_ballots],
-            ));
+        let figures = if after.is_empty() { from_ref(&first) } else { &after };
+        if self.has_words(first) {
+            return Err(self.ask_for_numbers(names, figures));
         }
+        let options = |at: &[usize]| [Argument::column("choice", names + 1), Argument::column("votes", range(at))];
+        let header = self.called(first);
         // A few ballots may all differ, and their numbers come first.
         let is_id = after.len() == 1 && (documented(&header) == Some(Role::Ballot) || heads_voters(&header));
         if after.is_empty() || is_id || choices.describe_votes() {
-            let options = options("votes", &[first]);
+            let options = options(&[first]);
             let all = Argument::typed(&options);
             let text = say!("each row is counted as one ballot; if “{header}” holds the votes, add {all}");
             ledger.remark(Remark::new(&text, options));
             return Ok(());
         }
-        let only =
-            |at: &usize| Answer::new(options("votes", &[*at]), say!("only “{}” counts", visible(&self.headers[*at])));
-        let all = (after.len() > 1).then(|| Answer::new(options("votes", &after), say!("all of them")));
-        let ways = after.iter().map(only).chain(all).chain([as_ballots]);
+        let only = |at: &usize| Answer::new(options(&[*at]), say!("only “{}” counts", visible(&self.headers[*at])));
+        let all = (after.len() > 1).then(|| Answer::new(options(&after), say!("all of them")));
+        let ways = after.iter().map(only).chain(all).chain([as_ballots(names, figures)]);
         Err(DraftError::ask(self.file.clone(), say!("Which column holds the votes?"), ways))
     }
 
-    /// Whether a column has whole numbers that do not count the rows. Where it `follows` the names, those would begin at 1.
+    /// Whether the first column has each answer once, and one of them passes for its header.
+    fn is_headed_by_answer(&self) -> bool {
+        let lines = || self.cells(0).chain([self.headers[0].as_str()]);
+        let all = || lines().filter_map(|line| line.split([':', '-', '–', '—']).next()).map(str::trim);
+        !self.settled.contains(&0)
+            && all().all(is_position)
+            && all().map(choice_key).collect::<BTreeSet<_>>().len() == all().count()
+    }
+
+    /// Whether a column is filled, and neither its header nor an option says with what.
+    fn is_open(&self, at: usize) -> bool {
+        self.headers.get(at).is_some_and(|header| suggested_role(header).is_none())
+            && !self.settled.contains(&at)
+            && self.cells(at).any(|cell| !cell.is_empty())
+    }
+
+    fn has_words(&self, at: usize) -> bool {
+        self.cells(at).any(|cell| !cell.is_empty() && whole_number(cell).is_none())
+    }
+
+    /// The header of a column, or its number.
+    fn called(&self, at: usize) -> String {
+        Some(visible(&self.headers[at])).filter(|header| !header.is_empty()).unwrap_or_else(|| (at + 1).to_string())
+    }
+
+    /// The question about `figures` beside the `names` that cannot be counted as they are written.
+    fn ask_for_numbers(&self, names: usize, figures: &[usize]) -> DraftError {
+        let header = self.called(figures.first().map_or(names, |at| *at));
+        let advice = Answer::advice(say!("If “{header}” holds the votes, leave only the numbers in it."));
+        DraftError::ask(self.file.clone(), say!("Which column holds the votes?"), [advice, as_ballots(names, figures)])
+    }
+
+    /// Whether most cells of a column begin with figures that do not count the rows. Where it `follows` the names, the
+    /// first row would have 1.
     fn may_be_votes(&self, at: usize, follows: bool) -> bool {
-        let numbers: Option<BTreeSet<u64>> = self
-            .cells(at)
-            .filter(|cell| !cell.is_empty())
-            .map(|cell| leading_figure(cell.trim_end_matches('%')))
-            .collect();
-        let numbers = numbers.unwrap_or_default();
-        let Some((first, last)) = numbers.first().zip(numbers.last()) else { return false };
+        let filled = || self.cells(at).filter(|cell| !cell.is_empty());
+        let figures: Vec<u64> = filled().filter_map(opening_figure).collect();
+        let numbers = BTreeSet::from_iter(&figures);
+        let Some((&first, &last)) = numbers.first().zip(numbers.last()) else { return false };
         !self.settled.contains(&at)
+            && 2 * figures.len() >= filled().count()
             && (has_digit(&self.headers[at]) || !suggested_role(&self.headers[at]).is_some_and(Role::is_place))
-            && (last - first >= numbers.len() as u64 || (follows && *first > 1))
+            && (last - first >= numbers.len() as u64 || (follows && (figures[0] != 1 || *first == 0)))
     }
 
     /// Whether each file has each of the `names` once for each place, which the columns before `labels` name.
     fn has_each_once(&self, names: usize, labels: usize) -> bool {
         let is_vote = |row: &&Vec<String>| !says_total(&row[names]) && Spoilt::from_cell(&row[names]).is_none();
-        let is_voter = |header: &String| heads_voters(header) || suggested_role(header) == Some(Role::Ballot);
-        if self.headers[..labels].iter().any(is_voter) {
+        if self.headers[..labels].iter().any(|header| tells_ballots_apart(header)) {
             return false;
         }
         let mut times: BTreeMap<(&[String], &str), usize> = BTreeMap::new();
@@ -102,4 +130,13 @@ impl Layout<'_> {
         let places: BTreeSet<_> = times.keys().map(|(place, _)| place).collect();
         2 * places.len().max(1) <= times.len() && times.values().all(|own| *own == self.files)
     }
+}
+
+fn tells_ballots_apart(header: &str) -> bool {
+    heads_voters(header) || suggested_role(header) == Some(Role::Ballot)
+}
+
+fn as_ballots(names: usize, figures: &[usize]) -> Answer {
+    let unused = (!figures.is_empty()).then(|| Argument::column("none", range(figures)));
+    Answer::new([Argument::column("choice", names + 1)].into_iter().chain(unused), say!("each row is read as a ballot"))
 }

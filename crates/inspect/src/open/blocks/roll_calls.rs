@@ -1,16 +1,15 @@
 //! Finds roll calls that have a column for each member, or list the members under each answer.
 
 use saylau_columns::words::Word;
-use saylau_statement::says_total;
 
 use super::layout::MAX_TITLE_ROWS;
 use super::{Line, Sheet, lines};
 use crate::Role;
 use crate::open::strays::looks::signs;
-use crate::words::choices::{has_capitals, is_personal_name, is_position};
+use crate::words::choices::{is_one_name, is_personal_name, is_position, says_outcome};
 use crate::words::figures::is_nil;
 use crate::words::votes::{heads_motions, number_of};
-use crate::words::{Spoilt, answer, has, has_digit, heads_voters, heads_weight, is_all, is_marked, whole_number};
+use crate::words::{answer, has, heads_voters, heads_weight, is_all, whole_number};
 
 /// Two columns of answers may be a vote and what became of it.
 const MIN_MEMBERS: usize = 3;
@@ -112,17 +111,4 @@ impl RollCall {
         let width = if self.is_division() { 2 } else { 3 };
         String::from_utf8_lossy(&lines::write(rows.iter().map(|row| (row, width)), b',')).into_owned()
     }
-}
-
-fn is_one_name(cell: &str) -> bool {
-    let says_else = is_nil(cell) || is_position(cell) || says_outcome(cell) || has(cell, "party");
-    has_capitals(cell)
-        && !(says_else || has_digit(cell) || cell.contains([':', ',', ';', '&', '/', '\n']))
-        && !cell.split(' ').any(|word| is_all(word, "of-title"))
-        && is_marked(cell).is_none()
-        && Spoilt::from_cell(cell).is_none()
-}
-
-fn says_outcome(text: &str) -> bool {
-    has(text, "outcome") || is_all(text, "of-outcome") || is_all(text, "summary") || says_total(text)
 }

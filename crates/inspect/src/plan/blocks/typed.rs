@@ -8,14 +8,14 @@ use crate::amend::Election;
 use crate::amend::plan::Plan;
 use crate::ask::error::TallyError;
 use crate::open::blocks::Sheet;
-use crate::open::typed_lines;
+use crate::open::typed::in_cells;
 use crate::plan::classify::are_minutes;
 use crate::request::Request;
 
 /// `None` if no file of either round is such a text.
 pub(super) fn plan(rounds: &mut [Vec<Sheet>; 2], request: &Request) -> Result<Option<Plan>, TallyError> {
     let sheets = || rounds.iter().flatten();
-    let texts: Vec<Option<String>> = sheets().map(typed_lines::in_cells).collect();
+    let texts: Vec<Option<String>> = sheets().map(|sheet| in_cells(sheet, request.choices.answers())).collect();
     if texts.iter().all(Option::is_none) || sheets().any(|sheet| sheet.name.is_some()) || are_minutes(request) {
         return Ok(None);
     }

@@ -46,6 +46,7 @@ use crate::open::heads::Head;
 use crate::open::strays::{self, Stray};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::RowFilter;
+use crate::state::nominees::are_in_rows;
 use crate::words::{is_address, is_all, is_marked, suggested_role};
 
 /// For plain ballots, further files are sampled until there are this many rows.
@@ -163,10 +164,7 @@ impl FileSet {
         }
         // What the name of a file is says nothing of its rows.
         let is_own = |told: &ColumnOption| told.columns.iter().any(|at| *at < header.headings.len());
-        if !insists
-            && !told.iter().any(is_own)
-            && crate::state::nominees::are_rows(&statement::headers(&header), &rows, choices)
-        {
+        if !insists && !told.iter().any(is_own) && are_in_rows(&statement::headers(&header), &rows, choices) {
             return Ok(None);
         }
         let statement = statement::statement(&header, &rows, &told, asking);
@@ -194,12 +192,11 @@ impl FileSet {
         sample.ensure_voters_in_rows(&asked)?;
         let guess = if may_be_form(&sample) { form::detect(&mut answers, &asked)? } else { None };
         let are_stations = choices.has_sheet_for_each_station() && first.dialect.sheet.is_none();
-        let are_rows_told = told.iter().any(is_own);
         let grouped = match (&guess, records) {
             (Some(guess), _) if !(guess.is_plain() && needs_groups(&sample, &told, choices, guess, are_stations)) => {
                 None
             }
-            (None, _) if !are_rows_told && !insists && are_totals(&statement, &rows) => None,
+            (None, _) if !told.iter().any(is_own) && !insists && are_totals(&statement, &rows) => None,
             (guess, Ok(records)) => PlainBallots { heads, sample: &sample, guess: guess.as_ref(), records, choice }
                 .describe(asking, &asked)?,
             (_, Err(_)) => None,

@@ -1,7 +1,11 @@
 //! Divides the lines of a typed text into cells: `Ann Ash – 43`, `Ben Elm: for`, or a ballot `12. Ann Ash`. The text is
 //! then read as a sheet with those cells would be.
 
+mod divisions;
+mod tables;
+
 use std::collections::BTreeSet;
+use std::iter::repeat;
 use std::slice::from_ref;
 
 use saylau_statement::says_total;
@@ -9,7 +13,7 @@ use saylau_statement::says_total;
 use super::blocks::Sheet;
 use super::lines::{self, Line};
 use super::strays::looks::signs;
-use crate::words::choices::{bare_name, is_position, is_written_as_name, may_be_line, role};
+use crate::words::choices::{bare_name, is_personal_name, is_position, is_written_as_name, may_be_line, role};
 use crate::words::figures::{label_and_value, labelled_figure, without_words};
 use crate::words::votes::may_name_vote;
 use crate::words::{Spoilt, has, has_digit, is_unknown_name, repeated, whole_number};
@@ -17,22 +21,45 @@ use crate::words::{Spoilt, has, has_digit, is_unknown_name, repeated, whole_numb
 /// What begins an item of a list that has no numbers.
 const BULLETS: [char; 5] = ['-', '–', '—', '•', '*'];
 
-/// The text of a `sheet` with its lines in cells; `None` if it has columns already, or no such lines.
-pub(crate) fn in_cells(sheet: &Sheet) -> Option<String> {
-    let (numbers, texts): (Vec<u64>, Vec<String>) = whole_lines(sheet)?.into_iter().unzip();
-    let texts: Vec<&str> = texts.iter().map(|text| text.trim_end_matches([',', ';'])).collect();
-    let ballots = numbered_ballots(&texts);
-    let width = if ballots.as_ref().is_some_and(are_several_lists) { 1 } else { 2 };
-    let cells = ballots
-        .or_else(|| figures(&texts, |text| item(labelled_figure(text)?)))
-        .or_else(|| figures(&texts, before_space))
-        .or_else(|| roll_call(&texts))?;
-    let line = |((number, text), cells): ((u64, &str), Option<[&str; 2]>)| {
-        let cells = cells.as_ref().map_or(from_ref(&text), |cells| &cells[2 - width..]);
-        Line::new(number, cells.iter().map(|cell| (*cell).to_owned()).collect())
-    };
-    let lines: Vec<Line> = numbers.into_iter().zip(texts.iter().copied()).zip(cells).map(line).collect();
+/// The text of a `sheet` with its lines in cells; `None` if it has columns already, or no such lines. Only a vote on a
+/// question has `answers`.
+pub(crate) fn in_cells(sheet: &Sheet, answers: bool) -> Option<String> {
+    let whole = whole_lines(sheet).unwrap_or_default();
+    let parts = |text| if answers { divisions::parts(text) } else { vec![text] };
+    let (numbers, texts): (Vec<u64>, Vec<&str>) =
+        (whole.iter()).flat_map(|(number, text)| repeat(*number).zip(parts(text.trim_end_matches([',', ';'])))).unzip();
+    let divided = |rows: Vec<Vec<String>>| numbers.iter().copied().zip(rows).collect();
+    let table = |rows: Vec<Vec<String>>| (1..).zip(rows).collect();
+    let rows: Vec<(u64, Vec<String>)> = (tables::drawn(&sheet.text).map(table))
+        .or_else(|| ballots(&texts).map(divided))
+        .or_else(|| tables::lined_up(&sheet.text).map(table))
+        .or_else(|| labelled(&texts, answers).map(divided))?;
+    let lines: Vec<Line> = rows.into_iter().map(|(number, cells)| Line::new(number, cells)).collect();
+    let width = lines.iter().map(|line| line.cells.len()).max()?;
     String::from_utf8(lines::write(lines.iter().map(|line| (line, width)), b',')).ok()
+}
+
+fn ballots(texts: &[&str]) -> Option<Vec<Vec<String>>> {
+    let all = numbered_ballots(texts)?;
+    Some(rows(texts, &all, usize::from(are_several_lists(&all))))
+}
+
+fn labelled(texts: &[&str], answers: bool) -> Option<Vec<Vec<String>>> {
+    let counted = answers.then(|| divisions::with_figures(texts)).flatten();
+    let texts = counted.as_ref().map_or_else(|| texts.to_vec(), |lines| lines.iter().map(String::as_str).collect());
+    let is_sound = |all: &Cells| counted.is_some() || is_whole(&texts, all);
+    let all = (figures(&texts, |text| item(labelled_figure(text)?)).filter(is_sound))
+        .or_else(|| figures(&texts, before_space).filter(is_sound))
+        .or_else(|| roll_call(&texts))?;
+    Some(rows(&texts, &all, 0))
+}
+
+/// Each of the `texts` whole, or its cells from the `first` on.
+fn rows(texts: &[&str], all: &Cells, first: usize) -> Vec<Vec<String>> {
+    let row = |(text, cells): (&&str, &Option<[&str; 2]>)| {
+        cells.as_ref().map_or(from_ref(text), |cells| &cells[first..]).iter().map(|cell| (*cell).to_owned()).collect()
+    };
+    texts.iter().zip(all).map(row).collect()
 }
 
 /// Each line with its number; `None` if a delimiter divides cells, and is not just punctuation or part of a figure.
@@ -43,7 +70,8 @@ fn whole_lines(sheet: &Sheet) -> Option<Vec<(u64, String)>> {
     }
     let is_prose = |line: &str| {
         let words = labelled_figure(line).map_or(line, |(label, _)| label);
-        !line.contains(['\t', '|']) && words.split([',', ';']).skip(1).all(|rest| rest.starts_with(' '))
+        !line.contains(['\t', '|'])
+            && words.split([',', ';']).skip(1).all(|rest| rest.is_empty() || rest.starts_with(' '))
     };
     let texts = sheet.text.lines().map(str::trim);
     texts.clone().all(is_prose).then(|| (1..).zip(texts.map(str::to_owned)).collect())
@@ -137,16 +165,19 @@ fn figures<'t>(texts: &[&'t str], split: fn(&str) -> Option<[&str; 2]>) -> Optio
         && all.split(Option::is_none).all(|list| list.iter().collect::<BTreeSet<_>>().len() == list.len())
         && !all.iter().flatten().any(|[label, _]| has_several(label) || texts.contains(label))
         && 2 * lines.clone().collect::<BTreeSet<_>>().len() > lines.count();
-    (are_totals && is_whole(texts, &all)).then_some(all)
+    are_totals.then_some(all)
 }
 
-/// Members with their answers.
+/// Members with their answers, or with the people whom they chose.
 fn roll_call<'t>(texts: &[&'t str]) -> Option<Cells<'t>> {
     let is_member = |[name, _]: &[&str; 2]| is_written_as_name(name) && !has_digit(name);
     let mut all: Cells = texts.iter().map(|text| item(label_and_value(text)?).filter(is_member)).collect();
-    let has_answer = |cells: &Option<[&str; 2]>| cells.is_some_and(|[_, answer]| is_position(answer));
+    let people = repeated(all.iter().flatten().map(|[_, name]| *name).filter(|name| is_personal_name(name)));
+    let has_answer =
+        |cells: &Option<[&str; 2]>| cells.is_some_and(|[_, choice]| is_position(choice) || people.contains(choice));
     let (first, last) = (all.iter().position(has_answer)?, all.iter().rposition(has_answer)?);
-    // An unknown word among the answers is a member's too.
+    // An unknown word or a name with one vote may stand at either end of the list.
+    let first = (0..first).rfind(|at| all[*at].is_none()).map_or(0, |title| title + 1);
     let end = (last..all.len()).find(|at| texts[*at].is_empty()).unwrap_or(all.len());
     all[..first].fill(None);
     all[end..].fill(None);
