@@ -81,7 +81,9 @@ fn rows_with_odd_figures_are_not_one_ballot_each() {
     let table = "Station,Answer,Votes\n1,Yes,<130>\n1,No,<41>\n2,Yes,<152>\n2,No,<63>\n3,Yes,<97>\n3,No,<18>\n";
     let written = |before, after| Election::of(&QUESTION, &table.replace('<', before).replace('>', after));
     written("", " votes").ends_in(&[], "is adopted", "No 122, Yes 379");
-    written("+", "").asks(&[], "among its figures");
+    written("+", "").asks(&[], "leave only the numbers");
+    let short = table.replace("3,No,<18>\n", "").replace('<', "+").replace('>', "");
+    Election::of(&QUESTION, &short).asks(&[], "among its figures");
     let header = "choice,Station 101,Station 102,Station 103\n";
     let turned = format!("{header}Yes,130,152,97\n{header}No,41,x,81\n");
     Election::of(&QUESTION, &turned).ends_in(&[], "is adopted", "No 122, Yes 379");

@@ -89,4 +89,34 @@ fn one_row_for_each_answer_is_not_one_ballot_for_each() {
     }
     let ballots = Election::of(&QUESTION, "Vote,Area\nFor,1200.5\nAgainst,300.25\n");
     assert_eq!(ballots.votes(&["--column=choice=1", "--column=none=2"]), "Against 1, For 1");
+    assert_eq!(Election::of(&QUESTION, "Partner,Vote\nAnn Ash,For\nBo Elm,Against\n").votes(&[]), "Against 1, For 1");
+}
+
+#[test]
+fn expenses_with_their_total_are_not_added_to_the_votes() {
+    let votes = Election::of(&CLUB, "Candidate,Votes\nAnn Ash,52\nBo Elm,40\n");
+    let both = votes.and("b.csv", "Candidate,Expenses\nAnn Ash,300\nBo Elm,900\nTotal,1200\n");
+    both.asks(&[], "Are these votes?");
+}
+
+#[test]
+fn a_remark_beside_a_figure_drops_no_column_in_silence() {
+    for (kind, table) in [
+        (&CLUB[..], "Ash,Elm,Oak,Spoilt\n10,20,30 (elected),1\n"),
+        (&CLUB, "Station,Cy Oak,Ann Ash,Bo Elm,Spoilt\n1,9*,4,5,2\n2,8*,4,2,1\n"),
+        (&QUESTION, "Answer,Room 1,Room 2\nYes,2,18\nNo,58 (recount),10\n"),
+        (&QUESTION, "1,Yes,49!\n1,No,33\n2,Yes,16!\n2,No,26\n"),
+    ] {
+        Election::of(kind, table).asks(&[], "among its figures");
+    }
+    Election::of(&CLUB, ",Station 1,Station 2,Station 3\nAsh,6 votes,41 votes,45 votes\nOak,2,19,33\nSpoilt,1,3,1\n")
+        .asks(&[], "the header, and not");
+    Election::of(&CLUB, "Oak,Ash,Elm,Spoilt\n30 (elected),10,20,1\n").finds(&[], "among its figures");
+    for table in [
+        "For,Against\n1,5 (recount)\n",
+        "Room,Yes,No,Spoilt\n1,8,17 votes,0\n",
+        "Vote,Room 1\nYes,13\nNo,(39)\nSpoilt,2\n",
+    ] {
+        Election::of(&QUESTION, table).asks(&[], "leave only the numbers");
+    }
 }

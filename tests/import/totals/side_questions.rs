@@ -98,3 +98,20 @@ fn a_box_that_all_had_to_tick_is_no_vote_without_a_warning() {
         assert!(result.votes == VOTES || result.findings.contains("--column none=3"), "{question}: {}", result.votes);
     }
 }
+
+#[test]
+fn answers_that_are_all_alike_or_mostly_missing_are_no_vote_without_a_warning() {
+    for (header, others) in [("Subs paid?", ["Yes"; 5]), ("Anything else?", ["No", "", "", "", ""])] {
+        let row = |at: usize| format!("m{at}@example.org,{},{}\n", ["Yes", "No", "Yes"][at % 3], others[at % 5]);
+        let rows: Vec<String> = (0..15).map(row).collect();
+        Election::of(&QUESTION, &format!("Email,Vote on the merger,{header}\n{}", rows.concat()))
+            .finds(&[], "--column none=3");
+    }
+}
+
+#[test]
+fn an_answer_may_begin_with_no() {
+    let ballots = "\"Yes, I approve\"\n\"No, I do not approve\"\n\"No, I do not approve\"\n".repeat(3);
+    Election::of(&QUESTION, &format!("Vote\n{ballots}"))
+        .says("certify a.csv --rule=question --date=2026-05-14", "3 of 9 voted for");
+}

@@ -40,7 +40,8 @@ fn figures_that_nothing_calls_votes_are_a_question() {
 
 #[test]
 fn a_candidate_who_has_lost_the_figure_is_no_title() {
-    for first in ["Ann Ash", "Ann Ash — много", "1. Ann Ash — много", "Ann Ash 5O", "Ann Ash 52"] {
+    for first in ["Ann Ash", "Ann Ash — много", "1. Ann Ash — много", "Ann Ash 5O", "Ann Ash 52", "Teller: Ann Ash 52"]
+    {
         let election = Election::of(&PRESIDENT, &format!("{first}\nBo Elm: 30\nCy Oak: 18\nSpoilt: 6\n"));
         election.stops(&[], "");
     }

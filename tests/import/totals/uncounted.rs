@@ -76,3 +76,12 @@ fn surnames_and_a_summary_with_a_larger_total_are_noticed() {
     of("Summary", "Name,Hall,Postal,Total\nAnn Ash,11,2,13\nBo Elm,8,9,17\n")
         .finds(&[], "has figures, and is not counted");
 }
+
+#[test]
+fn a_file_with_deciding_votes_is_not_left_out_for_its_header() {
+    let beside = |other| Election::of(&CLUB, "Candidate,Votes\nAnn Ash,52\nBo Elm,40\nSpoilt,1\n").and("b.csv", other);
+    beside("Name,Total\nAnn Ash,33\nBo Elm,61\nSpoilt,2\n").ends_in(&[], "Bo Elm is elected", "Ann Ash 85, Bo Elm 101");
+    for other in ["Name,Total\nAnn Ash,33\nBo Elm,61\n", "Who,N\nAnn Ash,33\nBo Elm,61\nSpoilt,2\n"] {
+        beside(other).stops(&[], "b.csv");
+    }
+}

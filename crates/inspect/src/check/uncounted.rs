@@ -14,7 +14,7 @@ use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::propose::totals::sheets::is_summary;
 use crate::state::MAX_TYPED_ROWS;
-use crate::words::choices::is_personal_name;
+use crate::words::choices::{counts_invalid, is_personal_name};
 use crate::words::figures::{digit_runs, leading_figure, station_number};
 use crate::words::votes::{is_remote_voting, is_unnamed, is_way_of_voting, names_place};
 use crate::words::{choice_key, has, has_digit, header_role, is_all, is_marked, whole_number};
@@ -111,7 +111,10 @@ impl<'h> Uncounted<'h> {
         let name = visible(name);
         let decides = |further: &Further| !further.is_doubtful && tallies.iter().any(|tally| further.changes(tally));
         // Beside the candidates may stand their signatures or their expenses.
-        let is_headed = self.rows[0].len() == 1 || self.rows[0].iter().any(|header| heads_figures(header));
+        let heads_votes = |header: &&str| heads_figures(header) || says_total(header) || is_all(header, "result");
+        let is_headed = self.rows[0].len() == 1
+            || self.rows[0].iter().any(heads_votes)
+            || (1..self.rows[0].len()).any(|column| self.has_invalid(column));
         if (is_part || (is_given && is_headed)) && request.is_unreconciled() && found.iter().any(decides) {
             let question = say!(
                 "“{name}” has votes that would change the outcome, and cannot be added to the others. Does it count?"
@@ -123,6 +126,13 @@ impl<'h> Uncounted<'h> {
         } else {
             ledger.remark(say!("“{name}” has figures, and is not counted"));
         }
+    }
+
+    /// Whether a `column` has the number of invalid ballots after their label, as only one of votes does.
+    fn has_invalid(&self, column: usize) -> bool {
+        let has_figure = |row: &&Vec<&str>| whole_number(row[column]).is_some();
+        let mut rows = self.rows.iter().skip(1).take(MAX_TYPED_ROWS).filter(has_figure);
+        rows.any(|row| row[..column].last().is_some_and(|label| counts_invalid(label)))
     }
 
     /// The figures that stand in one cell with their choices: `For: 12, against: 5`. Failing that, those in a sentence
@@ -190,7 +200,8 @@ impl<'h> Uncounted<'h> {
                     || header_role(header).is_some_and(|role| role.account().is_none())
                     || has(self.sheet.unwrap_or(self.file), "candidates")
             };
-            let are_votes = !header.contains('%') && (heads_figures(header) || says_total(header) || !describes());
+            let are_votes = !header.contains('%')
+                && (heads_figures(header) || says_total(header) || self.has_invalid(column) || !describes());
             (votes.len() > 1 && are_votes).then_some(Further {
                 votes,
                 header: None,

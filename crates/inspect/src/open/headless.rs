@@ -50,8 +50,9 @@ pub(super) fn heads_sides(row: &Row, below: &[&Row]) -> bool {
 pub(super) fn has_votes(rows: &[&Row]) -> bool {
     let has_figure =
         |row: &&Row| matches!(&row[..], [name, votes] if !is_label(name) && opening_figure(votes).is_some());
-    let has_words = |row: &&Row| row.get(1).is_some_and(|votes| !votes.is_empty() && whole_number(votes).is_none());
-    rows.first().is_some_and(has_figure) && rows.iter().any(has_words)
+    let has_words =
+        |row: &&Row| row.get(1).is_some_and(|votes| opening_figure(votes).is_some() && whole_number(votes).is_none());
+    rows.get(..2).is_some_and(|first| first.iter().all(has_figure)) && rows.iter().any(has_words)
 }
 
 /// A row that may be a ballot, beside what the others hold.

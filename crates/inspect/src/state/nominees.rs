@@ -80,13 +80,19 @@ impl<'t> Nominees<'t> {
         (is_meant && self.figures.iter().all(is_station)).then_some(&self.figures)
     }
 
-    /// The only column of figures, if two of three show that it has votes: its header, the names and their total.
+    /// The only column of figures, if it is headed as the result, or has the invalid ballots and a true total.
     fn only(&self) -> Option<&[&'t Column]> {
         let [only] = self.figures[..] else { return None };
-        let is_result = only.header == Some(Header::Votes) || (is_all(&only.name, "result") && !only.numbering);
+        let is_result = only.header == Some(Header::Votes)
+            || ((is_all(&only.name, "result") || says_total(&only.name)) && !only.numbering);
         let is_line = only.account.is_some_and(|account| account < Account::Total);
-        let signs = [is_result, self.are_candidates(), self.adds_up(only)];
-        (!is_line && signs.into_iter().filter(|sign| *sign).count() > 1).then_some(&self.figures)
+        // Expenses and signatures have a total too.
+        let are_votes = if is_result {
+            self.are_candidates() || self.adds_up(only)
+        } else {
+            self.has_invalid() && self.adds_up(only)
+        };
+        (!is_line && are_votes).then_some(&self.figures)
     }
 
     /// The columns of places: they are numbered like `Box 1` and `Box 2`, or a last `Total` has their sum.

@@ -58,10 +58,12 @@ const VERB_LETTERS: usize = 7;
 
 /// The special role that an option's name implies: `write-in`, `against-all`, `yes` or `no`.
 pub(crate) fn role(name: &str) -> Option<&'static str> {
-    // `Yes, I agree`, `Against the levy`.
+    // `Yes, I agree`, `No, thanks`, `Against the levy`.
     let begins = || {
-        headers::read(name.split_once(',').or(name.split_once(" the "))?.0)
-            .filter(|says| matches!(says, Says::Yes | Says::No))
+        let (first, rest) = name.split_once(',').or(name.split_once(" the "))?;
+        // `No` is also a header and a surname.
+        let refuses = Word::Refusal.is(first) && !is_written_as_name(rest.trim());
+        headers::read(first).filter(|says| matches!(says, Says::Yes | Says::No)).or(refuses.then_some(Says::No))
     };
     // `Number of votes cast against`.
     let counts_answer = || {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::{Word, norm};
 use saylau_sheets::form::{Position, Weight};
+use saylau_statement::says_total;
 use saylau_tally::text::Language;
 use saylau_words::number_words::in_words;
 
@@ -160,10 +161,16 @@ pub(crate) fn digit_runs(text: &str) -> impl Iterator<Item = &str> {
     text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty())
 }
 
-/// The number that a cell begins with, whatever remark follows it: `2 (Ash, Elm)`, `5*`. A day or a time has none.
+/// The number that a cell begins with, whatever signs or remarks stand around it: `2 (Ash, Elm)`, `+5*`, `total 9`. A day
+/// or a time has none.
 pub(crate) fn opening_figure(cell: &str) -> Option<u64> {
-    let figure = || cell.split([' ', '(', '*', '%']).next().filter(|_| !names_day(cell));
-    whole_number(cell).or_else(|| whole_number(figure()?))
+    let word = || {
+        cell.split([' ', '(', ')'])
+            .find(|word| !word.is_empty() && !says_total(word))
+            .filter(|word| is_figure(word) || word.ends_with('%'))
+    };
+    whole_number(cell)
+        .or_else(|| first_number(word().filter(|word| !word.contains(char::is_alphabetic) && !names_day(cell))?))
 }
 
 /// The number in a cell such as `14`, `14 votes` or `14 (40%)`.

@@ -19,6 +19,7 @@ use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::questions::heads_vote;
 use crate::words::address::{addresses_voter, asks_what_voter_does, is_said_by_voter};
 use crate::words::choices::{is_personal_name, is_written_as_name, names_the_choice};
+use crate::words::votes::may_name_vote;
 use crate::words::wording::range;
 use crate::words::{has, has_digit, is_all, is_marked, suggested_role};
 
@@ -99,6 +100,14 @@ impl<'v> Vote<'v> {
             && (self.is_about_voter() || is_said_by_voter(self.header) || has(self.header, "part-beside"))
     }
 
+    /// Whether, unlike the `other`, its header asks for no vote, and all give the same answer or few give any.
+    fn may_be_remark_on(&self, other: &Self) -> bool {
+        other.is_put_to_vote()
+            && !(self.is_put_to_vote() || may_name_vote(self.header))
+            && self.mostly(is_answer)
+            && (self.names.len() == 1 || self.votes().saturating_mul(SPARSE_ONE_IN) < other.votes() / other.votes_each)
+    }
+
     /// Whether it stands before all the `others`. A form asks who the voter is, and then for the vote.
     fn precedes(&self, others: &[&Self]) -> bool {
         others.iter().all(|vote| self.columns < vote.columns)
@@ -154,7 +163,11 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
                 vote.warn(ledger);
             }
         }
-        let is_aside = |vote: &&Vote| vote.asks_about_attendance() || vote.may_be_declaration();
+        let is_aside = |vote: &&Vote| {
+            vote.asks_about_attendance()
+                || vote.may_be_declaration()
+                || votes.iter().any(|other| vote.may_be_remark_on(other))
+        };
         for vote in votes.iter().filter(|_| votes.len() > 1).filter(is_aside) {
             vote.warn(ledger);
         }

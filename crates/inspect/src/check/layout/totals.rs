@@ -13,10 +13,10 @@ use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::request::choices::DraftChoices;
-use crate::words::choices::is_position;
+use crate::words::choices::{is_one_name, is_personal_name, is_position};
 use crate::words::figures::opening_figure;
 use crate::words::wording::range;
-use crate::words::{Spoilt, choice_key, has_digit, heads_voters, suggested_role, whole_number};
+use crate::words::{Spoilt, answer, choice_key, has_digit, heads_voters, suggested_role, whole_number};
 
 impl Layout<'_> {
     /// Doubts ballots that give each choice one vote in each place, beside numbers that are no series.
@@ -34,11 +34,15 @@ impl Layout<'_> {
             }
             _ => return Ok(()),
         };
+        if let Some(odd) = self.odd_side() {
+            return Err(self.ask_for_numbers(names, &[odd]));
+        }
         // One ballot for and one against are less likely than totals, whatever stands beside them.
         let are_answers = choices.answers()
             && self.cells(names).all(is_position)
             && !self.headers.iter().any(|header| tells_ballots_apart(header));
-        let are_votes = |at: &usize| self.may_be_votes(*at, *at > names) || (are_answers && self.is_open(*at));
+        let may_sum_up = |at: usize| are_answers && self.is_open(at) && (at > names || self.cells(at).all(has_digit));
+        let are_votes = |at: &usize| self.may_be_votes(*at, *at > names) || may_sum_up(*at);
         let after: Vec<usize> = (names + 1..self.headers.len()).filter(are_votes).collect();
         let first = after.first().copied().or_else(|| names.checked_sub(1).filter(are_votes));
         // Figures that are taken for titles leave each vote a single ballot, whatever stands before them.
@@ -77,11 +81,21 @@ impl Layout<'_> {
             && all().map(choice_key).collect::<BTreeSet<_>>().len() == all().count()
     }
 
-    /// Whether a column is filled, and neither its header nor an option says with what.
+    /// The uncounted one of two columns of figures under `For` and `Against`, if a remark stands among its figures.
+    fn odd_side(&self) -> Option<usize> {
+        let side =
+            |at: usize| answer(&self.headers[at]).filter(|_| self.cells(at).all(|cell| opening_figure(cell).is_some()));
+        let second = (1..self.headers.len()).find(|at| side(at - 1).is_some_and(|own| side(*at) == Some(!own)))?;
+        [second - 1, second]
+            .into_iter()
+            .find(|at| !self.is_counted(*at) && !self.settled.contains(at) && self.has_words(*at))
+    }
+
+    /// Whether a column is filled, and neither its header nor an option says with what. Full names are the voters'.
     fn is_open(&self, at: usize) -> bool {
         self.headers.get(at).is_some_and(|header| suggested_role(header).is_none())
             && !self.settled.contains(&at)
-            && self.cells(at).any(|cell| !cell.is_empty())
+            && !self.cells(at).all(|cell| cell.is_empty() || (is_personal_name(cell) && is_one_name(cell)))
     }
 
     fn has_words(&self, at: usize) -> bool {
@@ -100,15 +114,14 @@ impl Layout<'_> {
         DraftError::ask(self.file.clone(), say!("Which column holds the votes?"), [advice, as_ballots(names, figures)])
     }
 
-    /// Whether most cells of a column begin with figures that do not count the rows. Where it `follows` the names, the
+    /// Whether the cells of a column begin with figures that do not count the rows. Where it `follows` the names, the
     /// first row would have 1.
     fn may_be_votes(&self, at: usize, follows: bool) -> bool {
-        let filled = || self.cells(at).filter(|cell| !cell.is_empty());
-        let figures: Vec<u64> = filled().filter_map(opening_figure).collect();
+        let figures: Option<Vec<u64>> = self.cells(at).filter(|cell| !cell.is_empty()).map(opening_figure).collect();
+        let figures = figures.unwrap_or_default();
         let numbers = BTreeSet::from_iter(&figures);
         let Some((&first, &last)) = numbers.first().zip(numbers.last()) else { return false };
         !self.settled.contains(&at)
-            && 2 * figures.len() >= filled().count()
             && (has_digit(&self.headers[at]) || !suggested_role(&self.headers[at]).is_some_and(Role::is_place))
             && (last - first >= numbers.len() as u64 || (follows && (figures[0] != 1 || *first == 0)))
     }

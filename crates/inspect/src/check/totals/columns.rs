@@ -135,6 +135,9 @@ fn check_role(
     if stated.is_none() && !matches!(role, Role::Votes | Role::Option) {
         dropped::check_column(taken, column, request, ledger);
     }
+    if stated.is_none() && role == Role::Option {
+        slips::check_candidate(taken, column, ledger);
+    }
     if role == Role::Votes {
         slips::check_header(taken, column, ledger);
         if taken.reading.roles.votes.len() == 1 && heads_rejection(&column.name) {

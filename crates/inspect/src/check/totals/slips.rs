@@ -6,12 +6,13 @@ use saylau_tally::message::{Message, say};
 
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::state::columns::column_word;
-use crate::words::choices::is_full_name;
-use crate::words::figures::is_figure;
-use crate::words::wording::sanitized;
-use crate::words::{header_role, whole_number};
+use crate::words::choices::{is_full_name, is_personal_name};
+use crate::words::figures::{is_figure, opening_figure, without_words};
+use crate::words::wording::{range, sanitized};
+use crate::words::{has_digit, header_role, whole_number};
 
 /// Asks about a header that may be the first candidate of a list without one, whose figure is mistyped.
 pub(super) fn check_header(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
@@ -19,33 +20,88 @@ pub(super) fn check_header(taken: &TableReading, votes: &Column, ledger: &mut Le
     let is_slip = (is_figure(cell) && whole_number(cell).is_none()) || (cell.len() > 1 && words::is_nothing(cell));
     if is_slip && taken.reading.roles.votes.len() == 1 && !names.name.is_empty() && words::header(&names.name).is_none()
     {
-        let is_header = Answer::new([Argument::column("votes", votes.at + 1)], say!("yes"));
-        let question =
-            say!("Are “{}” and “{cell}” the header, and not a candidate with a mistyped figure?", names.name);
-        ledger.ask(&taken.open.called(), sanitized(&question), [Answer::advice(say!("Correct the file.")), is_header]);
+        ask_about_header(taken, [&names.name, cell], Argument::column("votes", votes.at + 1), ledger);
     }
+}
+
+/// Asks about a first candidate such as `6 votes`: the row of a real one has passed for the header.
+pub(super) fn check_candidate(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
+    let candidates = &taken.reading.roles.choices;
+    if candidates.first() == Some(&column.at) && without_words(&column.name) != column.name {
+        let header = [taken.table.columns[0].name.as_str(), &column.name];
+        ask_about_header(taken, header, Argument::column("option", range(candidates)), ledger);
+    }
+}
+
+fn ask_about_header(taken: &TableReading, [name, cell]: [&str; 2], stated: Argument, ledger: &mut Ledger) {
+    let question = say!("Are “{}” and “{cell}” the header, and not a candidate with a mistyped figure?", name);
+    let answers = [Answer::advice(say!("Correct the file.")), Answer::new([stated], say!("yes"))];
+    ledger.ask(&taken.open.called(), sanitized(&question), answers);
 }
 
 /// Doubts a column beside the votes that is half figures. In a short table, one slip makes it look like text.
 pub(super) fn check_column(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
-    let (name, roles) = (&column.name, &taken.reading.roles);
-    let (labels, votes) =
-        if taken.is_wide() { (&roles.places, &roles.choices) } else { (&roles.choices, &roles.votes) };
-    let is_unknown = column.header.is_none() && header_role(name).is_none();
-    let is_open = column.kind == Kind::Text
-        && column.account.is_none()
-        && if taken.is_wide() { is_unknown } else { votes.len() > 1 }
-        && labels.iter().any(|at| *at < column.at)
-        && votes.iter().any(|at| at.abs_diff(column.at) == 1);
     let rows = taken.table.rows();
-    let odd = || (0..rows).filter(|row| whole_number(column.text(*row)).is_none());
-    let Some(row) = is_open.then(|| odd().next()).flatten().filter(|_| is_half_figures(column)) else { return };
-    let (cell, unused) = (column.text(row), Argument::column("none", column_word(taken.open, column.at)));
-    let doubt = has_slip(name, cell);
-    if taken.is_wide() && is_full_name(name) && 2 * odd().count() <= rows {
-        ledger.ask(&taken.open.called(), doubt, [Answer::new([unused], say!("no votes of its own"))]);
-    } else {
-        ledger.remark(doubt);
+    let is_open = column.kind == Kind::Text && column.account.is_none() && is_half_figures(column);
+    let odd = (0..rows).find(|row| is_open && whole_number(column.text(*row)).is_none());
+    let Some(cell) = odd.map(|row| column.text(row)) else { return };
+    let weigh = if taken.is_wide() { may_be_candidate } else { may_be_part };
+    let (doubt, unused) = (has_slip(&column.name, cell), Argument::column("none", column_word(taken.open, column.at)));
+    match weigh(taken, column) {
+        Likelihood::Likely => {
+            ledger.ask(&taken.open.called(), doubt, [Answer::new([unused], say!("no votes of its own"))]);
+        }
+        Likelihood::Possible => ledger.remark(doubt),
+        Likelihood::Unlikely => {}
+    }
+}
+
+enum Likelihood {
+    Unlikely,
+    Possible,
+    Likely,
+}
+
+/// Whether a `column` is one more of those that the candidates head.
+fn may_be_candidate(TableReading { table, reading, .. }: &TableReading, column: &Column) -> Likelihood {
+    let (name, roles, rows) = (&column.name, &reading.roles, table.rows());
+    let follows = |others: &[usize]| others.iter().any(|at| *at < column.at);
+    let is_among_votes = follows(&roles.choices) || is_personal_name(name);
+    let is_open = column.header.is_none()
+        && header_role(name).is_none()
+        && (is_among_votes || follows(&roles.places) || rows == 1)
+        && roles.choices.iter().any(|at| at.abs_diff(column.at) == 1);
+    let votes = |column: &Column| sum((0..rows).filter_map(|row| opening_figure(column.text(row))));
+    // `12 High Street` is an address.
+    let has_no_names = column.texts.iter().all(|cell| !cell.contains(char::is_uppercase));
+    let would_win = || has_no_names && table.at(&roles.choices).into_iter().all(|rival| votes(rival) <= votes(column));
+    let slips = (0..rows).filter(|row| whole_number(column.text(*row)).is_none()).count();
+    match () {
+        () if !is_open => Likelihood::Unlikely,
+        () if (is_full_name(name) && 2 * slips <= rows) || (is_among_votes && would_win()) => Likelihood::Likely,
+        () => Likelihood::Possible,
+    }
+}
+
+/// Whether a `column` has votes of the candidates in the rows.
+fn may_be_part(TableReading { table, reading, .. }: &TableReading, column: &Column) -> Likelihood {
+    let (names, votes) = (&reading.roles.choices, &reading.roles.votes);
+    let unnumbered = |header: &str| header.replace(char::is_numeric, "");
+    let is_next_place = has_digit(&column.name)
+        && table.at(votes).iter().all(|counted| unnumbered(&counted.name) == unnumbered(&column.name));
+    let is_beside = |others: &[usize]| others.iter().any(|at| at.abs_diff(column.at) == 1);
+    // The numbers of the places pass for the votes, once those are no numbers.
+    let is_displaced = || {
+        let has_slips = column.texts.iter().any(|cell| whole_number(cell).is_some());
+        is_beside(names)
+            && has_slips
+            && table.at(votes).iter().all(|own| own.header != Some(Header::Votes) && own.at < names[0])
+    };
+    match () {
+        () if votes.is_empty() || names.iter().all(|at| *at > column.at) => Likelihood::Unlikely,
+        () if (is_next_place && is_beside(votes)) || is_displaced() => Likelihood::Likely,
+        () if votes.len() > 1 && is_beside(votes) => Likelihood::Possible,
+        () => Likelihood::Unlikely,
     }
 }
 
@@ -64,10 +120,8 @@ pub(super) fn check_ballots(TableReading { open, table, reading, .. }: &TableRea
 }
 
 fn is_half_figures(column: &Column) -> bool {
-    let is_meant =
-        |cell: &str| cell.split(' ').take(1).all(|word| is_figure(word) && !word.contains(char::is_alphabetic));
     let rows = column.cells.len();
-    2 * (0..rows).filter(|row| is_meant(column.text(*row))).count() >= rows
+    2 * (0..rows).filter(|row| opening_figure(column.text(*row)).is_some()).count() >= rows
 }
 
 fn has_slip(name: &str, cell: &str) -> Message {

@@ -193,6 +193,7 @@ fn is_whole(texts: &[&str], cells: &Cells) -> bool {
             label_and_value(text).map_or(text, |(label, _)| label).split(char::is_numeric).next().unwrap_or(text);
         bare_name(text) != text
             || text.starts_with(BULLETS)
+            || label_and_value(text).is_some_and(|(_, rest)| before_space(rest).is_some_and(|[name, _]| is_name(name)))
             || (is_name(name.trim_end()) && !may_name_vote(text) && !has(text, "elects") && !has(text, "result"))
     };
     let is_beside = |at: usize| is_item(at + 1) || (at > 0 && is_item(at - 1));

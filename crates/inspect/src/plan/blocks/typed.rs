@@ -16,7 +16,13 @@ use crate::request::Request;
 pub(super) fn plan(rounds: &mut [Vec<Sheet>; 2], request: &Request) -> Result<Option<Plan>, TallyError> {
     let sheets = || rounds.iter().flatten();
     let texts: Vec<Option<String>> = sheets().map(|sheet| in_cells(sheet, request.choices.answers())).collect();
-    if texts.iter().all(Option::is_none) || sheets().any(|sheet| sheet.name.is_some()) || are_minutes(request) {
+    // A copy lies below its original, whose name would pass for that of the folder.
+    let needs_folders = request.choices.told().any(|told| told.columns.split(',').any(|column| column == "folder"));
+    if texts.iter().all(Option::is_none)
+        || needs_folders
+        || sheets().any(|sheet| sheet.name.is_some())
+        || are_minutes(request)
+    {
         return Ok(None);
     }
     for (sheet, text) in rounds.iter_mut().flatten().zip(texts) {
