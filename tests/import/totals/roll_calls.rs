@@ -72,3 +72,14 @@ fn an_absent_deputy_has_no_ballot_beside_a_constituency_or_a_party() {
         assert_eq!(Election::of(&QUESTION, &table).votes(&["--expect=ballots=4"]), "За 3, Против 1", "{header}");
     }
 }
+
+#[test]
+fn the_sums_below_the_members_and_their_constituencies_are_no_blank_ballots() {
+    let row = |(initial, at): (char, usize)| format!("{at};Ким {initial}.;{at};{}\n", ["За", "Против", "За"][at % 3]);
+    let rows: Vec<String> = ('А'..='М').take(12).zip(1..).map(row).collect();
+    let table = format!(
+        "№;Депутат;Округ;Результат голосования\n{}13;Ли Б.;13;Отсутствует\n;;;\n;За;8;\n;Против;4;\n",
+        rows.concat()
+    );
+    assert_eq!(Election::of(&QUESTION, &table).votes(&["--expect=ballots=12"]), "За 8, Против 4");
+}

@@ -18,6 +18,7 @@ fn each_line_may_have_a_name_and_its_votes() {
         PROTOCOL,
         "Oak Lane Society\n\nAnn Ash – 52 дауыс (52,0%)\nBo Elm – 30 дауыс (30,0%)\nCy Oak – 18 дауыс (18,0%)\nSpoilt – 6\n",
         "Ann Ash: 52\nBo Elm: 30\nCy Oak: 18\nSpoilt: 6\n",
+        "Ann Ash ....... 52\nBo Elm ........ 30\nCy Oak.........18\nSpoilt ........ 6\n",
         "Election – 2024\n\n- Ann Ash - 52 votes;\n- Bo Elm - 30 votes;\n- Cy Oak - 18 votes;\nSpoilt - 6\n",
         "Ann Ash 52\nBo Elm 30\nCy Oak 18\nSpoilt 6\n\nCounted by J. Hart and M. Cole\n",
         "1) Ann Ash: 52\n2) Bo Elm: 30\n3) Cy Oak: 18\nInvalid: 6\n\nSigned: A. Moss, Secretary\nDate: January 10, 1999\n",
@@ -153,6 +154,7 @@ fn a_table_may_be_drawn_or_lined_up() {
          │ Cy Oak │ 18 │\n└───┴───┘\n\nSpoilt    6\n",
         "No.  Candidate  Votes      %\n-----------------\n1    Ann Ash       52  52,0%\n2    Bo Elm        30  30,0%\n\
          3    Cy Oak        18  18,0%\n     Spoilt         6\n\nChair        A. Moss\n",
+        "№  Candidate  Votes\n8  Ann Ash    52\n9  Bo Elm     30\n10 Cy Oak     18\n   Spoilt     6\n",
         "Candidate\tVotes\nAnn Ash\t\t52\nBo Elm\t\t30\nCy Oak\t\t18\nInvalid ballots\t6\n",
     ] {
         Election::of(&PRESIDENT, &format!("Oak Lane Society\n\n{table}")).ends_in(&[], "go to a runoff", VOTES);
@@ -180,7 +182,7 @@ fn minutes_may_list_the_members_under_each_answer() {
         "For (2): Ann Ash and Bo Elm.\nAgainst (3): Fir, Oak, Yew.\nAbsent (1): Di Moss.\n",
         "For:\n1. Ann Ash\n2. Bo Elm\n\nAgainst:\n1. Di Fir\n2. Cy Oak\n3. Ed Yew\n\nThe motion was lost.\n",
         "For: Ann Ash, Bo Elm\nAgainst: Di Fir,\nCy Oak, Ed Yew\nAbstained – none\n",
-        "Oak Lane Society\nFor: 2\nAgainst – 3 votes (Fir, Oak, Yew)\n",
+        "Oak Lane Society\nNo. 5\nFor: 2\nAgainst – 3 votes (Fir, Oak, Yew)\n",
         "The roof\nVote: For – 2, Against – 3, Abstained – none.\n",
     ] {
         Election::of(&QUESTION, text).ends_in(&[], "not adopted: 2 of 5", "Against 3, For 2");

@@ -79,9 +79,10 @@ fn numerals(text: &str) -> Vec<String> {
     all
 }
 
-/// Splits a text at its last colon or dash, unless that is part of `20:15` or `2025–26`.
+/// Splits a text at its last colon, dash or row of dots, unless that is part of `20:15` or `2025–26`.
 pub(crate) fn label_and_value(cell: &str) -> Option<(&str, &str)> {
-    let (label, value) = cell.rsplit_once([':', '–', '—']).or_else(|| cell.rsplit_once(" - "))?;
+    let leader = || cell.rsplit_once("....").map(|(label, value)| (label.trim_end_matches('.'), value));
+    let (label, value) = cell.rsplit_once([':', '–', '—']).or_else(|| cell.rsplit_once(" - ")).or_else(leader)?;
     let is_joint = !cell[label.len()..].starts_with(' ');
     let is_in_number = is_joint && label.ends_with(char::is_numeric) && value.starts_with(char::is_numeric);
     (!is_in_number).then(|| (label.trim(), value.trim().trim_end_matches(['.', ';'])))

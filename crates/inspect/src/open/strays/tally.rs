@@ -21,7 +21,10 @@ pub(super) fn rows(headers: &[String], rows: &[Row]) -> BTreeMap<usize, Kind> {
         let (figures, length) = across(rest).map_or_else(|| down(rest), |figures| (figures, 2));
         let names: BTreeSet<&str> = figures.iter().map(|figure| figure.name).collect();
         let votes = |figure: &Figure| votes(figure.name, headers, ballots);
-        let is_right = |figure: &&Figure| figure.is_out_of_place(headers, ballots) && figure.votes == votes(figure);
+        let is_right = |figure: &&Figure| {
+            (figure.is_out_of_place(headers, ballots) || figure.has_moved_name(ballots))
+                && figure.votes == votes(figure)
+        };
         let is_tally = names.len() == figures.len().max(2)
             && figures.iter().filter(is_right).count() > usize::from(!is_empty(&ballots[start - 1]))
             && votes(&figures[0]) > 0;
@@ -36,16 +39,24 @@ pub(super) fn rows(headers: &[String], rows: &[Row]) -> BTreeMap<usize, Kind> {
 struct Figure<'r> {
     name: &'r str,
     votes: u64,
+    name_column: usize,
     column: usize,
 }
 
 impl<'r> Figure<'r> {
-    fn new(name: &'r str, (column, cell): (usize, &String)) -> Option<Self> {
+    fn new((name_column, name): (usize, &'r String), (column, cell): (usize, &String)) -> Option<Self> {
         name.contains(char::is_alphabetic).then_some(Self {
             name: name.trim_end_matches(':'),
             votes: whole_number(cell)?,
+            name_column,
             column,
         })
+    }
+
+    /// Whether ballots have its name, but in another column.
+    fn has_moved_name(&self, ballots: &[Row]) -> bool {
+        let mut columns = ballots.iter().flat_map(|row| filled(row)).filter(|(_, cell)| *cell == self.name).peekable();
+        columns.peek().is_some() && columns.all(|(at, _)| at != self.name_column)
     }
 
     /// Whether no ballot would have a number there, as it may have a weight, a rank or a station.
@@ -64,8 +75,7 @@ impl<'r> Figure<'r> {
 
 /// The first `rows` that each begin with a name and its figure, and how many they are.
 fn down(rows: &[Row]) -> (Vec<Figure<'_>>, usize) {
-    let figures: Vec<_> =
-        rows.iter().map_while(|row| Figure::new(filled(row).next()?.1, filled(row).nth(1)?)).collect();
+    let figures: Vec<_> = rows.iter().map_while(|row| Figure::new(filled(row).next()?, filled(row).nth(1)?)).collect();
     let length = figures.len();
     (figures, length)
 }
@@ -74,7 +84,7 @@ fn down(rows: &[Row]) -> (Vec<Figure<'_>>, usize) {
 fn across(rows: &[Row]) -> Option<Vec<Figure<'_>>> {
     let [names, figures, ..] = rows else { return None };
     let are_aligned = !is_empty(names) && filled(names).count() == filled(figures).count();
-    are_aligned.then(|| filled(names).map(|(at, name)| Figure::new(name, (at, figures.get(at)?))).collect())?
+    are_aligned.then(|| filled(names).map(|(at, name)| Figure::new((at, name), (at, figures.get(at)?))).collect())?
 }
 
 /// How many of the `ballots` have this name, or a mark below it.

@@ -25,7 +25,9 @@ impl<'t> Side<'t> {
     fn of(text: &'t str) -> Option<Self> {
         let text = text.trim_start_matches(BULLETS).trim();
         let end = text.find(|sign: char| sign.is_ascii_digit() || SIGNS[1..].contains(&sign)).unwrap_or(text.len());
-        let answer = Some(text[..end].trim_end()).filter(|answer| is_position(answer))?;
+        // `No. 5` numbers the minutes.
+        let answer =
+            Some(text[..end].trim_end()).filter(|answer| is_position(answer) && !text[end..].starts_with(". "))?;
         let rest = text[end..].trim_matches(SIGNS);
         let names = rest.trim_start_matches(|sign: char| sign.is_ascii_digit());
         let figure = rest[..rest.len() - names.len()].parse().ok();
@@ -73,11 +75,13 @@ pub(super) fn parts(text: &str) -> Vec<&str> {
         Some(all).filter(|all| all.len() > 1 && all.iter().all(has_figure))
     };
     let titled = |(at, _)| Some([vec![&text[..=at]], sides(&text[at + 1..])?].concat());
-    sides(text).or_else(|| text.match_indices(':').find_map(titled)).unwrap_or_else(|| vec![text])
+    // The first answer may have a colon of its own.
+    let mut colons = text.split([',', ';']).take(1).flat_map(|first| first.rmatch_indices(':')).take(2);
+    sides(text).or_else(|| colons.find_map(titled)).unwrap_or_else(|| vec![text])
 }
 
-/// The same `texts` with a figure after each answer, in place of the names, and without the absent; `None` if there are no such lists, or if
-/// their length is in doubt.
+/// The same `texts` with a figure after each answer in place of the names, and without the absent; `None` if there are
+/// no such lists, or if their length is in doubt.
 pub(super) fn with_figures(texts: &[&str]) -> Option<Vec<String>> {
     let (mut lines, mut sides, mut others) = (Vec::new(), Vec::new(), Vec::new());
     while let Some(text) = texts.get(lines.len()) {
@@ -99,7 +103,7 @@ pub(super) fn with_figures(texts: &[&str]) -> Option<Vec<String>> {
     // A line that is not understood may have more members.
     let is_no_member = |at: &usize| {
         let text = texts[*at];
-        let is_apart = texts[at - 1].is_empty() || others.contains(&(at - 1));
+        let is_apart = texts[at - 1].is_empty() || others.binary_search(&(at - 1)).is_ok();
         let has_names = members(label_and_value(text).map_or(text, |(_, value)| value)).is_some();
         let is_known = text.is_empty() || is_signed(text) || says_outcome(text) || labelled_figure(text).is_some();
         is_known || (is_apart && !has_names)

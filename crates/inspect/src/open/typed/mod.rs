@@ -18,12 +18,21 @@ use crate::words::figures::{label_and_value, labelled_figure, without_words};
 use crate::words::votes::may_name_vote;
 use crate::words::{Spoilt, has, has_digit, is_unknown_name, repeated, whole_number};
 
+/// Nobody types a wider table.
+const MAX_COLUMNS: usize = 40;
+
+/// The bytes of a line with a hundred names.
+const MAX_LINE: usize = 4000;
+
 /// What begins an item of a list that has no numbers.
 const BULLETS: [char; 5] = ['-', '–', '—', '•', '*'];
 
 /// The text of a `sheet` with its lines in cells; `None` if it has columns already, or no such lines. Only a vote on a
 /// question has `answers`.
 pub(crate) fn in_cells(sheet: &Sheet, answers: bool) -> Option<String> {
+    if sheet.text.lines().any(|line| line.len() > MAX_LINE) {
+        return None;
+    }
     let whole = whole_lines(sheet).unwrap_or_default();
     let parts = |text| if answers { divisions::parts(text) } else { vec![text] };
     let (numbers, texts): (Vec<u64>, Vec<&str>) =
@@ -35,7 +44,7 @@ pub(crate) fn in_cells(sheet: &Sheet, answers: bool) -> Option<String> {
         .or_else(|| tables::lined_up(&sheet.text).map(table))
         .or_else(|| labelled(&texts, answers).map(divided))?;
     let lines: Vec<Line> = rows.into_iter().map(|(number, cells)| Line::new(number, cells)).collect();
-    let width = lines.iter().map(|line| line.cells.len()).max()?;
+    let width = lines.iter().map(|line| line.cells.len()).max().filter(|width| *width <= MAX_COLUMNS)?;
     String::from_utf8(lines::write(lines.iter().map(|line| (line, width)), b',')).ok()
 }
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::{BULLETS, is_line};
+use super::{BULLETS, MAX_COLUMNS, is_line};
 use crate::words::choices::is_position;
 use crate::words::figures::{is_figure, labelled_figure};
-use crate::words::{has_digit, repeated};
+use crate::words::{has_digit, repeated, whole_number};
 
 const BARS: [char; 3] = ['|', '│', '║'];
 
@@ -50,12 +50,15 @@ pub(super) fn lined_up(text: &str) -> Option<Vec<Vec<String>>> {
     let has_value = |row: &Vec<Cell>| row.iter().skip(1).any(|cell| is_figure(&cell.text) || is_position(&cell.text));
     let is_item = |row: &Vec<Cell>| has_value(row) && as_account(row).is_none();
     let is_header = |at: usize| {
-        let (row, below) = (&all[at], all[at + 1..].iter().find(|row| !row.is_empty()));
-        row.len() > 1 && !is_punctuated(row) && !row[0].text.ends_with(char::is_numeric) && below.is_some_and(is_item)
+        let (row, mut below) = (&all[at], all[at + 1..].iter().filter(|row| !row.is_empty()));
+        row.len() > 1
+            && !is_punctuated(row)
+            && !row[0].text.ends_with(char::is_numeric)
+            && below.next().is_some_and(is_item)
     };
     let is_own = |at: usize| has_value(&all[at]) || is_header(at);
     let own = || (0..all.len()).filter(|at| is_own(*at)).map(|at| &all[at]);
-    let width = own().map(Vec::len).max()?;
+    let width = own().map(Vec::len).max().filter(|width| *width <= MAX_COLUMNS)?;
     let full = || own().filter(|row| row.len() == width);
     let span = |at: usize| full().map(|row| row[at].span.clone()).reduce(|a, b| a.start.min(b.start)..a.end.max(b.end));
     let columns: Vec<Range<usize>> = (0..width).filter_map(span).collect();
@@ -138,8 +141,11 @@ fn placed(row: &[Cell], columns: &[Range<usize>]) -> Option<Vec<String>> {
         if last < cells.len() || (first < last && !is_label) {
             return None;
         }
+        // From 10 on, the number of a row may fill its gap.
+        let numbered = cell.text.split_once(' ').filter(|(number, _)| first < last && whole_number(number).is_some());
+        cells.extend(numbered.map(|(number, _)| number.to_owned()));
         cells.resize(last, String::new());
-        cells.push(cell.text.clone());
+        cells.push(numbered.map_or(&*cell.text, |(_, label)| label).to_owned());
     }
     Some(cells)
 }
