@@ -1,5 +1,5 @@
-//! Divides the lines of a typed text into cells: `Ann Ash – 43`, `Ben Elm: for`, or a ballot `12. Ann Ash`. The text is
-//! then read as a sheet with those cells would be.
+//! Divides the lines of a typed text into cells: `Ann Ash – 43`, `Ben Elm: for`, a ballot `12. Ann Ash`, or a row of a
+//! drawn table. The text is then read as a sheet with those cells would be.
 
 mod divisions;
 mod tables;

@@ -46,6 +46,9 @@ struct Cell {
 
 /// The cells of each line, if tabs or two spaces and more stand between names and their figures or answers.
 pub(super) fn lined_up(text: &str) -> Option<Vec<Vec<String>>> {
+    if !text.contains("  ") && !text.contains("\t\t") {
+        return None;
+    }
     let all: Vec<Vec<Cell>> = text.lines().map(between_gaps).collect();
     let has_value = |row: &Vec<Cell>| row.iter().skip(1).any(|cell| is_figure(&cell.text) || is_position(&cell.text));
     let is_item = |row: &Vec<Cell>| has_value(row) && as_account(row).is_none();
