@@ -115,3 +115,9 @@ fn an_answer_may_begin_with_no() {
     Election::of(&QUESTION, &format!("Vote\n{ballots}"))
         .says("certify a.csv --rule=question --date=2026-05-14", "3 of 9 voted for");
 }
+
+#[test]
+fn voters_who_refused_a_ballot_did_not_vote_no() {
+    let table = "Answer,Votes\nYes,12\n\"Refused, walked out\",13\n";
+    Election::of(&QUESTION, table).asks(&[], "Which answer means yes?");
+}

@@ -62,7 +62,7 @@ pub(crate) fn role(name: &str) -> Option<&'static str> {
     let begins = || {
         let (first, rest) = name.split_once(',').or(name.split_once(" the "))?;
         // `No` is also a header and a surname.
-        let refuses = Word::Refusal.is(first) && !is_written_as_name(rest.trim());
+        let refuses = first.eq_ignore_ascii_case("no") && !is_written_as_name(rest.trim());
         headers::read(first).filter(|says| matches!(says, Says::Yes | Says::No)).or(refuses.then_some(Says::No))
     };
     // `Number of votes cast against`.
