@@ -11,6 +11,7 @@ use saylau_statement::says_total;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
+use super::figures::is_nil;
 use super::near::in_brackets;
 use super::votes::names_place;
 use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all, is_marked, lines_of, repeated};
@@ -30,7 +31,7 @@ pub(crate) fn is_position(cell: &str) -> bool {
 
 /// Whether a cell of a roll call has one member's name, and nothing else.
 pub(crate) fn is_one_name(cell: &str) -> bool {
-    let says_else = is(cell, "nil") || is_position(cell) || says_outcome(cell) || has(cell, "party");
+    let says_else = is_nil(cell) || is_position(cell) || says_outcome(cell) || has(cell, "party");
     has_capitals(cell)
         && !(says_else || has_digit(cell) || cell.contains([':', ',', ';', '&', '/', '\n']))
         && !cell.split(' ').any(|word| is_all(word, "of-title"))

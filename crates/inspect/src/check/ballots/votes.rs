@@ -66,11 +66,13 @@ impl<'v> Vote<'v> {
         self.is_told || self.columns.len() > 1 || self.mostly(is_answer)
     }
 
+    fn is_sparse_beside(&self, other: &Self) -> bool {
+        self.votes().saturating_mul(SPARSE_ONE_IN) < other.votes() / other.votes_each
+    }
+
     /// Whether, beside a vote for `people`, this names nobody and is left empty by most voters.
     fn may_be_comments(&self, people: &Self) -> bool {
-        !self.mostly(is_personal_name)
-            && people.mostly(is_personal_name)
-            && self.votes().saturating_mul(SPARSE_ONE_IN) < people.votes() / people.votes_each
+        !self.mostly(is_personal_name) && people.mostly(is_personal_name) && self.is_sparse_beside(people)
     }
 
     /// Whether its header asks for a choice or an opinion.
@@ -105,7 +107,7 @@ impl<'v> Vote<'v> {
         other.is_put_to_vote()
             && !(self.is_put_to_vote() || may_name_vote(self.header))
             && self.mostly(is_answer)
-            && (self.names.len() == 1 || self.votes().saturating_mul(SPARSE_ONE_IN) < other.votes() / other.votes_each)
+            && (self.names.len() == 1 || self.is_sparse_beside(other))
     }
 
     /// Whether it stands before all the `others`. A form asks who the voter is, and then for the vote.

@@ -41,10 +41,11 @@ fn ask_about_header(taken: &TableReading, [name, cell]: [&str; 2], stated: Argum
 
 /// Doubts a column beside the votes that is half figures. In a short table, one slip makes it look like text.
 pub(super) fn check_column(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
-    let rows = taken.table.rows();
-    let is_open = column.kind == Kind::Text && column.account.is_none() && is_half_figures(column);
-    let odd = (0..rows).find(|row| is_open && whole_number(column.text(*row)).is_none());
-    let Some(cell) = odd.map(|row| column.text(row)) else { return };
+    if column.kind != Kind::Text || column.account.is_some() || !is_half_figures(column) {
+        return;
+    }
+    let mut cells = (0..taken.table.rows()).map(|row| column.text(row));
+    let Some(cell) = cells.find(|cell| whole_number(cell).is_none()) else { return };
     let weigh = if taken.is_wide() { may_be_candidate } else { may_be_part };
     let (doubt, unused) = (has_slip(&column.name, cell), Argument::column("none", column_word(taken.open, column.at)));
     match weigh(taken, column) {

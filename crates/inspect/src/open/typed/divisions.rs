@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::BULLETS;
-use crate::open::strays::looks::signs;
+use super::{BULLETS, is_signed};
 use crate::words::choices::{bare_name, is_one_name, is_personal_name, is_position, says_outcome};
 use crate::words::figures::{is_nil, label_and_value, labelled_figure};
 use crate::words::{answer, is_all, is_unknown_name};
@@ -61,10 +60,6 @@ fn members(text: &str) -> Option<Vec<&str>> {
     let names: Vec<&str> = names.into_iter().map(str::trim).filter(|name| !name.is_empty()).collect();
     let is_name = |name: &&str| name.starts_with(char::is_uppercase) && is_one_name(name) && !is_signed(name);
     (!names.is_empty() && names.iter().all(is_name)).then_some(names)
-}
-
-fn is_signed(text: &str) -> bool {
-    signs(&[text.to_owned()])
 }
 
 /// Splits `Budget: for 12, against 3` into its title and its answers. Any other line stays whole.

@@ -133,7 +133,7 @@ fn are_several_lists(all: &Cells) -> bool {
 /// A label without its number or its bullet, and what follows it.
 fn item<'t>((label, value): (&'t str, &'t str)) -> Option<[&'t str; 2]> {
     let label = bare_name(label.trim_start_matches(BULLETS).trim_start());
-    (label.contains(char::is_alphabetic) && !signs(&[label.to_owned()])).then_some([label, without_words(value)])
+    (label.contains(char::is_alphabetic) && !is_signed(label)).then_some([label, without_words(value)])
 }
 
 /// Splits `Ann Ash 43`. With nothing but a space between them, `Ward 3` would look the same, so the label must be a name,
@@ -146,6 +146,10 @@ fn before_space(text: &str) -> Option<[&str; 2]> {
     item((text[..at].trim_end(), text[at..].trim())).filter(|[label, _]| {
         !has_digit(label) && (is_name(label) || role(label).is_some() || is_position(label) || is_line(label))
     })
+}
+
+fn is_signed(text: &str) -> bool {
+    signs(&[text.to_owned()])
 }
 
 fn is_name(label: &str) -> bool {
