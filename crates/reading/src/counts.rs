@@ -181,6 +181,14 @@ fn first_preferences(table: &Table) -> Option<Selection> {
     };
     let counts = table.columns.iter().find(is_count)?;
     let first = (0..table.rows()).map(|row| counts.number(row)).min()?;
+    // `Count` may head the votes themselves.
+    let has_votes = |column: &Column| {
+        column.at != counts.at && column.kind == Kind::Figure && matches!(column.header, None | Some(Header::Votes))
+    };
+    let last = (0..table.rows()).map(|row| counts.number(row)).max()?;
+    if !table.columns.iter().any(has_votes) || last - first >= 2 * counts.distinct as u64 {
+        return None;
+    }
     let names = |column: &&Column| {
         matches!(column.header, Some(Header::Choice | Header::Party | Header::Contest | Header::Place))
     };

@@ -140,7 +140,7 @@ fn no_answer_is_refused_or_brings_its_question_back() {
     for (kind, table) in [
         (&CLUB[..], "Name,1,2,3\nCy Oak,10,48,6\nAnn Ash,31,26,5\nBo Elm,11,3,27\n"),
         (&CLUB, CHANGES),
-        (&QUESTION, "Topic,For,Against,Abstain\nBudget,40,6,2\nRoof,20,7,3\nGarden,18,3,1\n"),
+        (&QUESTION, "Subject,For,Against,Abstain\nBudget,40,6,2\nRoof,20,7,3\nGarden,18,3,1\n"),
         (
             &referendum,
             "Число избирателей;180\nЧисло ответов «Да»;52\nЧисло ответов «Нет»;48\nНедействительных;6\nКабины;3\n",

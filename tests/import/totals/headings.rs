@@ -173,13 +173,13 @@ fn files_that_differ_only_after_a_full_stop_or_by_their_folder_are_two_stations(
 fn a_column_of_any_header_may_name_the_votes() {
     let question = ["--rule=question", "--date=2025-05-01"];
     let answers = "Question 1,Yes\nQuestion 2,No\nQuestion 1,Yes\nQuestion 1,No\n".repeat(10);
-    for header in ["Topic,Vote", "Topic,Answer"] {
+    for header in ["Subject,Vote", "Subject,Answer"] {
         let election = Election::of(&question, &format!("{header}\n{answers}"));
-        assert_eq!(election.answered("different votes", &["--only", "Topic=Question 1"]), "No 10, Yes 20");
+        assert_eq!(election.answered("different votes", &["--only", "Subject=Question 1"]), "No 10, Yes 20");
         assert_eq!(election.answered("different votes", &["--column", "none=1"]), "No 20, Yes 20");
     }
     let unnamed = answers.replace("Question 1", "Budget").replace("Question 2", "Roof");
-    Election::of(&question, &format!("Topic,Vote\n{unnamed}")).finds(&[], "whatever “Topic” says");
+    Election::of(&question, &format!("Subject,Vote\n{unnamed}")).finds(&[], "whatever “Subject” says");
 
     let stages =
         format!("Stage,Candidate\n{}{}", ballots(FIRST, |_| "Main,".into()), ballots(SECOND, |_| "Runoff,".into()));

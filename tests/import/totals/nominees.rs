@@ -104,6 +104,9 @@ fn a_remark_beside_a_figure_drops_no_column_in_silence() {
     for (kind, table) in [
         (&CLUB[..], "Ash,Elm,Oak,Spoilt\n10,20,30 (elected),1\n"),
         (&CLUB, "Station,Cy Oak,Ann Ash,Bo Elm,Spoilt\n1,9*,4,5,2\n2,8*,4,2,1\n"),
+        (&CLUB, "Oak,Ash,Elm,Spoilt\n30 (elected),10,20,1\n"),
+        (&CLUB, "Station,Ash,Elm,Oak\n1,+58,20,3\n2,+40,10,5\n"),
+        (&CLUB, "Station,Ash,Elm,Oak,Spoilt\n1,20,3,3O,1\n2,10,5,4O,2\n"),
         (&QUESTION, "Answer,Room 1,Room 2\nYes,2,18\nNo,58 (recount),10\n"),
         (&QUESTION, "1,Yes,49!\n1,No,33\n2,Yes,16!\n2,No,26\n"),
     ] {
@@ -111,7 +114,7 @@ fn a_remark_beside_a_figure_drops_no_column_in_silence() {
     }
     Election::of(&CLUB, ",Station 1,Station 2,Station 3\nAsh,6 votes,41 votes,45 votes\nOak,2,19,33\nSpoilt,1,3,1\n")
         .asks(&[], "the header, and not");
-    Election::of(&CLUB, "Oak,Ash,Elm,Spoilt\n30 (elected),10,20,1\n").finds(&[], "among its figures");
+    Election::of(&CLUB, "Candidate,Votes,Postal\nAnn Ash,20,9 (late)\nBo Elm,22,3\n").finds(&[], "among its figures");
     for table in [
         "For,Against\n1,5 (recount)\n",
         "Room,Yes,No,Spoilt\n1,8,17 votes,0\n",

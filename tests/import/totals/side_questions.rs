@@ -121,3 +121,23 @@ fn voters_who_refused_a_ballot_did_not_vote_no() {
     let table = "Answer,Votes\nYes,12\n\"Refused, walked out\",13\n";
     Election::of(&QUESTION, table).asks(&[], "Which answer means yes?");
 }
+
+#[test]
+fn a_list_names_the_columns_that_it_does_not_count() {
+    let rows = ["Ann Ash,Leeds", "Ann Ash,York", "Bo Elm,Leeds"].iter().zip(10..);
+    let rows = rows.map(|(row, minute)| format!("1999-01-10 10:{minute}:00,{row}\n"));
+    let election = Election::of(&CLUB, &rows.fold("Timestamp,Chair,City\n".to_owned(), |all, row| all + &row));
+    election.ends_in(&[], "3 “City” are not counted", "Ann Ash 2, Bo Elm 1");
+}
+
+#[test]
+fn what_describes_a_ballot_is_no_further_vote_in_silence() {
+    let rows = "Председатель,Иванов,очно\nПредседатель,Петров,заочно\nПредседатель,Иванов,очно\n".repeat(4);
+    let election = Election::of(&CLUB, &format!("Должность,Фамилия,Способ\n{rows}"));
+    election.finds(&[], "“Должность” is counted as a vote");
+    election.finds(&[], "“Способ” is counted as a vote");
+    let once = format!("Роль,Фамилия\nПредседатель,Иванов\n{}", ",Петров\n,Иванов\n".repeat(15));
+    Election::of(&CLUB, &once).finds(&[], "“Роль” is counted as a vote");
+    let stamps = "Yes,No,Stamp\n,x,yes\nx,,yes\nx,,yes\nx,,yes\n,x,yes\n";
+    Election::of(&QUESTION, stamps).finds(&[], "“Stamp” is counted as a vote");
+}

@@ -59,3 +59,17 @@ fn a_weight_below_an_answer_is_its_mark() {
     let answer = ["--column", "voter=1", "--column", "weight=2", "--column", "option=3-5"];
     assert_eq!(Election::of(&QUESTION, &sheet).answered("weighted by", &answer), "Against 1500, For 550");
 }
+
+#[test]
+fn owners_beside_the_candidates_of_their_choice_are_not_elected() {
+    let rows = ["Tom Hill,12,Ash", "Ivy Moss,30,Elm", "Max Reed,25,Ash", "Zoe Lane,1,Elm", "Sam Ford,4,Ash"];
+    let timed = rows.iter().zip(10..).map(|(row, minute)| format!("1999-01-10 10:{minute}:00,{row}\n"));
+    for table in
+        [
+            format!("ФИО,Голосов,Кандидат\n{}\n", rows.join("\n")),
+            timed.fold("Время,ФИО,Количество голосов,За кого\n".to_owned(), |all, row| all + &row),
+        ]
+    {
+        Election::of(&CLUB, &table).asks(&[], "name the voters or the choices");
+    }
+}

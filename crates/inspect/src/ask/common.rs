@@ -4,6 +4,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::{Answer, Argument, Remark};
+use crate::Role;
 use crate::words::wording::sanitized;
 
 /// The answer that a file is the runoff of the others.
@@ -175,4 +176,21 @@ pub(crate) fn may_be_on_the_paper(label: &str) -> Message {
     sanitized(&say!(
         "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
     ))
+}
+
+/// The warning that the column with the zero-based index `at` gives each of its values a result.
+pub(crate) fn parts_ballots(header: &str, at: usize) -> Remark {
+    let option = Argument::column("none", at + 1);
+    let text = say!("each value of “{header}” has a result of its own; if all ballots are of one vote, add {option}");
+    Remark::new(&text, [option])
+}
+
+/// The warning that the column with the zero-based index `at` may tell votes apart that are counted as one.
+pub(crate) fn may_name_votes(header: &str, at: usize, role: Role) -> Remark {
+    let name = if header.is_empty() { (at + 1).to_string() } else { visible(header) };
+    let option = Argument::column(role.option(), at + 1);
+    Remark::new(
+        &say!("all rows count as one vote; if “{name}” says which vote a row belongs to, add {option}"),
+        [option],
+    )
 }

@@ -213,17 +213,8 @@ impl<'c> LooseColumn<'c> {
             && !self.without_choice.iter().all(is_remark)
     }
 
-    /// Whether the header or the values are known to say only how a ballot was cast or handled, or who cast it.
     fn is_harmless(&self) -> bool {
-        let is_known = |value: &str| {
-            value.is_empty() || is_way(value) || is_all(value, "counts") || days_in(value).next().is_some()
-        };
-        ["aside", "harmless", "part-beside", "free-text", "shown-order"]
-            .iter()
-            .any(|meaning| has(self.header(), meaning))
-            || (is_all(self.header(), "given-name") && self.headers.iter().any(|header| is_all(header, "surname")))
-            || Word::Notes.heads(self.header())
-            || self.values.iter().all(|(value, _)| is_known(value))
+        is_harmless(self.headers, self.at, self.values.iter().map(|(value, _)| *value))
     }
 
     fn dates_the_vote(&self) -> bool {
@@ -266,6 +257,18 @@ impl<'c> LooseColumn<'c> {
     fn answers(&self, values: &[(&str, u64)]) -> [Answer; 2] {
         [self.skip_answer(values), self.keep_answer()]
     }
+}
+
+/// Whether the header or the `values` of column `at` are known to say only how a ballot was cast or handled, or who cast
+/// it.
+pub(super) fn is_harmless<'v>(headers: &[String], at: usize, mut values: impl Iterator<Item = &'v str>) -> bool {
+    let header = &headers[at];
+    let is_known =
+        |value: &str| value.is_empty() || is_way(value) || is_all(value, "counts") || days_in(value).next().is_some();
+    ["aside", "harmless", "part-beside", "free-text", "shown-order"].iter().any(|meaning| has(header, meaning))
+        || (is_all(header, "given-name") && headers.iter().any(|header| is_all(header, "surname")))
+        || Word::Notes.heads(header)
+        || values.all(is_known)
 }
 
 /// Whether a cell is a date too far from polling day of either round for anybody to have voted on it.

@@ -19,7 +19,7 @@ use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::choices::has_yes;
 use crate::words::rounds::round_named;
-use crate::words::votes::{elected_body, names_place, number_of, office, without_stage};
+use crate::words::votes::{elected_body, names_place, number_of, office, sounds_like_motion, without_stage};
 use crate::words::wording::quoted_names;
 use crate::words::{has, has_digit, header_role, is_all, is_named, repeated, words_of_name};
 
@@ -132,6 +132,8 @@ impl<'n> Apart<'n> {
         By::ALL.into_iter().filter(matters).find_map(named).or_else(|| {
             let sign = sign.filter(|_| choices.decides())?;
             let votes: Vec<Named> = parts.iter().enumerate().map(vote).collect::<Option<_>>()?;
+            let are_motions = choices.answers() && votes.iter().any(|vote| sounds_like_motion(vote.label));
+            let sign = if are_motions && matches!(sign, Sign::Faint) { Sign::Names } else { sign };
             repeated(votes.iter().map(|vote| vote.label)).is_empty().then_some(Self { by: By::Question, sign, votes })
         })
     }
@@ -328,7 +330,7 @@ pub(super) struct AddedColumn<'c> {
     pub sign: Option<Sign>,
 }
 
-/// What a column tells apart. Only among totals can it name the contests.
+/// What a column tells apart. Under the law, it can name the contests only among totals.
 #[derive(PartialEq)]
 pub(super) enum AddedRows {
     Ballots,
@@ -377,7 +379,9 @@ impl AddedColumn<'_> {
         let apart = match by {
             By::Constituency => vec![answer("constituency", say!("no, each stands alone"))],
             By::Office | By::Question
-                if self.rows != AddedRows::Ballots && !is_one_contest(choices) && !choices.kind.in_constituencies() =>
+                if (self.rows != AddedRows::Ballots || choices.kind == DraftKind::Custom)
+                    && !is_one_contest(choices)
+                    && !choices.kind.in_constituencies() =>
             {
                 [answer("contest", say!("no, each stands alone"))].into_iter().chain(votes.iter().map(only)).collect()
             }

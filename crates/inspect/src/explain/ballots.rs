@@ -8,6 +8,7 @@ use saylau_tally::message::{Message, say};
 
 use super::summary::ColumnSummary;
 use super::{Shown, ShownColumn, not_counted, numbered};
+use crate::check::layout::is_titled;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::ballots::names::Meaning;
@@ -28,10 +29,11 @@ pub(crate) fn reading(election: &Election, all: &[BallotSet], within: &[Vec<usiz
     let mut shown = Shown::default();
     for (at, read) in all.iter().enumerate() {
         shown.append(match &read.survey {
-            Some(Survey { export, members: Some(members), .. }) => explain::export(export, members, &|column| {
-                let roles = read.roles_of(column, at, election, &within[at]);
-                roles.first().map(|(role, _)| *role)
-            }),
+            Some(Survey { export, members: Some(members), .. }) => {
+                let used_as =
+                    |column: usize| read.roles_of(column, at, election, &within[at]).first().map(|(role, _)| *role);
+                explain::export(export, members, &read.unused_columns(), &used_as)
+            }
             _ => read.columns(&|column| read.roles_of(column, at, election, &within[at])),
         });
         shown.lines.extend(read.files.form.iter().flat_map(|guess| special_cells(&guess.form)));
@@ -68,6 +70,18 @@ fn special_cells(form: &Form) -> Vec<Message> {
 }
 
 impl BallotSet {
+    /// The columns of a typed list that are no vote, and whose header is the name of no choice.
+    fn unused_columns(&self) -> Vec<usize> {
+        let contests = || self.survey.iter().flat_map(|survey| &survey.export.contests);
+        let is_counted = |header: &String| {
+            contests()
+                .any(|contest| is_titled(contest, header) || contest.choices.iter().any(|name| header.contains(name)))
+        };
+        let headers = &self.files.headers;
+        let is_unused = |at: &usize| self.passes_over(*at) && !headers[*at].is_empty() && !is_counted(&headers[*at]);
+        (0..headers.len()).filter(is_unused).collect()
+    }
+
     /// Lists each column with its use, as given by `roles_of`.
     fn columns(&self, roles_of: &dyn Fn(usize) -> Vec<(Role, Message)>) -> Shown {
         let Self { files, table, .. } = self;

@@ -178,7 +178,12 @@ pub(crate) fn register(open: &OpenTable, register: &Register) -> Shown {
 
 /// Explains how an export is read: its contests and its non-vote columns. `used_as` gives the role of a zero-based
 /// column that the count uses although the export's own roles do not.
-pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize) -> Option<Role>) -> Shown {
+pub(crate) fn export(
+    export: &Export,
+    members: &Members,
+    passed_over: &[usize],
+    used_as: &dyn Fn(usize) -> Option<Role>,
+) -> Shown {
     let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
     let names: Vec<String> =
         export.contests.iter().take(MAX_LINES).map(|contest| format!("“{}”", truncated(&contest.name))).collect();
@@ -206,7 +211,18 @@ pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize)
     // The reader numbers the ballots of a bare list in a column that the file does not have.
     let is_bare = export.system == saylau_cvr::System::List && export.parts[0].sums.members.is_empty();
     let columns = members.columns.iter().zip(&members.roles.columns).filter(|_| !is_bare);
-    Shown::of_columns(heading, columns.map(shown).collect())
+    let sums = &export.parts[0].sums;
+    let passed_over = passed_over.iter().map(|at| ShownColumn {
+        file: file.clone(),
+        position: at + 1,
+        header: sums.headers[*at].clone(),
+        role: Some(Role::Beside),
+        examples: Vec::new(),
+        is_guessed: false,
+    });
+    let mut all: Vec<ShownColumn> = columns.map(shown).chain(passed_over).collect();
+    all.sort_by_key(|column| column.position);
+    Shown::of_columns(heading, all)
 }
 
 /// Explains the roles that the profile `name` gave to the columns.

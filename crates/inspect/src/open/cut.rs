@@ -27,6 +27,7 @@ enum Kind {
     Signature,
 }
 
+#[derive(Clone)]
 struct Row {
     line: Line,
     kind: Kind,
@@ -83,21 +84,37 @@ pub(crate) fn tables(file: &File) -> Option<Vec<File>> {
     if file.digest.is_none() || file.text_bytes > MAX_BYTES {
         return None;
     }
-    let rows = lines::read(&file.beginning, file.delimiter)?.into_iter().map(Row::new).collect();
-    let bands = Piece { column: 0, rows }.one_below_another();
+    let mut rows: Vec<Row> = lines::read(&file.beginning, file.delimiter)?.into_iter().map(Row::new).collect();
+    // Right above a table, `For Chair:` is no line to sign on.
+    for at in 1..rows.len() {
+        let is_open = rows[at - 1].kind == Kind::Signature && rows[at - 1].line.texts().all(|text| text.ends_with(':'));
+        if is_open && (rows[at].kind == Kind::Figures || rows[at].may_be_header()) {
+            rows[at - 1].kind = Kind::Title;
+        }
+    }
+    let whole = Piece { column: 0, rows };
+    let groups = whole.below_headings();
+    let bands = whole.one_below_another();
     let is_stacked = bands.iter().all(|band| band.starts().len() < 2);
     let pieces: Vec<_> = bands.into_iter().flat_map(Piece::side_by_side).flat_map(Piece::one_below_another).collect();
-    let [first, others @ ..] = &pieces[..] else { return None };
+    let groups = groups.filter(|_| is_stacked).unwrap_or_default();
+    let share_header = groups.first().is_some_and(|first| !first.header().is_empty());
+    let [one, other] = if share_header { [groups, pieces] } else { [pieces, groups] };
+    sheets(&one, is_stacked, file).or_else(|| sheets(&other, is_stacked, file))
+}
+
+fn sheets(pieces: &[Piece], is_stacked: bool, file: &File) -> Option<Vec<File>> {
+    let [first, others @ ..] = pieces else { return None };
     let is_section = is_stacked && others.iter().all(|other| other.header_cells() == first.header_cells());
     if others.is_empty() || !others.iter().all(|other| other.is_like(first)) {
         return None;
     }
-    let titles = titles(&pieces);
+    let titles = titles(pieces);
     let table = |(at, piece): (usize, &Piece)| {
-        let text = piece.text(file.delimiter)?;
+        let (text, line) = (piece.text(file.delimiter)?, piece.rows[piece.runs().first()?.start].line.number);
         let title = titles.as_ref().map_or_else(|| (at + 1).to_string(), |titles| titles[at].clone());
         Some(File {
-            cut: Some(CutTable { title, is_titled: titles.is_some(), is_section, column: piece.column }),
+            cut: Some(CutTable { title, is_titled: titles.is_some(), is_section, column: piece.column, line }),
             text_bytes: text.len() as u64,
             beginning: text.into(),
             lacks_line_end: file.lacks_line_end && at == others.len(),
@@ -184,6 +201,28 @@ impl Piece {
         let column = self.column;
         let below: Vec<_> = starts.into_iter().rev().map(|at| Self { column, rows: self.rows.split_off(at) }).collect();
         [self].into_iter().chain(below.into_iter().rev()).collect()
+    }
+
+    /// The groups of rows that each have a heading, below one header or none. Each gets that header below its heading.
+    fn below_headings(&self) -> Option<Vec<Self>> {
+        let runs = self.runs();
+        let heads = |run: &Range<usize>| {
+            let at = run.start.checked_sub(1).filter(|_| run.len() > 1)?;
+            (self.rows[at].kind == Kind::Title).then_some(at)
+        };
+        let starts: Vec<usize> = runs.iter().filter_map(heads).collect();
+        let above = &self.rows[..heads(runs.first()?).filter(|_| starts.len() > 1)?];
+        let header = above.iter().rfind(|row| row.kind != Kind::Empty).filter(|row| row.may_be_header());
+        let ends = starts[1..].iter().copied().chain([self.rows.len()]);
+        let group = |(&start, end): (&usize, usize)| {
+            let heading = &self.rows[start].line;
+            let title = Line::new(header.map_or(heading, |header| &header.line).number, heading.cells.clone());
+            let header = header.map(|header| Row::new(Line::new(heading.number, header.line.cells.clone())));
+            let rows = [Row { line: title, kind: Kind::Title }].into_iter().chain(header);
+            Self { column: self.column, rows: rows.chain(self.rows[start + 1..end].iter().cloned()).collect() }
+        };
+        // A figure above all groups would be lost, or counted in each.
+        (!above.iter().any(Row::counts)).then(|| starts.iter().zip(ends).map(group).collect())
     }
 
     /// The columns in which tables begin: those with the first header or, without one, with labels after an empty column.

@@ -75,6 +75,8 @@ pub(crate) struct CutTable {
     pub is_section: bool,
     /// The zero-based column of the sheet in which it begins.
     pub column: usize,
+    /// The line of its first figures.
+    pub line: u64,
 }
 
 /// A row as it is written in a file: its raw text and its cells.

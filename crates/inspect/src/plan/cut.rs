@@ -1,7 +1,7 @@
 //! Says whether a sheet with several tables is counted by these or as a whole, and asks how they belong together.
 
 use saylau_columns::words::is_signature;
-use saylau_reading::column::Kind;
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 
 use super::classify::{ClassifiedTables, classify_sheets};
@@ -9,6 +9,7 @@ use super::reading::choose_reading;
 use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Argument, Remark};
+use crate::check::named_votes::name_different_votes;
 use crate::check::totals::sheets::{are_explained, kept_apart, ways_to_count};
 use crate::count::totals::expected_votes;
 use crate::open::File;
@@ -16,10 +17,11 @@ use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::sheets::{are_places, by_candidates};
 use crate::propose::{totals, typed_lists};
 use crate::request::Request;
-use crate::state::OpenFiles;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::rows::RowOptions;
+use crate::state::{OpenFiles, OpenTable};
 use crate::words::has;
-use crate::words::votes::office;
+use crate::words::votes::{has_office, office, sounds_like_motion};
 use crate::words::wording::quoted_names;
 
 /// Whether an option speaks of these `sheets`, so that they count whatever else it takes.
@@ -38,20 +40,41 @@ pub(super) fn has_misfits(whole: &OpenFiles) -> bool {
     whole.tables.iter().flat_map(|open| &open.table.others).any(|(_, class)| matches!(class, Class::SetAside(_)))
 }
 
-/// Whether the `whole` sheet has the title of one of its later `sections` among its names.
-pub(super) fn mistakes_titles(whole: &OpenFiles, sections: &[File]) -> bool {
-    whole.tables.iter().flat_map(|open| &open.table.columns).any(|column| {
-        let has = |section: &File| column.texts.iter().any(|text| section.sheet() == Some(text));
-        column.kind == Kind::Text && !has(&sections[0]) && sections[1..].iter().any(has)
+/// Whether the `whole` sheet has the title of one of its later `sections` among its names, or passes over titles that
+/// name different votes.
+pub(super) fn mistakes_titles(whole: &OpenFiles, sections: &[File], choices: &DraftChoices) -> bool {
+    let titles: Vec<String> = sections.iter().filter_map(File::sheet).map(str::to_owned).collect();
+    let is_among_names = |column: &Column| {
+        let has = |title: &String| column.texts.iter().any(|text| **text == **title);
+        column.kind == Kind::Text && !has(&titles[0]) && titles[1..].iter().any(has)
+    };
+    let has_all = |column: &Column| column.distinct == titles.len();
+    let name_votes = || name_different_votes(&titles, choices) || may_name_votes(&titles, choices);
+    whole.tables.iter().any(|OpenTable { table, applied, .. }| {
+        let loses_titles = applied.filtered.is_empty() && !table.title_column().is_some_and(has_all);
+        table.columns.iter().any(is_among_names) || (loses_titles && name_votes())
     })
 }
 
-/// Whether each of the `tables` has its own candidates, below an office or the title of one who signs.
-pub(super) fn may_be_offices(tables: &[TableReading]) -> bool {
-    by_candidates(tables).len() == tables.len()
-        && tables.iter().map(label).all(|title| {
-            (office(&title).is_some() || is_signature(&title) || has(&title, "teller")) && !has(&title, "continued")
-        })
+/// Whether some `titles` of a society's tables are worded as motions, or most have a word for an office or an election.
+fn may_name_votes(titles: &[String], choices: &DraftChoices) -> bool {
+    let elections = titles.iter().filter(|title| has_office(title) || has(title, "election"));
+    choices.kind == DraftKind::Custom
+        && if choices.answers() {
+            titles.iter().any(|title| sounds_like_motion(title))
+        } else {
+            2 * elections.count() > titles.len()
+        }
+}
+
+/// Whether the `tables` are titled as motions, or each has its own candidates below an office or the title of one who
+/// signs.
+pub(super) fn may_be_votes(tables: &[TableReading], choices: &DraftChoices) -> bool {
+    let titles: Vec<String> = tables.iter().map(label).collect();
+    (choices.answers() || by_candidates(tables).len() == tables.len())
+        && !titles.iter().any(|title| has(title, "continued"))
+        && (may_name_votes(&titles, choices)
+            || titles.iter().all(|title| office(title).is_some() || is_signature(title) || has(title, "teller")))
 }
 
 /// The readings of the `cut` tables, if each holds totals beyond doubt, and no option says where the votes are in the

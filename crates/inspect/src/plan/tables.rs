@@ -116,7 +116,7 @@ fn plan_cut(
 ) -> Result<Option<Plan>, TallyError> {
     let is_meant = cut::are_meant(&sheets, request);
     let are_sections = are_sections(&sheets);
-    let is_mistaken = are_sections && whole.is_some_and(|whole| cut::mistakes_titles(whole, &sheets));
+    let is_mistaken = are_sections && whole.is_some_and(|whole| cut::mistakes_titles(whole, &sheets, &request.choices));
     let is_one = |whole: &OpenFiles| {
         whole.tables.iter().all(OpenTable::is_document) || (are_sections && !is_mistaken && !cut::has_misfits(whole))
     };
@@ -132,7 +132,7 @@ fn plan_cut(
     let Ok(opened) = opened else { return Ok(None) };
     let Some(mut sorted) = cut::proposed(&opened, request) else { return Ok(None) };
     let is_sound = |taken: &TableReading| taken.set_aside().is_empty() && taken.reading.missing.1.is_none();
-    let are_votes = is_mistaken && cut::may_be_offices(&sorted.results);
+    let are_votes = is_mistaken && cut::may_be_votes(&sorted.results, &request.choices);
     if are_sections
         && !(sorted.results.iter().all(is_sound) && (are_votes || are_explained(&sorted.results, &request.choices)))
     {

@@ -11,23 +11,27 @@ use saylau_statement::says_total;
 use saylau_tally::message::say;
 
 use super::cells::column;
+use super::columns;
 use super::rows::RowOptions;
+use crate::Role;
 use crate::open::File;
-use crate::words::votes::{heads_motions, may_name_vote};
+use crate::request::choices::DraftChoices;
+use crate::words::votes::{heads_motions, heads_units, may_name_vote};
 use crate::words::wording::sanitized;
 use crate::words::{has, is_ditto};
 
 /// Returns whether a cell has changed. A mark stays if the user has `said` what it is.
-pub(super) fn write_out(table: &mut Table, files: &[File], said: RowOptions) -> bool {
+pub(super) fn write_out(table: &mut Table, files: &[File], said: RowOptions, choices: &DraftChoices) -> bool {
     if table.turned || table.rows() == 0 || files.iter().any(|file| file.digest.is_none()) {
         return false;
     }
+    let titles = columns::columns(&columns::resolve(table, choices).unwrap_or_default(), Role::Contest);
     let mut has_changed = false;
     for at in 0..table.columns.len() {
         let own = &table.columns[at];
         let whole = without_dittos(table, own, said)
             .or_else(|| from_headings(table, own, files))
-            .or_else(|| without_gaps(table, own));
+            .or_else(|| without_gaps(table, own, titles.contains(&at)));
         if let Some(whole) = whole {
             table
                 .notes
@@ -95,14 +99,19 @@ fn from_headings(table: &Table, own: &Column, files: &[File]) -> Option<Column> 
 }
 
 /// The labels that stand only beside the first of their candidates, or of the places that vote on a motion.
-fn without_gaps(table: &Table, own: &Column) -> Option<Column> {
-    if own.filled == table.rows() || !(names_contests(own) || (names_places(own) && own.distinct > 1)) {
+fn without_gaps(table: &Table, own: &Column, is_contest: bool) -> Option<Column> {
+    if own.filled == table.rows() || !(is_contest || names_contests(own) || (names_places(own) && own.distinct > 1)) {
         return None;
     }
     let names = [Header::Choice, Header::Party].into_iter().find_map(|header| {
         table.columns.iter().find(|column| column.header == Some(header) && column.kind == Kind::Text)
     });
-    let places = || table.columns.iter().find(|column| names_places(column) && heads_motions(&own.name));
+    let places = || {
+        table
+            .columns
+            .iter()
+            .find(|column| (names_places(column) || heads_units(&column.name)) && heads_motions(&own.name))
+    };
     let names = names.or_else(places)?;
     let is_named = |row: usize| names.name_code(row) > 0 && !says_total(names.text(row));
     let rows: Vec<usize> = (0..table.rows()).filter(|row| is_named(*row)).collect();

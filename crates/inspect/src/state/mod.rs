@@ -216,7 +216,7 @@ fn build_tables(
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let choices = &*said.choices_for(&files[0].name, choices);
         let mut applied = RowOptionEffects::default();
-        let has_short_labels = choices.decides() && labels::write_out(&mut table, &files, said);
+        let has_short_labels = choices.decides() && labels::write_out(&mut table, &files, said, choices);
         let mut table = said.filtered(table, &mut applied);
         for row in files.iter().flat_map(|file| &sheets[&file.name].skipped) {
             applied.skip_idle_row(row, &table);
@@ -238,7 +238,8 @@ fn build_tables(
         let has_suffixes = choices.decides() && without_suffixes(&mut table);
         series::restore_votes(&mut table);
         series::number_rows(&mut table);
-        let areas = areas::roles(&table, &given, choices);
+        let mut areas = areas::roles(&table, &given, choices);
+        areas.extend(motions::beside_answers(&table, &given, choices).map(|at| (at, Role::Contest)));
         let (statement, motions) = state(&mut table, &given, &areas, said.paper, gathered, choices);
         let unused = groups_by_unused(&table, &given);
         let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);

@@ -162,15 +162,18 @@ pub(crate) fn digit_runs(text: &str) -> impl Iterator<Item = &str> {
     text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty())
 }
 
-/// The number that a cell begins with, whatever signs or remarks stand around it: `2 (Ash, Elm)`, `+5*`, `total 9`. A day
-/// or a time has none.
+/// The number that a cell begins with, whatever signs or remarks stand around it: `2 (Ash, Elm)`, `+5*`, `total 9`, and
+/// `3O` with a letter for its zero. A day or a time has none.
 pub(crate) fn opening_figure(cell: &str) -> Option<u64> {
     let word = || {
         cell.split([' ', '(', ')'])
             .find(|word| !word.is_empty() && !says_total(word))
             .filter(|word| is_figure(word) || word.ends_with('%'))
     };
+    let mistyped =
+        || whole_number(&cell.replace(['O', 'o', 'О', 'о'], "0")).filter(|_| cell.starts_with(char::is_numeric));
     whole_number(cell)
+        .or_else(mistyped)
         .or_else(|| first_number(word().filter(|word| !word.contains(char::is_alphabetic) && !names_day(cell))?))
 }
 

@@ -102,6 +102,11 @@ pub(crate) fn heads_motions(header: &str) -> bool {
     consists_of(header, "agenda", &["of-agenda"])
 }
 
+/// Whether a title is worded as a motion, and so is that of no place: `Approve the accounts`, `О ремонте крыши`.
+pub(crate) fn sounds_like_motion(title: &str) -> bool {
+    has(title, "moved") || title.split_once(' ').is_some_and(|(first, _)| ["О", "Об"].contains(&first))
+}
+
 /// Whether a name is like `Postal`, `Proxies` or `Box 2`.
 pub(crate) fn is_way_of_voting(name: &str) -> bool {
     (names_place(name) || has(name, "proxy")) && !may_name_vote(name)
@@ -155,6 +160,10 @@ pub(crate) fn office(text: &str) -> Option<String> {
     let text = text.split_once([':', '(']).filter(|(_, rest)| has(rest, "seats")).map_or(text, |(own, _)| own.trim());
     let words = words_of_name(text);
     let words: Vec<&str> = words.split(' ').filter(|word| !is_all(word, "before-office")).collect();
+    // `1. Chair`, `For Chair:`.
+    let is_number = |(number, _): &(&str, &str)| number.parse::<u8>().is_ok();
+    let text = text.split_once(['.', ')']).filter(is_number).map_or(text, |(_, rest)| rest.trim());
+    let text = text.split_once(' ').filter(|(first, _)| is_all(first, "before-office")).map_or(text, |(_, rest)| rest);
     let is_bare = Word::Office.is(text) && !has(text, "chamber");
     let (is_deputy, is_election) = (|word: &str| has(word, "deputy"), |word: &&str| has(word, "election"));
     let elected = |at: usize| {
@@ -167,6 +176,11 @@ pub(crate) fn office(text: &str) -> Option<String> {
             .then(|| format!("{of}{office}"))
     };
     (0..words.len()).find_map(elected).or_else(|| is_bare.then(|| norm(text)))
+}
+
+/// Whether a text has a word for an office, in any form.
+pub(crate) fn has_office(text: &str) -> bool {
+    Word::Office.is_in(text) || OFFICES.iter().any(|office| has(text, office))
 }
 
 /// Whether a sheet still has a name such as `Sheet2`.

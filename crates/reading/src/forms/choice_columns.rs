@@ -468,10 +468,13 @@ fn by_heading(columns: Vec<&Column>) -> Vec<ContestColumns<'_>> {
     }
     let size = |group: &ContestColumns| group.columns.whole();
     let most = groups.iter().map(size).max().unwrap_or(0);
+    // Offices may have different numbers of seats, and constituencies of voters.
+    let are_named =
+        [Word::Office, Word::Constituency].iter().any(|word| groups.iter().all(|group| word.is_in(&group.title)));
     let contests = groups.len() > 1
-        && groups
-            .iter()
-            .all(|group| !group.title.is_empty() && group.columns.len() > 1 && ratio(size(group), most) > HALF);
+        && groups.iter().all(|group| {
+            !group.title.is_empty() && group.columns.len() > 1 && (are_named || ratio(size(group), most) > HALF)
+        });
     if contests {
         return groups;
     }
@@ -517,7 +520,7 @@ fn by_number<'t>(columns: &[&'t Column]) -> Option<Vec<ContestColumns<'t>>> {
 /// Groups choice columns by a header prefix that is neither a party nor a voting method: `Mayor - Lee`, `Clerk: Day`.
 fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<ContestColumns<'t>>> {
     let titled = |&column: &&'t Column| {
-        Some((column.name.split_once(" - ").or(column.name.split_once(": "))?.0.to_owned(), column))
+        Some(([" - ", ": ", " / "].iter().find_map(|sign| column.name.split_once(sign))?.0.to_owned(), column))
     };
     let groups = grouped(columns.iter().map(titled).collect::<Option<Vec<_>>>()?);
     (groups.len() > 1

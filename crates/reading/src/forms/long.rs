@@ -552,7 +552,10 @@ impl<'t> LongReader<'t, '_> {
             return None;
         }
         proposal.why = repeated_reports_question(&around.contests);
-        proposal.judged.doubts.splice(0..0, self.stages(|| contests.with(&places).with(&names).with(&parts), &around));
+        proposal
+            .judged
+            .doubts
+            .splice(0..0, self.stages(|| contests.with(&places).with(&names).with(&parts), &around, votes));
         add_doubts(&mut proposal.judged, &around.contests, apart);
         Some(proposal)
     }

@@ -241,8 +241,15 @@ impl<'t> LongReader<'t, '_> {
     }
 
     /// Asks whether rows that differ only in a counting stage or round are separate counts or parts to add up.
-    pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &ContextColumns) -> Option<Doubt> {
-        let may_tell = |column: &&Column| !self.has_role(around, column) && (is_stage(column) || column.is_round());
+    pub(super) fn stages(
+        &self,
+        groups: impl Fn() -> Groups,
+        around: &ContextColumns,
+        votes: &[&Column],
+    ) -> Option<Doubt> {
+        // `Count` may head the votes themselves.
+        let is_open = |column: &Column| !self.has_role(around, column) && votes.iter().all(|own| own.at != column.at);
+        let may_tell = |column: &&Column| is_open(column) && (is_stage(column) || column.is_round());
         let groups = self.table.columns.iter().find(may_tell).map(|_| groups())?;
         let again = self.table.rows() - groups.count();
         if again == 0 {
@@ -251,8 +258,7 @@ impl<'t> LongReader<'t, '_> {
         let tells = |column: &Column| ratio(groups.and(column).count() - groups.count(), again) > NEARLY_ALL;
         // Voting methods have names, so small numbers suggest rounds.
         let round = |column: &Column| again >= MIN_REPEATS && column.is_round() && column.account.is_none();
-        let is_told =
-            |column: &&Column| !self.has_role(around, column) && (is_stage(column) || round(column)) && tells(column);
+        let is_told = |column: &&Column| is_open(column) && (is_stage(column) || round(column)) && tells(column);
         let column = self.table.columns.iter().find(is_told)?;
         Some(Doubt {
             question: say!(

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
 use saylau_cvr::ballot::folded;
+use saylau_sheets::form::{Position, Question};
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use crate::ask::common::counted_as_vote;
+use crate::ask::common::{counted_as_vote, parts_ballots};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
@@ -43,7 +44,14 @@ impl<'v> Vote<'v> {
         let in_file = contest.in_file.as_ref()?;
         let is_it = |title: &str| folded(title) == in_file.name;
         let columns: Vec<usize> = match &files.form {
-            Some(guess) => guess.form.questions.iter().find(|one| is_it(&one.title))?.positions().collect(),
+            Some(guess) => {
+                // Where a column names the contests, each has that name before the title.
+                let is_part = |one: &&Question| one.contest.is_some() && in_file.name.ends_with(&*folded(&one.title));
+                let all = || guess.form.questions.iter();
+                let part = || all().filter(is_part).max_by_key(|one| one.title.len());
+                let question = all().find(|one| is_it(&one.title)).or_else(part)?;
+                question.positions().filter(|at| question.contest != Some(Position(*at))).collect()
+            }
             None => vec![files.headers.iter().position(|header| is_it(header))?],
         };
         let mut names = BTreeMap::new();
@@ -149,7 +157,9 @@ pub(crate) fn check(election: &Election, all: &[BallotSet], asking: &BallotConte
     }
     for (table, read) in all.iter().enumerate().filter(|(_, read)| read.files.form.is_some() || read.is_typed_list()) {
         let contests = election.contests.iter().filter(|contest| contest.parts.iter().any(|part| part.table == table));
-        let votes: Vec<Vote> = contests.filter_map(|contest| Vote::of(contest, read)).collect();
+        let mut seen = BTreeSet::new();
+        let votes = contests.filter_map(|contest| Vote::of(contest, read));
+        let votes: Vec<Vote> = votes.filter(|vote| seen.insert(vote.columns.clone())).collect();
         let is_headed = |vote: &Vote| vote.is_stated() || heads_vote(vote.header);
         let has_headed = votes.iter().any(is_headed);
         let (evident, doubtful): (Vec<&Vote>, Vec<&Vote>) = votes.iter().partition(|vote| {
@@ -225,9 +235,6 @@ pub(super) fn check_parted(BallotSet { files, table, .. }: &BallotSet, at: usize
     let titles = cells(&[at]);
     let vote_once = || !voter.is_empty() && files.is_whole && cells(&voter).len() == files.rows.len();
     if titles.len() > 1 && (titles.iter().all(|title| is_marked(title[0]).is_some()) || vote_once()) {
-        let (header, option) = (table.columns[at].display_name(), Argument::column("none", at + 1));
-        let text =
-            say!("each value of “{header}” has a result of its own; if all ballots are of one vote, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.remark(parts_ballots(&table.columns[at].display_name(), at));
     }
 }

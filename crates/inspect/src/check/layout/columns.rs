@@ -20,7 +20,7 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::address::addresses_voter;
 use crate::words::choices::{are_people, is_personal_name, is_written_as_name, names_the_choice};
 use crate::words::notes::heads_remarks;
-use crate::words::votes::heads_rejection;
+use crate::words::votes::{heads_rejection, heads_units};
 use crate::words::wording::{quoted_names, range};
 use crate::words::{
     has, has_digit, heads_voters, is, is_address, is_all, is_flag, is_marked, is_unknown_name, suggested_role,
@@ -95,7 +95,10 @@ impl Layout<'_> {
         let is_bare = |at: usize| is(&self.headers[at], "chosen");
         let is_untitled = |own: &Vec<usize>| {
             own.len() > 1
-                && own.iter().all(|at| is_personal_name(&self.headers[*at]) && !self.headers[*at].contains(['[', '(']))
+                && own.iter().all(|at| {
+                    (is_personal_name(&self.headers[*at]) || is_answer(&self.headers[*at]))
+                        && !self.headers[*at].contains(['[', '('])
+                })
         };
         let has_bare = self.single_votes().any(is_bare);
         let is_unexplained = |header: &str| {
@@ -111,6 +114,20 @@ impl Layout<'_> {
             let describes_voter = ["admits", "proxy", "signs"].iter().any(|meaning| is_all(&self.headers[at], meaning));
             if has_bare || is_unexplained(&self.headers[at]) || describes_voter {
                 ledger.remark(counted_as_vote(&self.headers[at], &range(&[at])));
+            }
+        }
+    }
+
+    /// Warns of a vote that would elect an office, a way of voting or a building, although its header asks for no choice.
+    pub(super) fn check_descriptions(&self, ledger: &mut Ledger) {
+        for at in self.single_votes().filter(|at| !self.settled.contains(at)).collect::<BTreeSet<_>>() {
+            let (header, values) = (&self.headers[at], self.values(at).unwrap_or_default());
+            let are_most = |fits: fn(&str) -> bool| 2 * values.iter().filter(|cell| fits(cell)).count() > values.len();
+            let describes = are_most(|cell| Word::Office.is(cell))
+                || are_most(|cell| is_all(cell, "manner"))
+                || (heads_units(header) && !are_most(is_answer));
+            if describes && !(heads_vote(header) || has(header, "opinion")) {
+                ledger.remark(counted_as_vote(header, &range(&[at])));
             }
         }
     }

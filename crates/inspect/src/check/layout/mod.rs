@@ -3,6 +3,7 @@
 mod columns;
 mod motions;
 mod parts;
+mod titles;
 mod totals;
 
 use std::borrow::Cow;
@@ -41,6 +42,8 @@ pub(crate) struct Layout<'l> {
     files: usize,
     /// The columns of each vote.
     votes: Vec<Vec<usize>>,
+    /// The number of contests. The rows of several may share their columns.
+    contests: usize,
     /// The columns that an option names, and that of the weights.
     settled: BTreeSet<usize>,
     /// The columns that a reader took for votes, and that are left out for having no yes or no.
@@ -93,6 +96,7 @@ impl<'l> Layout<'l> {
             rows,
             files: sampled,
             votes,
+            contests: election.contests.len(),
             settled,
         })
     }
@@ -106,6 +110,7 @@ impl<'l> Layout<'l> {
             rows: (0..table.rows()).step_by(1 + table.rows() / MAX_ROWS).map(row).collect(),
             files: open.files.len(),
             votes: vec![reading.roles.choices.clone()],
+            contests: reading.contests.len(),
             settled: (0..table.columns.len()).filter(|at| role_of(&open.given, *at).is_some()).collect(),
         })
     }
@@ -117,11 +122,16 @@ impl<'l> Layout<'l> {
             return Ok(());
         }
         self.check_totals(choices, ledger)?;
+        self.check_titles(request, ledger)?;
         self.check_parts(choices, ledger)?;
         self.check_further_votes(choices, ledger)?;
         self.check_marks(choices, ledger)?;
         if choices.kind == DraftKind::Custom {
             self.check_rulings(ledger);
+            self.check_lone_titles(ledger);
+        }
+        if choices.kind == DraftKind::Custom && request.hints.candidates.is_none() {
+            self.check_descriptions(ledger);
         }
         self.check_uncounted(choices, ledger);
         self.check_uncounted_marks(ledger);
@@ -153,6 +163,6 @@ impl<'l> Layout<'l> {
 }
 
 /// Whether a reader has made this `contest` of the column under a `heading`.
-fn is_titled(contest: &FileContest, heading: &str) -> bool {
+pub(crate) fn is_titled(contest: &FileContest, heading: &str) -> bool {
     folded(heading) == contest.name || (contest.name == UNTITLED && names_the_choice(heading))
 }

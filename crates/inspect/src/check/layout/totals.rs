@@ -1,6 +1,7 @@
 //! Finds totals whose rows are taken for ballots, since a header such as `Number` fits both.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::slice::from_ref;
 
 use saylau_statement::compile::visible;
@@ -48,18 +49,26 @@ impl Layout<'_> {
         // Figures that are taken for titles leave each vote a single ballot, whatever stands before them.
         let are_titles = |at: usize| suggested_role(&self.headers[at]) == Some(Role::Contest);
         let is_once = |first: &usize| {
-            self.has_each_once(names, names.min(*first)) || (are_titles(*first) && self.has_each_once(names, 0))
+            self.has_each_once(names, 0..names.min(*first)) || (are_titles(*first) && self.has_each_once(names, 0..0))
         };
-        let Some(first) = first.filter(is_once) else { return Ok(()) };
+        // The rows of totals may be numbered too.
+        let is_numbered = matches!(suggested_role(&self.headers[0]), Some(Role::Ballot | Role::RowNumber))
+            && documented(&self.headers[0]).is_none();
+        let are_rows = is_numbered
+            && !first.iter().any(is_once)
+            && names > 0
+            && !after.is_empty()
+            && self.has_each_once(names, 1..names);
+        let Some(first) = first.filter(|first| are_rows || is_once(first)) else { return Ok(()) };
         let figures = if after.is_empty() { from_ref(&first) } else { &after };
-        if self.has_words(first) {
+        if self.has_words(first) && !are_rows {
             return Err(self.ask_for_numbers(names, figures));
         }
         let options = |at: &[usize]| [Argument::column("choice", names + 1), Argument::column("votes", range(at))];
         let header = self.called(first);
         // A few ballots may all differ, and their numbers come first.
         let is_id = after.len() == 1 && (documented(&header) == Some(Role::Ballot) || heads_voters(&header));
-        if after.is_empty() || is_id || choices.describe_votes() {
+        if after.is_empty() || is_id || are_rows || choices.describe_votes() {
             let options = options(&[first]);
             let all = Argument::typed(&options);
             let text = say!("each row is counted as one ballot; if “{header}” holds the votes, add {all}");
@@ -126,15 +135,19 @@ impl Layout<'_> {
             && (last - first >= numbers.len() as u64 || (follows && (figures[0] != 1 || *first == 0)))
     }
 
-    /// Whether each file has each of the `names` once for each place, which the columns before `labels` name.
-    fn has_each_once(&self, names: usize, labels: usize) -> bool {
+    /// Whether each file has each of the `names` once for each place, which the `labels` name. An empty one is that above.
+    fn has_each_once(&self, names: usize, labels: Range<usize>) -> bool {
         let is_vote = |row: &&Vec<String>| !says_total(&row[names]) && Spoilt::from_cell(&row[names]).is_none();
-        if self.headers[..labels].iter().any(|header| tells_ballots_apart(header)) {
+        if self.headers[labels.clone()].iter().any(|header| tells_ballots_apart(header)) {
             return false;
         }
-        let mut times: BTreeMap<(&[String], &str), usize> = BTreeMap::new();
+        let mut times: BTreeMap<(Vec<&str>, &str), usize> = BTreeMap::new();
+        let mut place = vec![""; labels.len()];
         for row in self.rows.iter().take(MAX_ROWS).filter(is_vote) {
-            let own = times.entry((&row[..labels], &row[names])).or_default();
+            for (label, cell) in place.iter_mut().zip(&row[labels.clone()]).filter(|(_, cell)| !cell.is_empty()) {
+                *label = cell;
+            }
+            let own = times.entry((place.clone(), &row[names])).or_default();
             *own += 1;
             if *own > self.files {
                 return false;

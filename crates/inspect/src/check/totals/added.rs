@@ -21,6 +21,7 @@ use crate::state::columns::{column_word, role_of};
 use crate::state::rows::values;
 use crate::words::choices::has_yes;
 use crate::words::header_role;
+use crate::words::votes::sounds_like_motion;
 
 /// Returns whether there is a question.
 pub(super) fn check(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) -> bool {
@@ -84,8 +85,9 @@ fn added_column<'t>(
         let is_own = paper.places.iter().all(|place| std::ptr::eq(place.taken, taken));
         let sign = (is_own && (are_titles || is_question(paper)))
             .then(|| sign_of_places(paper, |place| column.name_code(place.row), request))?;
-        // Titles have a warning of their own.
-        sign.filter(|sign| !are_titles || matches!(sign, Sign::SameVoters))
+        // Other titles have a warning of their own.
+        let are_motions = || request.choices.answers() && column.texts.iter().any(|title| sounds_like_motion(title));
+        sign.filter(|sign| !are_titles || matches!(sign, Sign::SameVoters) || are_motions())
     });
     // A remark such as `Runoff` may say how a candidate has fared, but it follows the name.
     let splits_votes = || {

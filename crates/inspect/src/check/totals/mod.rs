@@ -12,6 +12,7 @@ mod invalid;
 pub(crate) mod joined;
 mod labels;
 pub(crate) mod long;
+mod merged;
 mod motions;
 mod names;
 mod notes;
@@ -83,6 +84,7 @@ pub(crate) fn check(
             owners::check(taken, &request.choices, ledger);
             weights::check_unused(taken, papers, ledger);
             unused::check(taken, papers, request, ledger);
+            merged::check(taken, papers, request, ledger);
             ways::check(taken, ledger);
             ways::check_counts(taken, request, ledger);
             ways::check_columns(taken, papers, request, ledger);

@@ -10,9 +10,10 @@ use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::state::columns::column_word;
 use crate::words::choices::{is_full_name, is_personal_name};
-use crate::words::figures::{is_figure, opening_figure, without_words};
+use crate::words::figures::{digit_runs, is_figure, opening_figure, without_words};
+use crate::words::votes::{heads_units, heads_way};
 use crate::words::wording::{range, sanitized};
-use crate::words::{has_digit, header_role, whole_number};
+use crate::words::{has_digit, header_role, is_unknown_name, whole_number};
 
 /// Asks about a header that may be the first candidate of a list without one, whose figure is mistyped.
 pub(super) fn check_header(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
@@ -70,16 +71,22 @@ fn may_be_candidate(TableReading { table, reading, .. }: &TableReading, column: 
     let is_among_votes = follows(&roles.choices) || is_personal_name(name);
     let is_open = column.header.is_none()
         && header_role(name).is_none()
-        && (is_among_votes || follows(&roles.places) || rows == 1)
+        && (is_among_votes || follows(&roles.places) || rows == 1 || (is_unknown_name(name) && !heads_units(name)))
         && roles.choices.iter().any(|at| at.abs_diff(column.at) == 1);
     let votes = |column: &Column| sum((0..rows).filter_map(|row| opening_figure(column.text(row))));
-    // `12 High Street` is an address.
-    let has_no_names = column.texts.iter().all(|cell| !cell.contains(char::is_uppercase));
+    // `12 High Street` is an address, and `12/1` a house.
+    let has_no_names = column.texts.iter().all(|cell| is_figure(cell) || !cell.contains(char::is_uppercase));
+    let has_one_figure = || column.texts.iter().all(|cell| digit_runs(cell).count() < 2);
     let would_win = || has_no_names && table.at(&roles.choices).into_iter().all(|rival| votes(rival) <= votes(column));
     let slips = (0..rows).filter(|row| whole_number(column.text(*row)).is_none()).count();
     match () {
         () if !is_open => Likelihood::Unlikely,
-        () if (is_full_name(name) && 2 * slips <= rows) || (is_among_votes && would_win()) => Likelihood::Likely,
+        () if (is_full_name(name) && 2 * slips <= rows)
+            || ((is_among_votes || (is_unknown_name(name) && !heads_units(name) && has_one_figure()))
+                && would_win()) =>
+        {
+            Likelihood::Likely
+        }
         () => Likelihood::Possible,
     }
 }
@@ -101,7 +108,7 @@ fn may_be_part(TableReading { table, reading, .. }: &TableReading, column: &Colu
     match () {
         () if votes.is_empty() || names.iter().all(|at| *at > column.at) => Likelihood::Unlikely,
         () if (is_next_place && is_beside(votes)) || is_displaced() => Likelihood::Likely,
-        () if votes.len() > 1 && is_beside(votes) => Likelihood::Possible,
+        () if (votes.len() > 1 && is_beside(votes)) || heads_way(&column.name) => Likelihood::Possible,
         () => Likelihood::Unlikely,
     }
 }

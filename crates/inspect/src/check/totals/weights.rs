@@ -44,7 +44,8 @@ impl<'t> WeightedVoters<'t> {
         let all = || table.columns.iter().filter(is_open);
         let is_choice = |text: &str| if choices.answers() { is_answer(text) } else { is_name(text) };
         let recurs = |column: &Column| column.kind == Kind::Text && 2 * column.distinct <= column.filled + 1;
-        let voters = all().find(|column| column.kind == Kind::Text && column.filled > 2 && !recurs(column))?;
+        let voters =
+            all().find(|column| column.kind == Kind::Text && !column.time && column.filled > 2 && !recurs(column))?;
         if table.turned
             || open.is_rearranged
             || matches!(voters.header, Some(Header::Place | Header::Party | Header::List))
@@ -57,7 +58,7 @@ impl<'t> WeightedVoters<'t> {
             .partition(|column| is_choice(&column.name) && may_have_marks(column));
         let weights = *others.iter().find(|column| could_weigh(&column.name, &cells(column)))?;
         let has_names = |column: &&Column| {
-            let is_headed = choices.answers() || office(&column.name).is_some();
+            let is_headed = choices.answers() || office(&column.name).is_some() || has(&column.name, "candidates");
             let chosen = || cells(column).into_iter().filter(|cell| is_choice(cell)).count();
             recurs(column) && (is(&column.name, "chosen") || (is_headed && 2 * chosen() > table.rows()))
         };
@@ -121,7 +122,7 @@ pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> O
     Some(DraftError::ask(taken.open.called(), question, [found.answer(choices), as_read(taken)]))
 }
 
-/// Warns of unused numbers beside ballots, if they would give another outcome as their weights.
+/// Warns of unused numbers beside ballots, if they are headed as votes or would give another outcome as their weights.
 pub(super) fn check_unused(taken: &TableReading, papers: &[Paper], ledger: &mut Ledger) {
     if !taken.reading.facts.ballots {
         return;
@@ -143,7 +144,7 @@ pub(super) fn check_unused(taken: &TableReading, papers: &[Paper], ledger: &mut 
             && column.distinct > 1
             && !matches!(column.header, Some(Header::Ballot | Header::Place))
             && could_weigh(&column.name, &cells(column))
-            && papers.iter().any(decides)
+            && (has(&column.name, "of-votes") || papers.iter().any(decides))
         {
             ledger.remark(may_be_weights(&visible(&column.name), column.at + 1));
         }

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use saylau_columns::words::{begins_total, key};
 
-use super::lists::{under_labels, under_places};
+use super::lists::{under_labels, under_places, with_own_names};
 use super::{Block, Line, are_marks};
 use crate::Role;
 use crate::open::strays::codes::Codes;
@@ -19,7 +19,7 @@ pub(super) const MAX_TITLE_ROWS: usize = 20;
 
 /// The blocks of a sheet, in the order of reading; `None` unless its first table holds ballots.
 pub(super) fn blocks(lines: &[Line]) -> Option<Vec<Block>> {
-    match in_strips(lines).or_else(|| in_bands(lines)) {
+    match with_own_names(lines).or_else(|| in_strips(lines)).or_else(|| in_bands(lines)) {
         Some(blocks) if blocks.len() > 1 => Some(blocks),
         one => under_labels(lines).or(one).or_else(|| under_places(lines)),
     }

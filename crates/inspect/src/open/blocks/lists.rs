@@ -1,5 +1,7 @@
 //! Finds the blocks of a sheet that has nothing but the name on each ballot, in lists with a title and no header.
 
+use std::collections::BTreeSet;
+
 use super::layout::MAX_TITLE_ROWS;
 use super::{Block, Line, REPEATS_ONE_IN};
 use crate::Role;
@@ -7,8 +9,8 @@ use crate::open::strays::MIN_BALLOTS;
 use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::figures::is_figure;
 use crate::words::times::is_date_field;
-use crate::words::votes::{may_name_vote, names_part};
-use crate::words::{Spoilt, has, has_digit, repeated};
+use crate::words::votes::{has_office, may_name_vote, names_part};
+use crate::words::{Spoilt, has, has_digit, is_all, repeated};
 
 /// The `rows` below the title in this `column`, with a header in its place.
 fn list(titles: &Line, column: usize, rows: &[Line]) -> Block {
@@ -39,6 +41,46 @@ pub(super) fn under_places(lines: &[Line]) -> Option<Vec<Block>> {
     (lists[0].holds_ballots()
         && lists.iter().all(|list| list.key_column().is_none() || list.keys().len() < MIN_BALLOTS))
     .then_some(lists)
+}
+
+/// The blocks of a single column in which each heading names an office or stands on a header, and has its own
+/// candidates. Such a heading could be a choice with one vote, but then the same names would stand above and below it.
+pub(super) fn with_own_names(lines: &[Line]) -> Option<Vec<Block>> {
+    if lines.iter().any(|line| line.width() > 1) {
+        return None;
+    }
+    let text = |at: usize| lines.get(at).map_or("", |line| line.cell(0));
+    let is_header =
+        |at: usize| names_the_choice(text(at)) || is_all(text(at), "person") || is_all(text(at), "candidates");
+    let cells = || {
+        (0..lines.len()).filter(|at| !text(*at).is_empty() && !is_header(*at) && Spoilt::from_cell(text(*at)).is_none())
+    };
+    let names = repeated(cells().map(text));
+    let is_heading = |at: &usize| {
+        !names.contains(text(*at)) && (is_header(at + 1) || has_office(text(*at)) || has(text(*at), "election"))
+    };
+    let starts: Vec<usize> = cells().filter(is_heading).collect();
+    let homes: BTreeSet<_> = cells()
+        .filter(|at| names.contains(text(*at)))
+        .map(|at| (starts.partition_point(|start| *start < at), text(at)))
+        .collect();
+    let has_names = (1..=starts.len()).all(|list| homes.range((list, "")..(list + 1, "")).next().is_some());
+    let is_first = cells()
+        .take_while(|at| Some(at) != starts.first())
+        .all(|at| !is_personal_name(text(at)) && !names.contains(text(at)));
+    let block = |(&start, end): (&usize, usize)| {
+        list(&lines[start], 0, &lines[start + 1 + usize::from(is_header(start + 1))..end])
+    };
+    let ends = starts.iter().skip(1).copied().chain([lines.len()]);
+    // Sorted piles have one name each.
+    let has_rivals = cells()
+        .filter(|at| starts.first() < Some(at) && starts.binary_search(at).is_err())
+        .map(text)
+        .collect::<BTreeSet<_>>()
+        .len()
+        > starts.len();
+    (starts.len() > 1 && is_first && has_names && has_rivals && homes.len() == names.len())
+        .then(|| starts.iter().zip(ends).map(block).collect())
 }
 
 /// The blocks of a single column with headings in it. A heading stands once, and so may a name with one vote. So it has to

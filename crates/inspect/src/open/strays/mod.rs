@@ -31,6 +31,9 @@ use crate::words::{has, has_digit, header_role, heads_voters, is_all, is_named, 
 /// The fewest rows that show what ballots look like.
 pub(super) const MIN_BALLOTS: usize = 8;
 
+/// A name alone in a single column may be a heading if so many ballots above and below it have no name in common.
+const NEAREST_BALLOTS: usize = 50;
+
 pub(super) type Row = Vec<String>;
 
 /// A row that is no ballot or may be none.
@@ -396,15 +399,19 @@ impl<'s> Sheet<'s> {
         let division = if filled(row).all(names_vote) {
             Division::Named
         } else {
-            let above = is_apart().then(|| self.mixed_names(self.rows[..at].iter().rev()))??;
-            above.is_disjoint(&self.mixed_names(self.rows[at + 1..].iter())?).then_some(Division::OwnNames)?
+            let is_apart = is_apart();
+            let above = (is_apart || self.headers.len() == 1)
+                .then(|| self.mixed_names(self.rows[..at].iter().rev(), is_apart))??;
+            above.is_disjoint(&self.mixed_names(self.rows[at + 1..].iter(), is_apart)?).then_some(Division::OwnNames)?
         };
         (are_ballots(&self.rows[..at]) && are_ballots(&self.rows[at..])).then_some(division)
     }
 
-    /// The names on the ballots up to the next heading; `None` if each stands in a single run, as in sorted piles.
-    fn mixed_names(&self, rows: impl Iterator<Item = &'s Row>) -> Option<BTreeSet<&'s String>> {
-        let section = rows.take_while(|row| !is_alone(row) || self.pattern.has_vote(row));
+    /// The names on the nearest ballots, or on those `up_to_heading`; `None` if each stands in a single run, as in sorted
+    /// piles.
+    fn mixed_names(&self, rows: impl Iterator<Item = &'s Row>, up_to_heading: bool) -> Option<BTreeSet<&'s String>> {
+        let rows = rows.take(if up_to_heading { usize::MAX } else { NEAREST_BALLOTS });
+        let section = rows.take_while(|row| !up_to_heading || !is_alone(row) || self.pattern.has_vote(row));
         let cells = section.filter(|row| self.pattern.has_name(row)).flat_map(|row| filled(row));
         let mut names: Vec<&String> = cells
             .filter(|(at, cell)| self.pattern.has_names_in(*at) && !is_spoilt(cell))

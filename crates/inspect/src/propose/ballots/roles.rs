@@ -16,10 +16,11 @@ use super::table::{Column, NEARLY_ALL, Table};
 use super::{labels, marks};
 use crate::Role;
 use crate::ask::{Answer, Argument};
+use crate::propose::sample::cells::may_be_title;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::choices::is_written_as_name;
-use crate::words::votes::office;
+use crate::words::votes::{heads_motions, office};
 use crate::words::wording::range;
 use crate::words::{self, has_digit, suggested_role};
 
@@ -79,7 +80,11 @@ impl Roles {
             table.columns.iter_mut().filter(|column| !column.is_told && matches!(column.at, ColumnSource::Cell(_)))
         {
             // A column of answers may have the question as its header.
-            let says_else = column.hint == Some(Role::Status) || words::is_flag(&column.header);
+            let says_else = column.hint == Some(Role::Status)
+                || words::is_flag(&column.header)
+                || (column.hint == Some(Role::Contest)
+                    && heads_motions(&column.header)
+                    && column.values.iter().all(|value| may_be_title(value)));
             if asking.choices.answers() && !says_else && are_answers(column) {
                 column.hint = Some(Role::Choice);
             }

@@ -20,7 +20,7 @@ use crate::open::strays::looks::signs;
 use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::request::filters::leaves_out;
-use crate::words::choices::role;
+use crate::words::choices::{is_written_as_name, role};
 use crate::words::figures::first_number;
 use crate::words::{self, Spoilt, has_digit, whole_number};
 
@@ -379,7 +379,7 @@ impl FileSet {
             .iter()
             .enumerate()
             .filter(|(at, cell)| !(cell.is_empty() || (is_numbered && Some(*at) == self.serial.scanned())));
-        let Some((_, first)) = filled.next() else {
+        let Some((column, first)) = filled.next() else {
             return !is_numbered && (cells.len() > 1 + self.serial.left_out.len() || self.stray_like(cells).is_some());
         };
         let rest: Vec<&String> = filled.map(|(_, cell)| cell).collect();
@@ -401,9 +401,20 @@ impl FileSet {
             (!self.voters.columns.is_empty() && (self.is_whole || !rest.is_empty()))
                 || rest.iter().any(|cell| words::is_marked(cell) == Some(true) || is_chosen(cell))
         };
+        // On a ballot, `Chair` is the office that is filled.
+        let is_office = || {
+            let others =
+                |row: &'_ [String]| kept.iter().filter(|at| **at != column).map(|at| row[*at].clone()).collect();
+            let ballots = self.rows.iter().filter(|row| row[column] == *first).map(|row| others(row));
+            let mut ballots = ballots.filter(|own: &Vec<String>| own.iter().any(|cell| is_written_as_name(cell)));
+            let mut seen = BTreeSet::new();
+            self.told[column].or(self.hints[column]) == Some(Role::Contest)
+                || (self.inputs.len() == 1 && !ballots.all(|own| seen.insert(own)))
+        };
         let is_note = || {
             ((is_sum || begins_total(first) || says_total(first)) && are_figures)
                 || (signs(std::slice::from_ref(first))
+                    && !is_office()
                     && (is_for_number
                         || cells.iter().any(|cell| (cell.is_empty() && !may_vote()) || cell.contains("__"))))
                 || (cells.len() > 1

@@ -33,6 +33,11 @@ pub(crate) fn is_answer(cell: &str) -> bool {
     answer(cell).or_else(|| words::answer(cell)).is_some() || takes_no_side(cell)
 }
 
+/// Whether a cell may be the title of a motion. `Approve the accounts` could be an answer too.
+pub(crate) fn may_be_title(cell: &str) -> bool {
+    answer(cell).is_none() && words::answer(cell) != Some(false) && !takes_no_side(cell)
+}
+
 /// Detects the separator between names in a question's cells, and whether their order is a ranking. `times` counts each
 /// distinct cell. Less evidence is needed if a voter has `several` votes.
 pub(super) fn detect_separator(

@@ -11,7 +11,7 @@ use saylau_cvr::words::is_beside;
 use saylau_sheets::form::{self, Position};
 use saylau_statement::documented;
 
-use super::cells::is_answer;
+use super::cells::{is_answer, may_be_title};
 use super::header::{Header, Heading};
 use crate::Role;
 use crate::words::address::without_your;
@@ -19,7 +19,7 @@ use crate::words::choices::{is_full_name, is_head_count};
 use crate::words::figures::follows;
 use crate::words::heads_weight;
 use crate::words::near::in_brackets;
-use crate::words::votes::office;
+use crate::words::votes::{heads_motions, office};
 use crate::words::{counts, has, has_digit, is, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
 /// The most distinct values that a status column may have.
@@ -135,6 +135,7 @@ impl<'s> Sample<'s> {
             sample.columns[at].kind = Kind::Is(Role::Beside);
         }
         sample.doubt_voters();
+
         // In a roll call without a header, too, nobody may vote twice.
         if header.rows == 0
             && let Some(at) = sample.first(Kind::Voter(Voter::Unknown))
@@ -175,6 +176,31 @@ impl<'s> Sample<'s> {
             if 100 * column.values.len() < MEMBERS_PERCENT * voters && !Word::Called.is_in(&column.heading.text) {
                 column.kind = Kind::Open;
             }
+        }
+    }
+
+    /// The column that gives each row's motion, before answers that have no title of their own.
+    pub(super) fn motions(&self) -> Option<usize> {
+        let is_untitled = |column: &Column| {
+            let header = &column.heading.text;
+            column.has_answers()
+                && !column.values.keys().all(|cell| may_be_title(cell))
+                && !(header.contains('?') || has_digit(header))
+                && norm(header).split(' ').count() < KEYWORD_WORDS_LIMIT
+        };
+        let has_titles = |column: &Column| {
+            heads_motions(&column.heading.text)
+                && column.filled == self.rows.len()
+                && 2 * column.values.len() <= column.filled
+                && column.values.keys().all(|cell| may_be_title(cell))
+        };
+        self.columns[..self.columns.iter().rposition(is_untitled)?].iter().position(has_titles)
+    }
+
+    /// Takes the column of the [motions](Self::motions) for their titles, and never for a vote.
+    pub(super) fn find_titles(&mut self) {
+        if let Some(column) = self.motions().map(|at| &mut self.columns[at]).filter(|column| !column.is_told) {
+            column.kind = Kind::Is(if column.values.len() > 1 { Role::Contest } else { Role::Beside });
         }
     }
 
@@ -278,7 +304,16 @@ impl Column<'_> {
 
     /// Whether it says which of several offices a ballot is for.
     pub(super) fn lists_offices(&self) -> bool {
-        is_all(&self.heading.text, "role") && self.values.len() > 1 && self.mostly(|cell| Word::Office.is(cell))
+        is_all(&self.heading.text, "post") && self.values.len() > 1 && self.mostly(|cell| Word::Office.is(cell))
+    }
+
+    /// Whether it has each voter's own office: the chair and the secretary stand once, among many members.
+    pub(super) fn has_officers(&self) -> bool {
+        let once = || self.values.iter().filter(|(_, times)| **times == 1);
+        has(&self.heading.text, "post")
+            && 2 * once().count() >= self.values.len()
+            && once().any(|(cell, _)| Word::Office.is(cell))
+            && self.values.iter().any(|(cell, times)| *times > 1 && !Word::Office.is(cell) && !is_full_name(cell))
     }
 
     pub(super) fn has_recurring_names(&self) -> bool {
@@ -339,6 +374,7 @@ impl Column<'_> {
             Kind::Is(Role::Weight)
         } else if says("beside") || is_all(own, "of-voter") || is_all(without_your(text), "of-voter") || self.names_tellers()
             || self.says_which_rows_count()
+            || (is_short && self.has_officers())
             // An anonymous form says so where it would name its voters.
             || (is_short && self.values.len() == 1 && self.mostly(|cell| form::voter([cell].into_iter()).is_empty()))
             || has(text, "shown-order")

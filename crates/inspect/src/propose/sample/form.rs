@@ -303,6 +303,9 @@ fn has_hidden_motion(sample: &Sample, questions: &[Question], asked: &FormContex
 
 /// Infers the layout of a form from `sample`; `None` if the table is not a form.
 pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<FormGuess>, DraftError> {
+    if asked.choices.answers() {
+        sample.find_titles();
+    }
     if asked.choices.decides() {
         sample.reopen_answers(asked.choices.answers());
     }

@@ -479,7 +479,7 @@ impl PlainBallots<'_> {
         for at in &side {
             told[*at] = Some(Role::Beside);
         }
-        let mut hints = self.hints();
+        let mut hints = self.hints(asking.choices);
         let nominee = self.guess.is_none().then(|| Nominee::find(sample, asking)).flatten();
         for (at, hint) in hints.iter_mut().enumerate() {
             *hint = nominee.as_ref().and_then(|nominee| nominee.role(at)).or(*hint);
@@ -549,8 +549,9 @@ impl PlainBallots<'_> {
     }
 
     /// The role that the header and the sample suggest for each column, before the rows are grouped.
-    fn hints(&self) -> Vec<Option<Role>> {
+    fn hints(&self, choices: &DraftChoices) -> Vec<Option<Role>> {
         let (personal, weight) = (self.sample.personal_columns(), self.sample.weight());
+        let motions = choices.answers().then(|| self.sample.motions()).flatten();
         let exported =
             self.records.iter().filter(|records| records.system == System::Ess).flat_map(|records| &records.contests);
         let asked = self.guess.and_then(|guess| match &guess.form.questions[..] {
@@ -560,10 +561,12 @@ impl PlainBallots<'_> {
         let role = |(at, header): (usize, &String)| match suggested_role(header) {
             _ if personal.contains(&at) => Some(Role::Voter),
             _ if weight == Some(at) => Some(Role::Weight),
+            _ if motions == Some(at) => Some(Role::Contest),
             known @ Some(Role::Status) => known,
             _ if self.sample.columns.get(at).is_some_and(Column::says_which_are_invalid) => Some(Role::Status),
             _ if self.sample.columns.get(at).is_some_and(Column::says_which_rows_count) => Some(Role::Beside),
             _ if self.sample.columns.get(at).is_some_and(Column::names_tellers) => Some(Role::Beside),
+            _ if self.sample.columns.get(at).is_some_and(Column::has_officers) => Some(Role::Beside),
             _ if exported.clone().any(|contest| contest.name == *header) => Some(Role::Choice),
             // `Mark on the ballot` above a few names numbers nothing.
             Some(Role::Ballot) if self.sample.columns.get(at).is_some_and(Column::has_recurring_names) => self.heads[0]

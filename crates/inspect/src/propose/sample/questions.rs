@@ -217,9 +217,8 @@ impl QuestionFinder<'_, '_> {
     /// If voters have several rows, marks as the contest the column in which each voter has each value once.
     fn find_contest_column(&mut self) {
         let sample = &*self.sample;
-        let Some((_, voter)) = sample.voter().filter(|_| sample.first(Kind::Is(Role::Contest)).is_none()) else {
-            return;
-        };
+        let Some((_, voter)) = sample.voter() else { return };
+        let headed: Vec<usize> = sample.all(Kind::Is(Role::Contest)).collect();
         let (voters, rows) = sample.voters(&voter);
         let is_vote =
             |at: &usize| sample.columns[*at].mostly(is_answer) || names_the_choice(&sample.columns[*at].heading.text);
@@ -232,8 +231,17 @@ impl QuestionFinder<'_, '_> {
                 && 100 * sample.voters(&[&voter[..], &[Position(*at)]].concat()).0 >= UNIQUE_PAIRS_PERCENT * rows
         };
         let may_be = 100 * voters < ONE_ROW_EACH_PERCENT * rows && sample.all(Kind::Open).any(|at| is_vote(&at));
-        let found = sample.all(Kind::Open).chain(sample.all(Kind::Word)).filter(|_| may_be).find(tells_apart);
+        // A column such as `Current office` has the same value in all rows of a voter.
+        let is_of_voter = |at: &&usize| {
+            !sample.columns[**at].is_told && sample.voters(&[&voter[..], &[Position(**at)]].concat()).0 == voters
+        };
+        let (own, others): (Vec<usize>, Vec<usize>) = headed.iter().partition(is_of_voter);
+        let open = sample.all(Kind::Open).chain(sample.all(Kind::Word)).filter(|_| others.is_empty());
+        let found = others.iter().copied().chain(open).filter(|_| may_be).find(tells_apart);
         if let Some(at) = found {
+            for own in own {
+                self.sample.columns[own].kind = Kind::Is(Role::Beside);
+            }
             self.sample.columns[at].kind = Kind::Is(Role::Contest);
         }
     }

@@ -174,7 +174,10 @@ impl ColumnStats {
 impl SampledRows<'_> {
     /// Decides how to group the rows; `None` if they are not ballots. Form responses and lists of people count as
     /// ballots only if the user's options imply it.
-    pub(super) fn serial(&self, &BallotContext { insists, are_marks, .. }: &BallotContext) -> Option<GroupingColumns> {
+    pub(super) fn serial(
+        &self,
+        &BallotContext { insists, are_marks, choices, .. }: &BallotContext,
+    ) -> Option<GroupingColumns> {
         let columns = 0..self.headers.len();
         let cells: Vec<ColumnStats> =
             columns.clone().map(|at| ColumnStats::new(self.rows.iter().map(|row| row[at].as_str()))).collect();
@@ -256,6 +259,9 @@ impl SampledRows<'_> {
         let is_said = is_told
             || are_marks
             || self.are_ballots
+            || (choices.answers()
+                && self.told.contains(&Some(Role::Contest))
+                && cells.iter().all(|one| one.numbers + one.shares == 0))
             || (is_numbered && self.hints.iter().any(|hint| matches!(hint, Some(Role::Choice | Role::Status))))
             || (codes == 0 && self.headers.iter().any(|header| words::is(header, "chosen")));
         let keeps_words = number
@@ -395,7 +401,12 @@ impl SampledRows<'_> {
             || match records.system {
                 System::List => {
                     let is_official = self.hints.iter().any(|hint| matches!(hint, Some(Role::Ballot | Role::Station)));
-                    !insists && (!is_official || records.contests.iter().any(|contest| contest.votes_each > 1))
+                    // The reader of lists would add up the rows of all votes.
+                    let names_votes =
+                        self.told.iter().zip(self.hints).any(|(told, hint)| told.or(*hint) == Some(Role::Contest));
+                    !insists
+                        && (!(is_official || names_votes)
+                            || records.contests.iter().any(|contest| contest.votes_each > 1))
                 }
                 System::Ess => !records.contests.iter().all(is_plain),
                 _ => true,

@@ -13,9 +13,10 @@ use saylau_reading::{Grid, Table};
 use saylau_statement::{Role, Statement, documented, says_total};
 use saylau_tally::count::Account;
 
-use super::MAX_TYPED_ROWS;
 use super::cells::with_zeros;
-use super::columns::hint;
+use super::columns::{AssignedRole, hint, role_of};
+use super::{MAX_CATEGORIES, MAX_TYPED_ROWS};
+use crate::request::choices::DraftChoices;
 use crate::words::choices::{abstains, is_mostly_known, is_personal_name, role};
 use crate::words::figures::{is_figure, is_nil};
 use crate::words::tallies::is_spoken_of;
@@ -59,6 +60,9 @@ impl Motions {
             }
             None if abstains(&column.name) && column.account.is_none() => Some(Role::Option),
             None if is_all(&column.name, "absent") => Some(Role::Beside),
+            None if column.name.split_once(' ').is_some_and(|(all, who)| says_total(all) && is_all(who, "members")) => {
+                Some(Role::Account(Account::OnList))
+            }
             None if says_total(&column.name) && column.at > first => total(table, column, [yes, no]),
             None => header_role(&column.name).filter(|role| role.account().is_some()),
         };
@@ -188,4 +192,20 @@ fn total(table: &Table, column: &Column, answers: [&Column; 2]) -> Option<Role> 
     let fits = |parts: &[&Column]| (0..table.rows()).filter(|row| parts.sum_in(*row) == column.number(*row)).count();
     let account = if fits(&answers) > fits(&ballots) { Account::Valid } else { Account::InBoxes };
     (2 * fits(&answers).max(fits(&ballots)) >= table.rows()).then_some(Role::Account(account))
+}
+
+/// The column of the motions, in a table that has a row for each of their answers.
+pub(super) fn beside_answers(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Option<usize> {
+    if !choices.answers() || choices.reading.is_some() || given.iter().any(|given| given.role == Role::Contest) {
+        return None;
+    }
+    let has_side = |column: &Column, side| column.texts.iter().any(|cell| answer(cell) == Some(side));
+    let is_few = |column: &&Column| column.kind == Kind::Text && column.distinct <= MAX_CATEGORIES;
+    let answers = table.columns.iter().filter(is_few).find(|own| has_side(own, true) && has_side(own, false))?;
+    let has_titles = |column: &&Column| {
+        heads_motions(&column.name)
+            && role_of(given, column.at).is_none()
+            && (2..=table.rows() / 2).contains(&column.distinct)
+    };
+    table.columns[..answers.at].iter().find(has_titles).map(|column| column.at)
 }
