@@ -141,3 +141,8 @@ fn what_describes_a_ballot_is_no_further_vote_in_silence() {
     let stamps = "Yes,No,Stamp\n,x,yes\nx,,yes\nx,,yes\nx,,yes\n,x,yes\n";
     Election::of(&QUESTION, stamps).finds(&[], "“Stamp” is counted as a vote");
 }
+
+#[test]
+fn a_question_that_only_mentions_the_election_gets_a_warning() {
+    form("How did you hear about this election?", ["Newsletter", "Website"], false).finds(&[], "is counted as a vote");
+}

@@ -73,3 +73,83 @@ fn owners_beside_the_candidates_of_their_choice_are_not_elected() {
         Election::of(&CLUB, &table).asks(&[], "name the voters or the choices");
     }
 }
+
+#[test]
+fn each_column_of_numbers_is_offered_as_the_weights() {
+    let sheet =
+        holders("Club,Founded,Strength,President,Treasurer", "@,19$,$,Flo Box,Hal Teak", "@,2$,$,Gil Yew,Jo Pine");
+    let votes = Election::of(&CLUB, &sheet).answered("weighted by “Strength”", &["--column", "weight=3"]);
+    assert_eq!(votes, "Flo Box 550, Gil Yew 1500, Hal Teak 550, Jo Pine 1500");
+}
+
+#[test]
+fn secret_ballots_may_have_weights() {
+    let sheet = holders("Ballot no.,Pontoon,Dues,Votes on this ballot", "#,Yes,No,$", "#,No,No,$");
+    let election = Election::of(&QUESTION, &sheet);
+    election.asks(&[], "--column choice=2-3 --column weight=4");
+    election.ends_in(&["--column=choice=2-3", "--column=weight=4"], "Adopted: 0 of 2", "No 3550, Yes 550");
+}
+
+#[test]
+fn a_holder_leaves_the_other_answers_empty() {
+    let sheet = holders("Station,For,Against,Abstain", "#,$,,", "#,,$,") + "16,,,25\nTotal,550,1500,25\n";
+    Election::of(&QUESTION, &sheet).ends_in(&[], "not adopted", "Against 1500, For 550");
+    // Beside other figures of its row, an empty cell may have been left out.
+    let gap = Election::of(&QUESTION, "Station,For,Against,Abstain\n1,30,,2\n2,10,25,1\n3,12,9,4\n4,8,8,3\n");
+    assert_eq!(gap.certify(&[]).run.code, Some(3));
+}
+
+#[test]
+fn an_area_in_kazakh_is_no_district() {
+    let sheet = holders("Пәтер,Меншік иесі,Есеп,Шатыр,\"Ауданы, м²\"", "#,@,Иә,Иә,$", "#,@,Жоқ,Иә,$")
+        + "16,Flo Box,Иә,Иә,41\n17,Gil Yew,Иә,Иә,47\n18,Jo Pine,Иә,Жоқ,49\n";
+    Election::of(&QUESTION, &sheet).finds(&[], "say --column weight=5");
+}
+
+#[test]
+fn numbers_in_a_list_of_the_voters_may_be_their_weights() {
+    let votes = holders("Voter,Motion 1,Motion 2", "@,For,Against", "@,Against,For");
+    for list in [holders("Voter,Units", "@,$", "@,$"), holders("Voter,Shares,Signed", "@,$,yes", "@,$,yes")] {
+        Election::of_sheets(&QUESTION, &[("Register", &list), ("Votes", &votes)])
+            .finds(&[], "if they weigh the ballots");
+    }
+    let ages = holders("Voter,Age,Signed", "@,$,yes", "@,$,yes");
+    let plain = Election::of_sheets(&QUESTION, &[("Register", &ages), ("Votes", &votes)]);
+    assert_eq!(plain.votes(&[]), "Against 15, For 15");
+}
+
+#[test]
+fn members_in_columns_may_have_a_row_of_weights() {
+    let sheet = "Partner,Ann Ash,Bo Elm,Cy Oak\nShares,7,33,9\nApprove the accounts,For,Against,For\nReplace the roof,Against,For,Against\n";
+    let election = Election::of(&QUESTION, sheet);
+    assert_eq!(election.answered("in the row “Shares”", &["--column", "voter=2-4"]), "Against 49, For 49");
+    let said = election.certify(&["--column=voter=2-4"]).run.said();
+    assert!(said.contains("“Approve the accounts” is not adopted") && said.contains("“Replace the roof” is adopted"));
+}
+
+#[test]
+fn a_list_of_members_is_left_out_unless_it_may_have_weights() {
+    let votes = holders("Member,Motion 1,Motion 2", "@,For,Against", "@,Against,For");
+    let beside = |list: String| Election::of_sheets(&QUESTION, &[("Register", &list), ("Votes", &votes)]);
+    beside(holders("Member,Signed", "@,yes", "@,yes")).ends_in(&[], "it is a list of members", "Against 15, For 15");
+    beside(holders("Member,Shares,Signed", "@,$,yes", "@,$,yes")).asks(&[], "--sheet Votes");
+}
+
+#[test]
+fn numbers_that_would_decide_get_a_warning_in_every_layout() {
+    for (header, small, large) in [
+        ("Ballot,Seats,For,Against", "#,$,x,", "#,$,,x"),
+        ("Club,For,Against,Hectares", "@,+,,$", "@,,+,$"),
+        ("Branch,Seats,Vote", "@,$,For", "@,$,Against"),
+        ("Ballot,Quota,Motion,Vote", "#,$,Motion 1,For", "#,$,Motion 1,Against"),
+    ] {
+        Election::of(&QUESTION, &holders(header, small, large)).finds(&[], "if they weigh the ballots");
+    }
+}
+
+#[test]
+fn weights_under_the_answers_are_no_ranks() {
+    let election = Election::of(&QUESTION, &holders("Voter,Capital,For,Against", "@,$,$,", "@,$,,$"));
+    let options = ["--column", "voter=1", "--column", "weight=2", "--column", "option=3-4"];
+    assert_eq!(election.answered("weighted by “Capital”", &options), "Against 1500, For 550");
+}

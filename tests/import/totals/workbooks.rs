@@ -110,7 +110,7 @@ fn totals_of_different_votes_are_not_added_up_unasked() {
         let tables = ["Candidate,Votes\nAnn Ash,30\nBo Elm,25\nCy Oak,20\n", "Candidate,Votes\nAnn Ash,5\nBo Elm,36\n"];
         Election::of_files(&MAJORITY, &[(names[0], tables[0]), (names[1], tables[1])])
     };
-    people(["chair.csv", "treasurer.csv"]).asks(&[], "count each by itself");
+    people(["chair.csv", "treasurer.csv"]).asks(&[], "--column contest=file");
     people(["round1.csv", "round2.csv"]).asks(&[], "--second-round");
     assert_eq!(people(["round1-box1.csv", "round1-box2.csv"]).certify(&[]).votes, "Ann Ash 35, Bo Elm 61, Cy Oak 20");
 }

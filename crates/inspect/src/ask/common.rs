@@ -5,7 +5,7 @@ use saylau_tally::message::{Message, say};
 
 use super::{Answer, Argument, Remark};
 use crate::Role;
-use crate::words::wording::sanitized;
+use crate::words::wording::{range, sanitized};
 
 /// The answer that a file is the runoff of the others.
 pub(crate) fn is_the_runoff(file: &str) -> Answer {
@@ -41,6 +41,28 @@ pub(crate) fn are_weights(header: &str, position: usize) -> (Message, [Answer; 2
         Answer::new([Argument::column("none", position)], say!("no, each is one vote")),
     ];
     (say!("Are the ballots weighted by “{}”?", header), ways)
+}
+
+/// The answer that each row is a ballot with its `weights` in this zero-based column, under this header. They may stand
+/// once more in one of the columns that they are `spread` over.
+pub(crate) fn weighted_voters(
+    voter: Option<usize>,
+    (weights, header): (usize, &str),
+    spread: &[usize],
+    is_motion: bool,
+) -> Answer {
+    let weights = |role| Argument::column(role, weights + 1);
+    let options = match spread {
+        [] => vec![weights("weight")],
+        // A motion takes no points.
+        _ if is_motion => vec![weights("weight"), Argument::column("option", range(spread))],
+        _ => vec![Argument::column("score", range(spread)), weights("none")],
+    };
+    let voter = voter.map(|at| Argument::column("voter", at + 1));
+    Answer::new(
+        voter.into_iter().chain(options),
+        say!("each row is a voter's ballot, weighted by “{}”", visible(header)),
+    )
 }
 
 /// The answer that leaves out the `sheet` or `file` of this name.

@@ -159,6 +159,16 @@ impl From<Error> for TallyError {
 }
 
 impl TallyError {
+    /// Whether it is a question that an option answers.
+    pub(crate) fn has_answers(&self) -> bool {
+        matches!(self, Self::Draft(error) if error.has_answers())
+    }
+
+    /// Whether one of its answers has the option of this name.
+    pub(crate) fn offers(&self, name: &str) -> bool {
+        matches!(self, Self::Draft(error) if error.offers(name))
+    }
+
     /// The same, with these further `answers` if it is a question.
     pub(crate) fn offering(self, answers: &[super::Answer]) -> Self {
         match self {

@@ -221,6 +221,21 @@ impl DraftError {
         self
     }
 
+    /// The same, with this answer before those of its first question.
+    pub(crate) fn led_by(mut self, answer: Answer) -> Self {
+        if let Self::Asked(questions) = &mut self
+            && let Some(first) = questions.first_mut()
+        {
+            first.answers.insert(0, answer);
+        }
+        self
+    }
+
+    /// Whether it is a question that an option answers.
+    pub(crate) fn has_answers(&self) -> bool {
+        self.questions().iter().any(|question| question.answers().next().is_some())
+    }
+
     /// Whether one of its answers has the option of this name.
     pub(crate) fn offers(&self, name: &str) -> bool {
         self.questions()

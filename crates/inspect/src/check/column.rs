@@ -93,8 +93,8 @@ impl Ledger {
             self.ask(column.file, question, each.chain([column.keep_answer()]));
         } else if is_status {
             self.warn(say!("all rows are counted, although “{header}” has {values}"));
-        } else if column.role.is_some() {
-            // The column has a role, so it is not a loose end.
+        } else if column.role.is_some() || (column.header().is_empty() && matches!(column.values[..], [("", _)])) {
+            // Neither a column with a role nor a gap is a loose end.
         } else if let Some(warning) = column.warning_if(deciding) {
             self.warn(warning);
         } else {

@@ -265,7 +265,7 @@ impl Added<'_> {
                 are_named_apart().then(each_file_elects).into_iter().chain([add_constituencies()]).collect()
             }
             (By::Office, _) if choices.kind != DraftKind::Custom => vec![count_apart()],
-            (By::Question | By::Office, _) if !self.are_totals && are_named_apart() => {
+            (By::Question | By::Office, _) if are_named_apart() && !(self.are_totals && is_one_contest(choices)) => {
                 vec![each_sheet_alone()]
             }
             _ => vec![count_apart()],

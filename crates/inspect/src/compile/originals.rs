@@ -146,7 +146,7 @@ fn set_aside(taken: &TableReading) -> (Vec<SetAside>, Vec<Finding>) {
         let finding = Finding::new(Code::ProtocolWithoutFigures, Severity::Warning).at(place(table.lines[row]));
         findings.push(finding.with("station", Value::Text(station)));
     }
-    if let (_, Some((line, column))) = reading.missing {
+    if let Some((line, column)) = reading.missing.1.filter(|_| !taken.has_block_votes()) {
         let header = table.columns.get(column).map_or("", |column: &Column| &column.name);
         let finding = Finding::new(Code::CellEmpty, Severity::Warning).at(place(line));
         findings.push(finding.with("column", Value::Text(header.to_owned())));

@@ -16,6 +16,7 @@ pub(crate) mod register;
 pub(crate) mod results;
 pub(crate) mod roles;
 pub(crate) mod roll;
+pub(crate) mod rounds;
 pub(crate) mod stations;
 pub(crate) mod strays;
 pub(crate) mod typed;

@@ -11,10 +11,11 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::count_only;
+use crate::ask::common::{count_only, weighted_voters};
 use crate::ask::{Answer, Argument};
 use crate::check::totals::weights::WeightedVoters;
-use crate::request::choices::DraftChoices;
+use crate::propose::sample::cells::is_answer;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
 use crate::state::areas::is_added;
 use crate::state::columns::{column_word, position};
@@ -22,6 +23,7 @@ use crate::state::rows::{cells, values};
 use crate::words::choices::{
     abstains, are_people, has_capitals, is_personal_name, is_protocol_line, names_station, role,
 };
+use crate::words::figures::could_weigh;
 use crate::words::votes::{are_parts_of_vote, office};
 use crate::words::wording::range;
 use crate::words::{answer, has, suggested_role, whole_number};
@@ -37,7 +39,11 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     } else if open.table.turned {
         return each_place_alone(open);
     }
-    let mut answers = Vec::from_iter(WeightedVoters::find(open, choices).map(|voters| voters.answer(choices)));
+    let mut answers = WeightedVoters::find(open, choices).map(|voters| voters.answers(choices)).unwrap_or_default();
+    if answers.is_empty() {
+        answers.extend(weighted_ballots(open, choices));
+    }
+    answers.extend(all_votes(open, &offered));
     answers.extend(candidates_in_rows(open, &offered).unwrap_or_else(|| each_column_alone(open, &offered)));
     answers.extend(without_odd_choice(open, &offered, choices));
     answers.extend(choices_in_rows(open, &offered));
@@ -49,10 +55,15 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     answers
 }
 
-/// The answers that count one of the `others` sheets with figures in place of the first.
+/// The answers that count one of the `others` sheets with figures or recurring choices in place of the first.
 pub(super) fn other_sheets(others: &[OpenTable]) -> Vec<Answer> {
-    let with_figures = others.iter().filter(|open| open.table.columns.iter().any(|column| column.kind == Kind::Figure));
-    let sheets = with_figures.filter_map(|open| open.files[0].sheet()).take(MAX_OFFERED);
+    let may_have_votes =
+        |column: &Column| column.kind == Kind::Figure || (2..=column.filled / 2).contains(&column.distinct);
+    let sheets = others
+        .iter()
+        .filter(|open| open.table.columns.iter().any(may_have_votes))
+        .filter_map(|open| open.files[0].sheet())
+        .take(MAX_OFFERED);
     sheets.map(|sheet| count_only("sheet", sheet)).collect()
 }
 
@@ -230,6 +241,39 @@ fn ballots_in_rows(open: &OpenTable, offered: &[&Reading], choices: &DraftChoice
         parts.len() > 1 && are_parts_of_vote(&parts.iter().map(|at| open.headers[*at].clone()).collect::<Vec<_>>());
     let all = (offices.len() > 1 && each == 1).then_some(&offices[..]).or(are_parts.then_some(&parts[..]));
     all.into_iter().chain(votes.chunks(each).take(MAX_OFFERED)).map(answer).collect()
+}
+
+/// Where each `offered` reading has the ballots of another column, the answer that all of these count.
+fn all_votes(open: &OpenTable, offered: &[&Reading]) -> Option<Answer> {
+    let is_vote = |column: &&Column| {
+        column.kind == Kind::Text && offered.iter().any(|one| one.facts.ballots && one.roles.choices == [column.at])
+    };
+    let votes = Some(those(open, is_vote)).filter(|votes| votes.len() > 1)?;
+    Some(Answer::new([Argument::column("choice", range(&votes))], say!("each of these is a vote of its own")))
+}
+
+/// Where a society's rows have answers or recurring people beside numbers, the answers that those weigh the ballots.
+fn weighted_ballots(open: &OpenTable, choices: &DraftChoices) -> Vec<Answer> {
+    let is_choice = |text: &str| if choices.answers() { is_answer(text) } else { is_personal_name(text) };
+    let votes = those(open, |column| {
+        let chosen: u64 = values(column).into_iter().filter(|(text, _)| is_choice(text)).map(|(_, rows)| rows).sum();
+        choices.kind == DraftKind::Custom
+            && 2 * column.distinct <= column.filled
+            && 2 * chosen > open.table.rows() as u64
+    });
+    // Beside a single column of choices, votes are the figures of a table of totals.
+    let may_weigh = |column: &&Column| {
+        !votes.is_empty()
+            && !column.numbering
+            && (votes.len() > 1 || column.header != Some(Header::Votes))
+            && could_weigh(&column.name, &cells(column))
+    };
+    let answer = |at: &usize| {
+        let mut answer = weighted_voters(None, (*at, &open.headers[*at]), &[], false);
+        answer.arguments.insert(0, Argument::column("choice", positions(open, &votes)));
+        answer
+    };
+    those(open, may_weigh).iter().take(MAX_OFFERED).map(answer).collect()
 }
 
 /// Where crosses, or their own names, stand under several names beside numbers such as those of flats, the answer that

@@ -18,6 +18,7 @@ use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::ballots::register;
 use crate::compile::source::Source;
 use crate::open::heads::Head;
 use crate::open::members::MemberList;
@@ -25,7 +26,7 @@ use crate::open::strays::Stated;
 use crate::open::{self, files};
 use crate::propose::sample::{ColumnMatches, FileSet};
 use crate::propose::{BallotContext, Stop};
-use crate::request::choices::DraftChoices;
+use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
 use crate::words::choices::names_station;
@@ -44,8 +45,8 @@ pub(crate) struct DescribedFiles {
     pub skips: Vec<Argument>,
     /// The tables in which no ballots were found.
     pub unread: Vec<Head>,
-    /// The names of the lists of members that are left out.
-    lists: Vec<String>,
+    /// The lists of members that are left out.
+    lists: Vec<Head>,
     without_ballots: Vec<InputPath>,
     without_rows: Vec<InputPath>,
 }
@@ -64,7 +65,8 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         described.add_round(sheets_by_round(sets, is_second, request), request, asking, &mut met, ledger)?;
     }
     let (mut others, empty) = (take(&mut described.without_ballots), take(&mut described.without_rows));
-    described.assumed.extend(described.lists.iter().map(|name| members::note(name).into()));
+    let lists: Vec<String> = described.lists.iter().map(Head::name).collect();
+    described.assumed.extend(lists.iter().map(|name| members::note(name).into()));
     described.name_sheets();
     let heads = || described.ballots.iter().flat_map(|(_, heads)| heads);
     if let ([file, ..], [], None, false) = (&empty[..], &others[..], heads().next(), request.purpose == Purpose::Draft)
@@ -89,7 +91,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         || (!insists
             && has_books
             && !choices.has_sheet_for_each_station()
-            && voting_sheets(paths, look, options).iter().filter(|sheet| !described.lists.contains(sheet)).count() > 1)
+            && voting_sheets(paths, look, options).iter().filter(|sheet| !lists.contains(sheet)).count() > 1)
     {
         return Err(Stop::NoBallots);
     }
@@ -103,6 +105,14 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         ledger.warn(say!(
             "{name} has a header and no rows; if it should have ballots, they are missing from this result"
         ));
+    }
+    for list in described
+        .lists
+        .iter()
+        .chain(&described.unread)
+        .filter(|_| choices.kind == DraftKind::Custom && choices.decides())
+    {
+        register::check_weights(list, &described.ballots[0].0, ledger);
     }
     others.retain(|path| heads().all(|head| head.path != *path));
     described.add_other_files(&others, request, &BallotContext { insists, ..asking.clone() })?;
@@ -258,7 +268,7 @@ impl DescribedFiles {
         while let Some((heads, is_second)) = sets.pop_front() {
             let list = list(&heads);
             if list == Some(MemberList::Clerical) && lists.iter().any(|other| *other != list) {
-                self.lists.extend(heads.iter().map(Head::name));
+                self.lists.extend(heads);
                 continue;
             }
             match describe(&heads, has_others, asking, met)? {

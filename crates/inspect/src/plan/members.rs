@@ -10,8 +10,11 @@ use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Remark};
+use crate::check::ballots::register::has_numbers;
+use crate::open;
 use crate::open::heads::Head;
 use crate::open::members::MemberList;
+use crate::request::Request;
 use crate::request::choices::DraftChoices;
 
 /// What kind of list all these files or sheets are, unless `--column` says that they have votes.
@@ -26,6 +29,21 @@ pub(super) fn list(heads: &[Head], choices: &DraftChoices) -> Option<MemberList>
 /// Whether a file or sheet only says who came, signed, paid or gave a proxy.
 pub(super) fn is_clerical(path: &InputPath, wanted: &Wanted, choices: &DraftChoices) -> bool {
     Head::open(path, wanted).ok().flatten().and_then(|head| list(&[head], choices)) == Some(MemberList::Clerical)
+}
+
+/// The only sheet of a workbook that is no clerical list, and the names of the others. `None` if one of those has
+/// figures, which may be weights.
+pub(super) fn sheet_beside_lists(Request { paths, look, choices, .. }: &Request) -> Option<(String, Vec<String>)> {
+    let ([path], wanted) = (*paths, open::wanted("", look).ok().filter(|wanted| wanted.sheet.is_none())?) else {
+        return None;
+    };
+    let is_list = |sheet: &String| {
+        let head = Head::open(path, &Wanted { sheet: Some(sheet.clone()), ..wanted.clone() }).ok().flatten();
+        head.is_some_and(|head| !has_numbers(&head) && list(&[head], choices) == Some(MemberList::Clerical))
+    };
+    let (lists, others): (Vec<_>, Vec<_>) = open::sheets(path, &wanted).into_iter().partition(is_list);
+    let [only] = <[String; 1]>::try_from(others).ok().filter(|_| !lists.is_empty())?;
+    Some((only, lists))
 }
 
 pub(super) fn note(name: &str) -> Message {

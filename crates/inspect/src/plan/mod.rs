@@ -33,8 +33,8 @@ use saylau_statement::compile::law_toml;
 use saylau_tally::message::{Message, say};
 use tempfile::TempDir;
 
-use crate::amend::below;
 use crate::amend::plan::Plan;
+use crate::amend::{Election, below};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
@@ -83,7 +83,6 @@ fn planned(request: &Request) -> Result<Plan, TallyError> {
 
 /// Adds `--votes-each` to a question that it settles.
 fn offering_several_votes(error: TallyError, request: &Request) -> TallyError {
-    let offers = |error: &TallyError, option| matches!(error, TallyError::Draft(error) if error.offers(option));
     let first = |error: &TallyError| match error {
         TallyError::Draft(DraftError::Asked(all)) => all.first().cloned().map(|question| question.text),
         _ => None,
@@ -92,8 +91,8 @@ fn offering_several_votes(error: TallyError, request: &Request) -> TallyError {
         let mut answered = request.clone();
         answered.choices.votes_each = request.choices.seats;
         let stays =
-            |next: TallyError| offers(&next, "reading") || first(&next).is_none() || first(&next) == first(&error);
-        first(&error).is_some() && !offers(&error, "votes-each") && !blocks::plan(&answered).is_err_and(stays)
+            |next: TallyError| next.offers("reading") || first(&next).is_none() || first(&next) == first(&error);
+        first(&error).is_some() && !error.offers("votes-each") && !blocks::plan(&answered).is_err_and(stays)
     };
     let answer = alternatives::vote_for_each_seat(&request.choices).filter(settles);
     error.offering(answer.as_slice())
@@ -122,7 +121,19 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, PlanError> {
         return tables::plan_as_table(request).map_err(other);
     }
     let ballots = ballots::plan(request, false).map_err(|error| PlanError { error, are_ballots: true })?;
-    ballots.map_or_else(|| tables::plan(request).map_err(other), Ok)
+    ballots.map_or_else(|| tables::plan(request).or_else(|error| beside_lists(error, request)).map_err(other), Ok)
+}
+
+/// Plans the one sheet that has votes, where the lists of members beside it have led the reader of tables to an `error`.
+fn beside_lists(error: TallyError, request: &Request) -> Result<Plan, TallyError> {
+    let Some((sheet, lists)) = members::sheet_beside_lists(request) else { return Err(error) };
+    let mut alone = request.clone();
+    (alone.look.sheet, alone.choices.sheet) = (Some(sheet.as_str()), Some(sheet.clone()));
+    let mut election = Election::new(plan_files(&alone).map_err(|unplanned| unplanned.error)?, request)?;
+    for list in &lists {
+        election.assume(members::note(list))?;
+    }
+    election.finished()
 }
 
 /// Plans the files by a publisher's profile; `None` if none applies. Only a first count reveals the contests, so the

@@ -11,7 +11,7 @@ use saylau_tally::message::{Message, say};
 
 use super::alternatives;
 use crate::Role;
-use crate::ask::common::is_the_runoff;
+use crate::ask::common::{each_sheet_alone, is_the_runoff};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{self, Answer, Argument};
 use crate::check::totals::further_tables::{second_table_question, side_by_side_question};
@@ -32,6 +32,9 @@ use crate::words::{answer, has, is_unknown_name};
 
 /// A plausible reading sets aside at most one row in this many, or two rows of a short table.
 const ROWS_PER_SET_ASIDE: usize = 10;
+
+/// The check that finds the same places in several files.
+const IN_SEVERAL_FILES: &str = "places-in-several-files";
 
 /// Returns the table with the reading that passed the checks or that `--reading` selects. Otherwise the error is the
 /// question to ask.
@@ -70,6 +73,11 @@ pub(crate) fn choose_reading<'t>(
             question.readings.swap_remove(number - 1)
         }
         (_, Some(number)) => return Err(DraftError::NoReading(number).into()),
+        (Verdict::Ask(mut question), None)
+            if check == IN_SEVERAL_FILES && choices.has_sheet_for_each_vote() && !question.readings.is_empty() =>
+        {
+            question.readings.swap_remove(0)
+        }
         // Naming the columns says that they hold votes. It answers no question about rows, and a false
         // total is left to the engine.
         (Verdict::Ask(Question { text, mut readings, .. }), None)
@@ -274,7 +282,10 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         .collect();
     answers.extend(alternatives::beside(open, &offered, choices));
     answers.extend(skip_duplicates_advice(open));
-    if check == "places-in-several-files" && open.files.len() == 2 && choices.may_have_runoff() {
+    if check == IN_SEVERAL_FILES && choices.kind == DraftKind::Custom && choices.decides() {
+        answers.push(Answer::new(each_sheet_alone().arguments, say!("each of these is a vote of its own")));
+    }
+    if check == IN_SEVERAL_FILES && open.files.len() == 2 && choices.may_have_runoff() {
         answers.push(is_the_runoff(&open.files[1].name));
     }
     // List the columns only if a single reading is to be confirmed, or none is offered.

@@ -22,6 +22,7 @@ use super::classify::{
 use super::reading::choose_reading;
 use super::{alternatives, ballot_sheets, ballots, cut, spellings};
 use crate::amend::plan::Plan;
+use crate::ask::common::{add_up, are_parts, count_only, each_sheet_alone};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Remark};
@@ -57,7 +58,7 @@ use crate::request::opening::InspectOptions;
 use crate::request::{Purpose, Request};
 use crate::state::rows::{RowOptions, with_spellings};
 use crate::state::{self, OpenFiles, OpenTable};
-use crate::words::wording::sanitized;
+use crate::words::wording::{quoted_names, sanitized};
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
 ///
@@ -242,7 +243,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     }
     let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
     if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
-        let plan = ballots::plan_exports(lists, &[], &[], &[], request);
+        let plan = ballots::plan_exports(lists, &[], &unread_sheets(opened, lists, request)?, &[], request);
         if let Err(TallyError::Draft(DraftError::Asked(_) | DraftError::Unmet { .. })) = plan {
             return plan;
         }
@@ -301,6 +302,24 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
         ..ClassifiedTables::default()
     };
     plan_classified(sorted, &[], request)
+}
+
+/// The sheets after the first, which alone is among the `lists`. Asks how those with its headers belong to it.
+fn unread_sheets<'o>(
+    opened: &'o OpenFiles,
+    lists: &[Export],
+    request: &Request,
+) -> Result<Vec<&'o OpenTable>, DraftError> {
+    let (first, others) =
+        (&opened.tables[0], opened.tables[1..].iter().filter(|_| opened.are_sheets && !lists.is_empty()));
+    let alike = others.clone().filter(|other| other.headers == first.headers);
+    let names: Vec<&str> = [first].into_iter().chain(alike).filter_map(|open| open.files[0].sheet()).collect();
+    if names.len() < 2 || !request.choices.decides() {
+        return Ok(others.collect());
+    }
+    let apart = (!is_one_contest(&request.choices)).then(each_sheet_alone);
+    let answers = [add_up()].into_iter().chain(apart).chain([count_only("sheet", names[0])]);
+    Err(DraftError::ask(first.called(), are_parts(&quoted_names(names)), answers))
 }
 
 /// Plans a table whose rows turned out to be ballots by the column of their choice. As a table, they would lose the

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
+
+use super::times::has_date;
 use super::votes::without_ending;
 use super::{has, has_digit, header_role, is_all, words_of_name};
 use crate::Role;
@@ -22,6 +25,24 @@ pub(crate) fn round_named(text: &str) -> Option<bool> {
     let rounds = (0..words.len()).filter(|at| has(words[*at], "round") && ordinal(words[*at]).is_none());
     let said: BTreeSet<bool> = rounds.filter_map(|at| number_beside(&words, at)).collect();
     if said.len() > 1 { None } else { said.first().copied().or(has(&text, "runoff").then_some(true)) }
+}
+
+/// The days of the two rounds, where they were given.
+#[derive(Clone, Copy)]
+pub(crate) struct Days {
+    pub first: Option<Date>,
+    pub second: Option<Date>,
+}
+
+impl Days {
+    /// Whether a label names the second round (`true`) or the first (`false`), by a word or by its day.
+    pub(crate) fn round(self, label: &str) -> Option<bool> {
+        round_named(label).or_else(|| {
+            let [is_first, is_second] =
+                [self.first, self.second].map(|day| day.is_some_and(|day| has_date(label, day)));
+            (is_first != is_second).then_some(is_second)
+        })
+    }
 }
 
 /// Whether some of these texts name the first round, and some the second.

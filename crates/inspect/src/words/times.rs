@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 
-use super::{has_digit, is_all, phrase_index};
+use super::{has_digit, is_all, phrase_index, words_of_name};
 
 /// The highest day of a month; a greater number in a date is the year.
 const LAST_DAY: u32 = 31;
@@ -88,6 +88,17 @@ pub(crate) fn names_day(cell: &str) -> bool {
 pub(crate) fn has_day(text: &str) -> bool {
     let words: Vec<&str> = text.split(' ').collect();
     names_day(text) || words.windows(1).chain(words.windows(2)).any(|words| names_day(&words.join(" ")))
+}
+
+/// Whether a text has the day and the month of a `date` side by side, in either order: `Votes 24 Oct`, `24.10.1999`.
+pub(crate) fn has_date(text: &str, date: Date) -> bool {
+    let text = words_of_name(text);
+    let words: Vec<&str> = text.split(' ').collect();
+    let is_day = |word: &str| word.parse() == Ok(date.day());
+    let is_month = |word: &str| {
+        word.parse() == Ok(date.month()) || phrase_index(word, "month").map(|at| at + 1) == date.month().try_into().ok()
+    };
+    words.windows(2).any(|pair| (is_day(pair[0]) && is_month(pair[1])) || (is_month(pair[0]) && is_day(pair[1])))
 }
 
 /// Whether a cell is like `Date: 2 March`. It may stand both above and below the ballots, and is no name that recurs.

@@ -11,6 +11,7 @@ pub(crate) mod names;
 mod namesakes;
 mod options;
 mod points;
+pub(crate) mod register;
 pub(crate) mod roll;
 mod rows;
 mod rulings;

@@ -85,7 +85,14 @@ impl<'v> Vote<'v> {
 
     /// Whether its header asks for a choice or an opinion.
     fn is_put_to_vote(&self) -> bool {
-        self.is_told || self.columns.len() > 1 || has(self.header, "elects") || has(self.header, "opinion")
+        // `How did you hear about this election?` only mentions it.
+        let mut words = self.header.split(' ');
+        let is_mention = asks_what_voter_does(self.header)
+            && words.all(|word| !has(word, "elects") || word.trim_end_matches('?').eq_ignore_ascii_case("election"));
+        self.is_told
+            || self.columns.len() > 1
+            || (has(self.header, "elects") && !is_mention)
+            || has(self.header, "opinion")
     }
 
     /// Whether it asks voters about themselves: `Which wing do you live in?`. Buildings and departments may be written

@@ -5,6 +5,7 @@ mod motions;
 mod parts;
 mod titles;
 mod totals;
+mod weights;
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -46,6 +47,7 @@ pub(crate) struct Layout<'l> {
     contests: usize,
     /// The columns that an option names, and that of the weights.
     settled: BTreeSet<usize>,
+    is_weighted: bool,
     /// The columns that a reader took for votes, and that are left out for having no yes or no.
     not_motions: Vec<usize>,
 }
@@ -98,6 +100,7 @@ impl<'l> Layout<'l> {
             votes,
             contests: election.contests.len(),
             settled,
+            is_weighted: files.voters.weight.is_some(),
         })
     }
 
@@ -112,6 +115,7 @@ impl<'l> Layout<'l> {
             votes: vec![reading.roles.choices.clone()],
             contests: reading.contests.len(),
             settled: (0..table.columns.len()).filter(|at| role_of(&open.given, *at).is_some()).collect(),
+            is_weighted: false,
         })
     }
 
@@ -129,6 +133,7 @@ impl<'l> Layout<'l> {
         if choices.kind == DraftKind::Custom {
             self.check_rulings(ledger);
             self.check_lone_titles(ledger);
+            self.check_weights(choices, ledger);
         }
         if choices.kind == DraftKind::Custom && request.hints.candidates.is_none() {
             self.check_descriptions(ledger);

@@ -199,16 +199,26 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
     }
 }
 
+/// Whether the same people stand for the same offices on each sheet, and none is named as another occasion.
+fn have_same_offices(results: &[TableReading], choices: &DraftChoices) -> bool {
+    sheets::name_contests(results, choices)
+        && results.iter().all(|taken| {
+            papers(from_ref(taken)) == papers(results)
+                && sheets::has_people(taken)
+                && !sheets::may_be_occasion(&label(taken))
+        })
+}
+
 /// Warns that sheets with the same choices each get a result, although their names do not say why. It is a question if
 /// all of them have the same title too, if they are ways of voting or regions, or if the same people stand before different
 /// voters.
 fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
     let sheets: Vec<String> = results.iter().map(label).collect();
     let contests = sheets.iter().filter(|sheet| may_name_vote(sheet)).count();
-    let is_doubtful = (sheets::have_several_motions(results)
-        || (choices.rule.is_some() && results.iter().all(|taken| taken.contests().count() == 1)))
-        && contests < sheets.len()
-        && may_be_parts(results);
+    let is_doubtful =
+        (sheets::have_several_motions(results) || choices.rule.is_some() || sheets::name_contests(results, choices))
+            && contests < sheets.len()
+            && may_be_parts(results);
     if !is_doubtful {
         return;
     }
@@ -219,7 +229,7 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
         titles.len() == 1 && !titles.contains(&Vec::new()) && !sheets.iter().any(|sheet| has_digit(sheet));
     let remote = sheets.iter().filter(|sheet| is_remote_voting(sheet)).count();
     let are_ways = are_in_person_and_remote(&sheets)
-        || (sheets::have_several_motions(results) && remote > 0)
+        || (sheets::have_several_votes(results) && remote > 0)
         || (!choices.answers() && contests == 0 && 2 * remote >= sheets.len());
     let stations: BTreeSet<_> = results.iter().filter_map(sheets::named_station).collect();
     let are_stations = contests == 0 && stations.len() == sheets.len();
@@ -229,7 +239,10 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
     if are_ways || are_stations || are_regions {
         let question = are_parts(&quoted_names(sheets.iter().map(String::as_str)));
         ledger.ask(&results[0].open.called(), question, ways_to_count(results, choices));
-    } else if papers(results).len() == 1 && !may_be_apart && (have_one_title || sheets::have_own_voters(results)) {
+    } else if !may_be_apart
+        && (have_same_offices(results, choices)
+            || (papers(results).len() == 1 && (have_one_title || sheets::have_own_voters(results))))
+    {
         ledger.ask(
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),

@@ -7,10 +7,11 @@ use saylau_statement::compile::visible;
 use saylau_statement::says_total;
 use saylau_tally::message::say;
 
+use super::files::MAX_OFFERED;
 use super::owners::as_read;
 use super::papers::Paper;
 use crate::Role;
-use crate::ask::common::{are_weights, may_be_weights};
+use crate::ask::common::{are_weights, may_be_weights, weighted_voters};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
@@ -24,7 +25,6 @@ use crate::state::rows::cells;
 use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::figures::{ONE_VOTE, could_weigh, weight_in};
 use crate::words::votes::office;
-use crate::words::wording::range;
 use crate::words::{has, has_digit, heads_weight, is, is_marked, suggested_role};
 
 /// Fewer than one ballot in this many is blank or spoilt, as a rule.
@@ -33,7 +33,8 @@ const SPOILT_ONE_IN: usize = 7;
 /// A table with a row for each voter, which has their weight and what they chose.
 pub(crate) struct WeightedVoters<'t> {
     voters: &'t Column,
-    weights: &'t Column,
+    /// The columns that may have the weights.
+    weights: Vec<&'t Column>,
     /// The columns of the choices, if the weight stands once more below the chosen one.
     spread: Vec<usize>,
 }
@@ -44,8 +45,10 @@ impl<'t> WeightedVoters<'t> {
         let all = || table.columns.iter().filter(is_open);
         let is_choice = |text: &str| if choices.answers() { is_answer(text) } else { is_name(text) };
         let recurs = |column: &Column| column.kind == Kind::Text && 2 * column.distinct <= column.filled + 1;
+        // A voter may have a row for each office.
+        let is_own = |column: &Column| !recurs(column) || Word::Person.heads(&column.name);
         let voters =
-            all().find(|column| column.kind == Kind::Text && !column.time && column.filled > 2 && !recurs(column))?;
+            all().find(|column| column.kind == Kind::Text && !column.time && column.filled > 2 && is_own(column))?;
         if table.turned
             || open.is_rearranged
             || matches!(voters.header, Some(Header::Place | Header::Party | Header::List))
@@ -56,7 +59,8 @@ impl<'t> WeightedVoters<'t> {
         let (named, others): (Vec<_>, Vec<_>) = all()
             .filter(|column| column.at > voters.at)
             .partition(|column| is_choice(&column.name) && may_have_marks(column));
-        let weights = *others.iter().find(|column| could_weigh(&column.name, &cells(column)))?;
+        let all = others.iter().copied().filter(|column| could_weigh(&column.name, &cells(column)));
+        let weights = Some(all.take(MAX_OFFERED).collect::<Vec<_>>()).filter(|all| !all.is_empty())?;
         let has_names = |column: &&Column| {
             let is_headed = choices.answers() || office(&column.name).is_some() || has(&column.name, "candidates");
             let chosen = || cells(column).into_iter().filter(|cell| is_choice(cell)).count();
@@ -77,23 +81,16 @@ impl<'t> WeightedVoters<'t> {
             return Some(Self { voters, weights, spread: Vec::new() });
         }
         let has_split_answer = choices.answers() && rows().any(|row| chosen(row).count() > 1);
-        (!has_split_answer && are_ballots(&|column, row| column.text(row) == weights.text(row))).then(|| Self {
-            voters,
-            weights,
-            spread: named.iter().map(|column| column.at).collect(),
-        })
+        let is_spread = |own: &&Column| are_ballots(&|column, row| column.text(row) == own.text(row));
+        let weights = vec![weights.into_iter().find(is_spread).filter(|_| !has_split_answer)?];
+        Some(Self { voters, weights, spread: named.iter().map(|column| column.at).collect() })
     }
 
-    pub(crate) fn answer(&self, choices: &DraftChoices) -> Answer {
-        let (voter, weights) =
-            (Argument::column("voter", self.voters.at + 1), |role| Argument::column(role, self.weights.at + 1));
-        let options = match &self.spread[..] {
-            [] => vec![voter, weights("weight")],
-            // A motion takes no points.
-            spread if choices.answers() => vec![voter, weights("weight"), Argument::column("option", range(spread))],
-            spread => vec![voter, Argument::column("score", range(spread)), weights("none")],
+    pub(crate) fn answers(&self, choices: &DraftChoices) -> Vec<Answer> {
+        let answer = |column: &&Column| {
+            weighted_voters(Some(self.voters.at), (column.at, &column.name), &self.spread, choices.answers())
         };
-        Answer::new(options, say!("each row is a voter's ballot, weighted by “{}”", visible(&self.weights.name)))
+        self.weights.iter().map(answer).collect()
     }
 }
 
@@ -119,7 +116,7 @@ pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> O
         let lost = taken.table.columns.iter().find(is_lost_motion)?;
         say!("“{}” has answers too, and would not be counted. Is it a further motion?", visible(&lost.name))
     };
-    Some(DraftError::ask(taken.open.called(), question, [found.answer(choices), as_read(taken)]))
+    Some(DraftError::ask(taken.open.called(), question, found.answers(choices).into_iter().chain([as_read(taken)])))
 }
 
 /// Warns of unused numbers beside ballots, if they are headed as votes or would give another outcome as their weights.

@@ -28,6 +28,7 @@ use crate::words::{
 pub(crate) const REPEATS_ONE_IN: usize = 8;
 
 /// A file, or a sheet of a workbook, that is short enough to be typed by hand.
+#[derive(Clone)]
 pub(crate) struct Sheet {
     pub path: InputPath,
     /// Its name, if the workbook has several.
@@ -66,6 +67,11 @@ impl Sheet {
             text,
             delimiter,
         })
+    }
+
+    /// The same sheet with another `text`, which is not cut into blocks.
+    pub(super) fn with_text(&self, text: String) -> Self {
+        Self { text, blocks: Vec::new(), ..self.clone() }
     }
 
     pub(crate) fn label(&self) -> String {

@@ -19,6 +19,8 @@ pub(crate) struct RollCall {
     rows: Vec<Line>,
     /// The column of the motions; `None` if the headers are the answers.
     motions: Option<usize>,
+    /// The row with the weight of each member.
+    weights: Option<Line>,
     /// The columns that seem to be members, or to list them.
     pub members: Vec<usize>,
 }
@@ -36,25 +38,37 @@ impl RollCall {
         let is_vote = |row: &&Line| row.texts().filter(|cell| is_position(cell)).count() > 1;
         let votes: Vec<&Line> = rows.iter().filter(is_vote).collect();
         let has_votes = |at: usize| votes.iter().any(|row| row.cell(at).split(" (").any(is_position));
-        let (first, _) = header.filled().find(|(at, _)| has_votes(*at))?;
+        // A motion such as `Approve the accounts` passes for an answer.
+        let (first, _) = header.filled().find(|(at, own)| has_votes(*at) && *at > 0 && !heads_motions(own))?;
         let is_member = |(at, name): &(usize, &str)| {
             *at >= first && !says_outcome(name) && (has_votes(*at) || is_personal_name(name))
         };
         let (members, names): (Vec<_>, Vec<_>) = header.filled().filter(is_member).unzip();
         let are_people = 2 * names.iter().filter(|name| is_personal_name(name)).count() > names.len();
+        let is_weights = |row: &Line, labels: usize| heads_weight(row.cell(labels)) && !is_vote(&row);
         let names_motions = |at: &usize| {
             let own = header.cell(*at);
-            (heads_motions(own) && (are_people || has(own, "question")))
+            (are_people && rows.iter().any(|row| is_weights(row, *at)))
+                || (heads_motions(own) && (are_people || has(own, "question")))
                 || (are_people && is_all(own, "of-agenda") && !Word::Called.is(own))
                 || votes.iter().all(|row| number_of(row.cell(*at), "question").is_some())
         };
         let motions = (0..first).rfind(names_motions)?;
+        let weights: Vec<&Line> = rows.iter().filter(|row| is_weights(row, motions)).collect();
         let fits = members.len() >= MIN_MEMBERS
             && !header.filled().any(|(at, own)| at > motions && is_position(own) && (has_votes(at) || !are_people))
-            && !rows.iter().any(|row| heads_weight(row.cell(motions)) && !is_vote(&row))
-            && !(0..first).any(|at| heads_voters(header.cell(at)));
-        let rows = rows.iter().filter(|row| is_vote(row) || !signs(&row.cells));
-        fits.then(|| Self { header: header.clone(), rows: rows.cloned().collect(), motions: Some(motions), members })
+            && weights.len() < 2
+            // Above the weights, a word for the members labels their row.
+            && !(0..first).any(|at| heads_voters(header.cell(at)) && (at != motions || weights.is_empty()));
+        let rows = rows.iter().filter(|row| is_vote(row) || !(signs(&row.cells) || is_weights(row, motions)));
+        let weights = weights.first().copied().cloned();
+        fits.then(|| Self {
+            header: header.clone(),
+            rows: rows.cloned().collect(),
+            motions: Some(motions),
+            weights,
+            members,
+        })
     }
 
     /// `None` unless each cell is one name, and nothing follows but their true numbers, the outcome and signatures.
@@ -83,6 +97,7 @@ impl RollCall {
             header: header.clone(),
             rows: lists.to_vec(),
             motions: None,
+            weights: None,
             members,
         })
     }
@@ -91,24 +106,30 @@ impl RollCall {
         &self.header.cells
     }
 
+    /// The label of the row that weighs the members.
+    pub(crate) fn weighted_by(&self) -> Option<&str> {
+        Some(self.weights.as_ref()?.cell(self.motions?))
+    }
+
     pub(crate) fn is_division(&self) -> bool {
         self.motions.is_none()
     }
 
     /// The same votes under documented headers, with a row for each that stands in the columns of the `members`.
     pub(crate) fn text(&self, members: &[usize]) -> String {
-        let mut rows = vec![[Role::Voter, Role::Choice, Role::Contest].map(Role::option)];
+        let mut rows = vec![[Role::Voter, Role::Choice, Role::Contest, Role::Weight].map(Role::option)];
         for row in &self.rows {
             for (at, cell) in row.filled().filter(|(at, _)| members.contains(at)) {
+                let weight = self.weights.as_ref().map_or("", |weights| weights.cell(at));
                 rows.extend(match self.motions {
-                    Some(motions) => Some([self.header.cell(at), cell, row.cell(motions)]),
-                    None => is_one_name(cell).then(|| [cell, self.header.cell(at), ""]),
+                    Some(motions) => Some([self.header.cell(at), cell, row.cell(motions), weight]),
+                    None => is_one_name(cell).then(|| [cell, self.header.cell(at), "", ""]),
                 });
             }
         }
         let rows: Vec<Line> =
             (1..).zip(rows).map(|(number, row)| Line::new(number, row.map(str::to_owned).into())).collect();
-        let width = if self.is_division() { 2 } else { 3 };
+        let width = 2 + usize::from(self.motions.is_some()) + usize::from(self.weights.is_some());
         String::from_utf8_lossy(&lines::write(rows.iter().map(|row| (row, width)), b',')).into_owned()
     }
 }

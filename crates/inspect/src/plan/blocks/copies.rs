@@ -68,9 +68,14 @@ impl Sheets<'_> {
             let path = folder.join(format!("{}.csv", arrangement.names.get(&at).unwrap_or(label)));
             rounds[usize::from(arrangement.runoff.contains(&at))].push((path, block.text(sheet.delimiter)));
         }
-        let whole = |sheet: &Sheet| (Path::join(&sheet.path, file_name(&sheet.label()) + ".csv"), sheet.text.clone());
-        rounds[0].extend(self.others.iter().copied().map(whole));
-        rounds[1].extend(self.runoff.iter().filter(|sheet| sheet.blocks.is_empty()).map(whole));
+        let whole = |sheet: &Sheet, folder: &str| {
+            (Path::join(&sheet.path, folder).join(file_name(&sheet.label()) + ".csv"), sheet.text.clone())
+        };
+        rounds[0].extend(self.others.iter().map(|sheet| whole(sheet, "")));
+        for sheet in self.runoff.iter().filter(|sheet| sheet.blocks.is_empty()) {
+            let has_both = self.others.iter().any(|other| (&other.path, &other.name) == (&sheet.path, &sheet.name));
+            rounds[1].push(whole(sheet, if has_both { "runoff" } else { "" }));
+        }
         rounds
     }
 

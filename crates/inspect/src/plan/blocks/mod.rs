@@ -5,6 +5,7 @@
 pub(super) mod copies;
 mod relation;
 mod roll_calls;
+mod rounds;
 mod sheets;
 mod typed;
 mod votes;
@@ -33,8 +34,13 @@ use crate::words::wording::quoted_names;
 /// The most blocks that a question offers to leave out.
 const MAX_OFFERED: usize = 6;
 
-/// Plans a request, by blocks if its ballots have several.
+/// Plans a request, from copies where its files have to be cut.
 pub(super) fn plan(request: &Request) -> Result<Plan, TallyError> {
+    rounds::plan(by_blocks(request), request)
+}
+
+/// Plans a request, by blocks if its ballots have several.
+fn by_blocks(request: &Request) -> Result<Plan, TallyError> {
     let whole = || parts::plan_request(request);
     let Some(mut rounds) = open_sheets(request) else { return whole() };
     if let Some(plan) = typed::plan(&mut rounds, request)? {

@@ -71,6 +71,8 @@ fn offer(roll: &RollCall, names: &str, sheet: &Sheet, all: &[Sheet]) -> Answer {
     }
     let meaning = if roll.is_division() {
         say!("each name under “{names}” is one vote")
+    } else if let Some(label) = roll.weighted_by() {
+        say!("“{names}” each have their votes in the row “{label}”")
     } else {
         say!("“{names}” each have one vote")
     };

@@ -187,6 +187,13 @@ impl<'s> Sheets<'s> {
         sheets
     }
 
+    /// The same where each sheet is read as it is.
+    pub(super) fn uncut(all: &'s [Sheet], request: &'s Request<'s>) -> Self {
+        let mut sheets = Self { all, columns: request.choices.columns.clone(), ..Self::new(&[], &[], request) };
+        sheets.others = all.iter().filter(|sheet| !sheets.skip(sheet, &sheet.label())).collect();
+        sheets
+    }
+
     /// Whether `--skip` names a block, its sheet or its file, which is then noted.
     fn skip(&mut self, sheet: &Sheet, label: &str) -> bool {
         let names_it = |filter: &RowFilter| {

@@ -176,8 +176,10 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
         let [_, second] = split_by_cells(&part(other, one), other, &lacking);
         return Ok((part(one, other), Some(second)));
     }
-    let is_round =
-        |column: &&Column| [false, true].iter().all(|round| values(column).any(|cell| is_second(cell) == Some(*round)));
+    let is_round = |column: &&Column| {
+        [false, true].iter().all(|round| values(column).any(|cell| is_second(cell) == Some(*round)))
+            && !has_merged_runoff(column)
+    };
     match columns()
         .chain(opened.first().and_then(titles_of_rounds))
         .filter(|column| column.distinct == 2)
@@ -189,8 +191,9 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
             Ok((first, Some(second)))
         }
         None if hints.second_date.is_some() => {
-            let why =
-                say!("no second round is found; add --second-round FILE, or head the column of the rounds “round”");
+            let why = say!(
+                "no second round is found; add --second-round FILE, or write “Round 1” and “Round 2” in a column “round”"
+            );
             Err(refused("--second-date", why).into())
         }
         None if columns()
@@ -203,6 +206,13 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
         }
         None => Ok((first, None)),
     }
+}
+
+/// Whether the runoff is named only in the first of its rows. The others would be counted in the first round.
+fn has_merged_runoff(column: &Column) -> bool {
+    let rows = column.cells.len();
+    let mut named = (0..rows).filter(|row| is_second(column.text(*row)) == Some(true));
+    named.all(|row| row + 1 < rows && column.text(row + 1).is_empty())
 }
 
 /// The draft settings for the constituency vote and for the list vote. A maslikhat's lists are summed over all places,

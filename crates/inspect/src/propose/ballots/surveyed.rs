@@ -66,7 +66,7 @@ impl BallotSet {
         let filters = files.filters(request.filters);
         let role = |at: usize| files.told[at].or(files.hints[at]);
         let may_weigh = |at: usize| {
-            role(at).is_none()
+            (role(at).is_none() || (files.told[at].is_none() && words::has(&files.headers[at], "district-or-area")))
                 && request.choices.decides()
                 && guess.form.weight.is_none()
                 && could_weigh(&files.headers[at], &files.rows.iter().map(|row| row[at].as_str()).collect::<Vec<_>>())

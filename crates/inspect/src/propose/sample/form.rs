@@ -19,6 +19,7 @@ use super::typed;
 use super::voters::Voters;
 use crate::Role;
 use crate::ask::common::are_weights;
+use crate::ask::common::weighted_voters;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::DraftChoices;
@@ -26,7 +27,7 @@ use crate::request::hints::Hints;
 use crate::words::choices::{is_protocol_line, role};
 use crate::words::votes::{heads_votes, is_remote_voting, names_part};
 use crate::words::wording::{quoted_names, range};
-use crate::words::{answer, counts, has, has_digit, heads_blank, is_all, parse_boolean, suggested_role};
+use crate::words::{answer, counts, has, has_digit, heads_blank, is_all, is_marked, parse_boolean, suggested_role};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
@@ -702,6 +703,7 @@ fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: 
     });
     let (names, columns) = (quoted_names(headings()), range(columns));
     let ways = [
+        spread_weights(sample, asked),
         are_numbered.then(|| {
             Answer::new(
                 [Argument::column("preference", &columns)],
@@ -715,6 +717,24 @@ fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: 
         codes,
     ];
     asked.ask(say!("What are the numbers under {names}?"), ways.into_iter().flatten())
+}
+
+/// Where each voter's number stands once more under one choice, the answer that it is their weight.
+fn spread_weights(sample: &Sample, asked: &FormContext) -> Option<Answer> {
+    let all = 0..sample.columns.len();
+    let (weights, choices) = all.clone().filter(|at| sample.columns[*at].has_figures()).find_map(|weights| {
+        let repeats = |row: &Vec<String>, at: usize| row[at] == row[weights];
+        let is_choice = |at: &usize| {
+            *at != weights
+                && sample.columns[*at].filled > 0
+                && sample.rows.iter().all(|row| repeats(row, *at) || is_marked(&row[*at]) == Some(false))
+        };
+        let choices: Vec<usize> = all.clone().filter(is_choice).collect();
+        let has_one = |row: &Vec<String>| choices.iter().filter(|at| repeats(row, **at)).count() == 1;
+        (choices.len() > 1 && sample.rows.iter().all(has_one)).then_some((weights, choices))
+    })?;
+    let voter = sample.personal_columns().first().copied();
+    Some(weighted_voters(voter, (weights, &sample.columns[weights].heading.text), &choices, asked.choices.answers()))
 }
 
 /// Builds the question whether several columns of names are ranks or equal votes. Without a header, nothing shows that.

@@ -151,6 +151,14 @@ impl<'t> TableReading<'t> {
         self.reading.roles.votes.is_empty() && !self.reading.facts.ballots
     }
 
+    /// Whether each of several rows puts all its votes under one choice, as the holder of shares does. Its other cells
+    /// are empty for that reason.
+    pub(crate) fn has_block_votes(&self) -> bool {
+        let figures = &self.reading.facts.list;
+        let votes: BTreeSet<_> = figures.iter().map(|figure| (figure.row, figure.contest)).collect();
+        self.is_wide() && votes.len() == figures.len() && votes.len() > self.reading.roles.choices.len()
+    }
+
     /// Whether each row is a motion, with a column for each answer.
     pub(crate) fn lists_motions(&self) -> bool {
         let roles = &self.reading.roles;

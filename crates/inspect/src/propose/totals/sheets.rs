@@ -306,7 +306,7 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
     if choices.has_sheet_for_each_station() && name_contests(results, choices) {
         return true;
     }
-    if have_several_motions(results) {
+    if have_several_motions(results) || (name_contests(results, choices) && have_several_votes(results)) {
         return are_stations(results, choices) && (may_be_parts(results) || choices.has_sheet_for_each_station());
     }
     let is_referendum = choices.kind == DraftKind::Referendum;
@@ -376,7 +376,11 @@ pub(crate) fn name_contests(results: &[TableReading], choices: &DraftChoices) ->
 
 /// Whether the sheets each list motions.
 pub(crate) fn have_several_motions(results: &[TableReading]) -> bool {
-    results.iter().all(TableReading::lists_motions) && results.iter().any(|taken| taken.contests().count() > 1)
+    results.iter().all(TableReading::lists_motions) && have_several_votes(results)
+}
+
+pub(crate) fn have_several_votes(results: &[TableReading]) -> bool {
+    results.iter().any(|taken| taken.contests().count() > 1)
 }
 
 /// Keeps either the sheet that sums all others or those others, and returns a note about it. Asks if a sheet
