@@ -15,6 +15,7 @@ mod damage;
 mod declarations;
 mod documents;
 mod doubts;
+mod electors;
 mod elsewhere;
 mod figures;
 mod first_rows;

@@ -60,7 +60,8 @@ fn spelling(given: &str) -> Result<String, &'static str> {
 
 impl Ballots {
     pub(crate) fn add_to(&self, election: Election) -> Election {
-        let is_table = |given: &&String| Voters::number(given).is_none() || Path::new(given).exists();
+        let is_figure = |given: &str| Voters::number(given).is_some() || !given.contains(char::is_alphabetic);
+        let is_table = |given: &&String| !is_figure(given) || Path::new(given).exists();
         let (table, number): (Vec<_>, Vec<_>) = self.voters.iter().partition(is_table);
         let (paper, names): (Vec<_>, Vec<_>) = self.candidates.iter().partition(|given| given.exists());
         let (controls, figures): (Vec<_>, Vec<_>) = self.expect.iter().partition(|given| given.exists());

@@ -120,6 +120,11 @@ impl Settings {
             "withdrawn" => hints.withdrawn.push(own),
             "voters" => match Voters::number(text) {
                 Some(number) => hints.voters = Some(Voters::Number(number)),
+                None if text.bytes().all(|byte| b"0123456789.,".contains(&byte)) => {
+                    return Err(say!(
+                        "--voters takes a whole number without points or commas; if it has decimals, multiply it and all weights by 10 or 100"
+                    ));
+                }
                 None => self.named.push((Holds::Voters, own)),
             },
             "present" => hints.present = Some(value.positive()?),

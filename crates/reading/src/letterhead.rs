@@ -121,7 +121,7 @@ impl<'g> Row<'g> {
                 && !label.chars().all(|letter| letter.is_ascii_alphabetic())
         } else {
             !(self.heads_figures()
-                || words::is_header(value)
+                || (words::is_header(value) && (value.ends_with(':') || !label.ends_with(':')))
                 || words::is_answer(value)
                 || matches!(says, Some(Says::Yes | Says::No | Says::AgainstAll)))
         }

@@ -3,7 +3,7 @@
 use super::blocks::QUESTION;
 use super::names::ballots;
 use super::tallies::roll_call;
-use super::{Election, MAJORITY};
+use super::{Election, LISTS, MAJORITY};
 
 const BOARD: [&str; 3] = ["--rule=plurality", "--seats=2", "--date=2024-05-01"];
 const APART: [(&str, usize); 4] = [("For,", 8), ("Against,", 4), (",For", 2), (",Against", 9)];
@@ -204,4 +204,13 @@ fn a_form_may_put_a_date_or_a_place_to_the_vote() {
 fn the_kazakh_word_for_a_district_also_heads_a_floor_area() {
     let sheet = form("Ауданы,Дауыс", &[("120,Иә", 1), ("35,Жоқ", 1), ("40,Жоқ", 1), ("95,Иә", 1), ("20,Жоқ", 1)]);
     Election::of(&QUESTION, &sheet).finds(&[], "--column weight=2");
+}
+
+#[test]
+fn the_number_of_a_list_beside_its_name_is_no_loose_end() {
+    let choices = [("1,River", 9), ("2,Hill", 6), ("3,Marsh", 4), (",Against all", 2), (",invalid", 2)];
+    let rows = choices.into_iter().flat_map(|(cells, ballots)| vec![cells; ballots]).zip(1..);
+    let rows: Vec<_> = rows.map(|(cells, ballot)| format!("{ballot},{cells}\n")).collect();
+    let table = format!("Бюллетень,Номер в бюллетене,Партия\n{}", rows.concat());
+    assert_eq!(Election::of(&LISTS, &table).votes(&[]), "Against all 2, Hill 6, Marsh 4, River 9");
 }

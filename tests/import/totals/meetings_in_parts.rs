@@ -103,3 +103,55 @@ fn ballots_for_several_offices_may_be_on_several_sheets() {
     let votes = election.answered("Which column holds the votes?", &["--column", "choice=2-3"]);
     assert_eq!(votes, "Ann Ash 22, Bo Elm 26, Cy Oak 32, Di Fir 16");
 }
+
+#[test]
+fn the_titles_of_offices_may_speak_of_their_election() {
+    for [chair, secretary] in
+        [["Election of the chair", "Election of the secretary"], ["Выборы председателя", "Выборы секретаря"]]
+    {
+        let [one, other] =
+            offices()[2].clone().map(|text| text.replace("Chair", chair).replace("Secretary", secretary));
+        let said = Election::of_sheets(&CLUB, &[("Station 1", &one), ("Station 2", &other)]).certify(&[]).run.stdout;
+        assert!(said.contains(&format!("{chair}: Bo Elm is elected. {secretary}: Cy Oak is elected")), "{said}");
+    }
+}
+
+#[test]
+fn the_pages_of_one_election_are_no_offices() {
+    let table =
+        offices()[2][0].replace("Chair", "Board election (page 1)").replace("Secretary", "Board election (page 2)");
+    assert!(!Election::of(&CLUB, &table).certify(&[]).run.stdout.contains("Ann Ash is elected"));
+}
+
+#[test]
+fn a_second_sheet_of_a_station_gets_a_warning() {
+    let [one, other] = &offices()[0];
+    let again = one.replace("21", "22");
+    let election = |name| Election::of_sheets(&CLUB, &[("Station 1", one), ("Station 2", other), (name, &again)]);
+    for name in ["Station 1 old", "Station 1 (2)"] {
+        election(name).finds(&[], "may be Station 1 once more");
+    }
+    for name in ["Station 1 box 2", "Station 1 postal", "Station 12"] {
+        election(name).votes(&[]);
+    }
+}
+
+#[test]
+fn a_station_without_figures_gets_a_warning() {
+    let [one, other] = &offices()[0];
+    let blank = one.replace(char::is_numeric, "");
+    let sheets = [("Station 1", &one[..]), ("Station 2", other), ("Station 3", &blank)];
+    Election::of_sheets(&CLUB, &sheets).finds(&[], "they are missing from this result");
+}
+
+#[test]
+fn the_summary_of_several_offices_is_no_station() {
+    let [one, other] = &offices()[0];
+    let sum = "Office,Candidate,Votes\nChair,Ann Ash,30\nChair,Bo Elm,33\nSecretary,Cy Oak,41\nSecretary,Di Fir,22\n";
+    let election =
+        |sum: &str| Election::of_sheets(&CLUB, &[("Station 1", one), ("Station 2", other), ("Summary", sum)]);
+    election(sum).ends_in(&[], ELECTED, VOTES);
+    for more in [&[][..], &["--column=station=file"]] {
+        election(&sum.replace("33", "31")).asks(more, "Which is right?");
+    }
+}

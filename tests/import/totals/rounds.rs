@@ -163,6 +163,79 @@ fn strict_needs_a_word_or_a_day_for_the_runoff() {
     }
 }
 
+/// Ballots that are too many to be typed: the first round has 40 to 35 and 25 in each hundred, the runoff 45 to 55.
+fn many_ballots(header: &str, [one, other]: [&str; 2]) -> String {
+    let rows = |label: &str, name: &str, hundreds: usize| format!("{label},{name}\n").repeat(100 * hundreds);
+    let first = [("Ann Ash", 40), ("Bo Elm", 35), ("Cy Oak", 25)].map(|(name, votes)| rows(one, name, votes));
+    format!("{header},choice\n{}{}{}", first.concat(), rows(other, "Ann Ash", 45), rows(other, "Bo Elm", 55))
+}
+
+#[test]
+fn the_rounds_of_long_files_are_not_added_up_in_silence() {
+    for (header, labels) in [("Stage", LABELS[0]), ("Голосование", LABELS[1])] {
+        let election = Election::of(&PRESIDENT, &many_ballots(header, labels));
+        election.finds(&[], "if it is the runoff, add --second-date");
+        let said = election.certify(&[DAY]).run;
+        assert!(said.stdout.starts_with("Bo Elm is elected") && said.stdout.contains("5,500"), "{}", said.said());
+    }
+}
+
+#[test]
+fn a_column_of_days_holds_against_one_that_only_looks_like_rounds() {
+    let piles = [
+        ("Kazakh,1999-01-10,Ann Ash", 10),
+        ("Kazakh,1999-01-10,Bo Elm", 15),
+        ("Kazakh,1999-01-10,Cy Oak", 25),
+        ("Russian,1999-01-10,Ann Ash", 30),
+        ("Russian,1999-01-10,Bo Elm", 20),
+        ("Kazakh,1999-01-24,Ann Ash", 5),
+        ("Kazakh,1999-01-24,Bo Elm", 45),
+        ("Russian,1999-01-24,Ann Ash", 40),
+        ("Russian,1999-01-24,Bo Elm", 10),
+    ];
+    let rows = piles.map(|(cells, ballots)| format!("{cells}\n").repeat(ballots));
+    let table = format!("Language,Day,Choice\n{}", rows.concat());
+    assert_runoff(&Election::of(&PRESIDENT, &table), "");
+}
+
+#[test]
+fn an_office_with_two_candidates_is_no_runoff() {
+    let table = many_ballots("Office", ["Chair", "Treasurer"]).replace("Treasurer,Ann", "Treasurer,Di");
+    let table = table.replace("Treasurer,Bo Elm", "Treasurer,Ed Yew").replace("Di Ash", "Di Fir");
+    assert!(!Election::of(&MAJORITY, &table).certify(&[]).run.stderr.contains("two names only"));
+}
+
+#[test]
+fn rounds_under_a_word_for_stations_are_no_stations() {
+    for hundreds in [0, 1] {
+        let rows = |cells: &str, ballots: usize| format!("{cells}\n").repeat(ballots * (1 + 99 * hundreds));
+        let piles = [
+            ("1,main,Ann Ash", 40),
+            ("1,main,Bo Elm", 35),
+            ("1,main,Cy Oak", 25),
+            ("2,main,Di Fir", 70),
+            ("2,main,Ed Yew", 30),
+            ("1,repeat,Ann Ash", 45),
+            ("1,repeat,Bo Elm", 55),
+        ];
+        let table =
+            format!("Constituency,Poll,Choice\n{}", piles.map(|(cells, ballots)| rows(cells, ballots)).concat());
+        let election = Election::of(&DEPUTIES, &table);
+        assert!(election.certify(&[]).run.stderr.contains("--second-date DAY"));
+        assert!(election.certify(&["--second-date=1999-10-24"]).run.stdout.contains("Bo Elm is elected"));
+    }
+}
+
+#[test]
+fn the_day_of_the_runoff_divides_the_stations_of_a_nation() {
+    let rows = |label: &str, votes: &str| (1..=5000).map(|at| format!("{label},{at},{votes}\n")).collect::<Vec<_>>();
+    let table = [rows("Main", "40,35,25"), rows("Repeat", "45,55,")].concat().concat();
+    let election = Election::of(&PRESIDENT, &format!("Stage,station,Ann Ash,Bo Elm,Cy Oak\n{table}"));
+    let Certified { run, votes, .. } = election.certify(&[DAY]);
+    assert_eq!(votes, "Ann Ash 425000, Bo Elm 450000, Cy Oak 125000", "{}", run.said());
+    assert!(run.stdout.starts_with("Bo Elm is elected"));
+}
+
 #[test]
 fn the_stored_election_gives_the_same_result() {
     let election = Election::of(&PRESIDENT, &totals(LABELS[0])[5]);

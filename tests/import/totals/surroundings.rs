@@ -155,3 +155,9 @@ fn a_protocol_may_be_set_in_capitals() {
     let table = "Число избирателей, включенных в списки;170\nБюллетеней в урне;118\nНедействительных;5\nAnn Ash;70\nBo Elm;43\n";
     shows(&PRESIDENT, &table.to_uppercase(), &["ANN ASH 70", "Spoilt 5", "Ballots 118", "Voters 170"]);
 }
+
+#[test]
+fn a_field_may_have_the_word_of_a_header_for_its_value() {
+    let table = "Trustees\nRegion:,City\nBallot papers counted:,30\n\nCandidate,Votes\nAnn Ash,18\nBo Elm,12\n";
+    assert_eq!(Election::of(&CLUB, table).votes(&[]), "Ann Ash 18, Bo Elm 12");
+}

@@ -139,12 +139,73 @@ fn a_list_of_members_is_left_out_unless_it_may_have_weights() {
 fn numbers_that_would_decide_get_a_warning_in_every_layout() {
     for (header, small, large) in [
         ("Ballot,Seats,For,Against", "#,$,x,", "#,$,,x"),
-        ("Club,For,Against,Hectares", "@,+,,$", "@,,+,$"),
-        ("Branch,Seats,Vote", "@,$,For", "@,$,Against"),
+        ("Member,For,Against,Hectares", "@,+,,$", "@,,+,$"),
         ("Ballot,Quota,Motion,Vote", "#,$,Motion 1,For", "#,$,Motion 1,Against"),
+        ("Ballot,Quota,Motion,Choice", "#,$,Motion 1,For\n#,$,Motion 2,For", "#,$,Motion 1,Against\n#,$,Motion 2,For"),
+        (
+            "No.,Member,Motion,Choice,Acres",
+            "#,@,Motion 1,For,$\n#,@,Motion 2,For,$",
+            "#,@,Motion 1,Against,$\n#,@,Motion 2,For,$",
+        ),
     ] {
         Election::of(&QUESTION, &holders(header, small, large)).finds(&[], "if they weigh the ballots");
     }
+}
+
+#[test]
+fn numbered_cards_with_marks_may_be_weighted() {
+    for mark in ["x", "1", "+"] {
+        let table = holders("Card,Units,Flo Box,Gil Yew", &format!("#,$,{mark},"), &format!("#,$,,{mark}"));
+        let options = ["--column", "option=3-4", "--column", "weight=2"];
+        assert_eq!(
+            Election::of(&super::CLUB, &table).answered("weighted by “Units”", &options),
+            "Flo Box 550, Gil Yew 1500"
+        );
+    }
+}
+
+#[test]
+fn the_second_motion_on_numbered_cards_is_not_lost() {
+    let table = holders("№,Вопрос 1,Вопрос 2,Голосов", "#,Против,За,$", "#,За,Против,$");
+    let table =
+        [1, 2, 4].iter().fold(table, |all, card| all.replace(&format!("\n{card},Против"), &format!("\n{card},За")));
+    let options = ["--column", "choice=2-3", "--column", "weight=4"];
+    assert_eq!(Election::of(&QUESTION, &table).answered("a further motion", &options), "За 2170, Против 1930");
+}
+
+#[test]
+fn weights_with_a_unit_are_not_dropped_in_silence() {
+    for (header, weight) in [("Area", "$ m²"), ("Share capital", "£$"), ("Земельная доля", "$ га"), ("Land", "$ acres")]
+    {
+        let table =
+            holders(&format!("Owner,{header},Vote"), &format!("@,{weight},For"), &format!("@,{weight},Against"));
+        Election::of(&QUESTION, &table).finds(&[], "have a unit, and weigh nothing");
+    }
+    let dues = holders("Member,Which fee should we charge?", "@,£10", "@,£20");
+    assert_eq!(Election::of(&super::CLUB, &dues).votes(&[]), "£10 10, £20 5");
+}
+
+#[test]
+fn a_second_column_of_weights_gets_a_warning() {
+    let election =
+        Election::of(&QUESTION, &holders("Holder,Shares held,Shares voted,Vote", "@,$,$,For", "@,$,5,Against"));
+    election.finds(&[], "and not by “Shares voted”");
+    assert_eq!(election.certify(&["--column=weight=3"]).votes, "Against 25, For 550");
+    assert_eq!(election.certify(&["--column=weight=2"]).findings.matches("not by").count(), 0);
+    let scaled = holders("Holder,Shares,Votes held,Vote", "@,$,$0,For", "@,$,$0,Against");
+    assert_eq!(Election::of(&QUESTION, &scaled).votes(&[]), "Against 1500, For 550");
+}
+
+#[test]
+fn a_fraction_among_percentages_gets_a_warning() {
+    let table = holders("Owner,Shares,Vote", "@,0.0$,For", "@,5%,Against");
+    Election::of(&QUESTION, &table).finds(&[], "write all in one way");
+}
+
+#[test]
+fn the_sum_of_the_weights_is_not_taken_for_a_file() {
+    let election = Election::of(&QUESTION, &holders("Owner,Shares,Vote", "@,$,For", "@,$,Against"));
+    election.asks(&["--quorum=>50", "--voters=2500.4"], "takes a whole number");
 }
 
 #[test]

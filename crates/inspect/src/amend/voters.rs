@@ -5,6 +5,7 @@ mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_ingest::Loaded;
 use saylau_statement::Vote;
 use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, StationCount};
@@ -15,6 +16,7 @@ use toml_edit::{Array, InlineTable, Item, Table, value};
 
 use self::table::{VoterCounts, VoterTable};
 use super::impossible::{ballots_cast, excess_ballots_question};
+use super::plan::Plan;
 use super::text::{ElectionText, number};
 use super::{Election, is_second};
 use crate::Role;
@@ -22,7 +24,9 @@ use crate::ask::common::copy_invalid;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::check::law::Law;
 use crate::open::lists::List;
+use crate::request::Request;
 use crate::request::hints::Voters;
+use crate::state::protocol::lines::Lines;
 use crate::words::votes::area_key;
 use crate::words::wording::quoted_names;
 
@@ -67,6 +71,37 @@ impl Election<'_> {
         let file = roll.path.display().to_string();
         let entitled = self.entitled_from_table(roll, true)?;
         self.enter_entitled(&file, entitled)
+    }
+
+    /// Completes a `plan` with the `lines` around the ballots of each contest's constituencies.
+    pub(crate) fn with_electorate(
+        plan: Plan,
+        lines: Option<Vec<BTreeMap<String, Lines>>>,
+        request: &Request,
+    ) -> Result<Plan, TallyError> {
+        let Some(lines) = lines.filter(|_| plan.count.is_ok()) else { return Ok(plan) };
+        let mut election = Election::new(plan, request)?;
+        election.enter_electorate(&lines)?;
+        election.finished()
+    }
+
+    /// Records none if a constituency has more ballots than voters.
+    fn enter_electorate(&mut self, lines: &[BTreeMap<String, Lines>]) -> Result<(), TallyError> {
+        let Loaded { election, counts, .. } = &self.loaded;
+        let of_contest = |((contest, count), lines): ((&Contest, &ContestCount), &BTreeMap<String, Lines>)| {
+            let own = |(id, sum): (Id, _)| {
+                let lines = if lines.len() == 1 { lines.values().next() } else { lines.get(id.as_str()) }?;
+                let voters = *lines.get(&Account::OnList).filter(|voters| **voters >= ballots_cast(&sum, contest))?;
+                let present = lines.get(&Account::Present).copied().filter(|_| contest.kind == ContestKind::Senate);
+                Some((id, VoterCounts { voters: Some(voters), present }))
+            };
+            let sums = count.sums().ok()?.constituencies;
+            (sums.len() == lines.len()).then(|| sums.into_iter().map(own).collect())?
+        };
+        let entitled: Option<Entitled> = election.contests.iter().zip(counts).zip(lines).map(of_contest).collect();
+        let Some(entitled) = entitled.filter(|_| election.contests.len() == lines.len()) else { return Ok(()) };
+        self.enter_entitled("--voters", entitled)?;
+        Ok(self.assume(say!("the quorum rests on figures in the notes around the table"))?)
     }
 
     fn entitled_from_number(&mut self, option: &str, row: VoterCounts) -> Result<Entitled, TallyError> {

@@ -65,6 +65,12 @@ pub(crate) fn weighted_voters(
     )
 }
 
+/// The warning that the part with this `label` may be a runoff, which the option for its `day` would say.
+pub(crate) fn may_be_runoff(label: &str, day: Argument) -> Remark {
+    let text = say!("“{label}” has two names only; if it is the runoff, add {day}");
+    Remark::new(&text, [day])
+}
+
 /// The answer that leaves out the `sheet` or `file` of this name.
 pub(crate) fn leave_out(what: &str, name: &str) -> Answer {
     Answer::new([Argument::new("skip", format_args!("{what}={name}"))], say!("leave it out"))

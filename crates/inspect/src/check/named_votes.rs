@@ -14,6 +14,7 @@ use crate::ask::common::{
 };
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
+use crate::check::copies::both_counted;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
@@ -211,10 +212,13 @@ pub(super) struct Added<'n> {
     pub sign: Option<Sign>,
 }
 
-impl Added<'_> {
+impl<'n> Added<'n> {
     /// Returns whether there is a question.
     pub(super) fn check(&self, file: &str, request: &Request, ledger: &mut Ledger) -> bool {
         let choices = &request.choices;
+        if choices.decides() && self.is_one {
+            self.check_versions(ledger);
+        }
         let is_told = choices.told().any(|told| told.names_files());
         if is_told || self.parts.len() < 2 {
             return false;
@@ -271,6 +275,25 @@ impl Added<'_> {
             _ => vec![count_apart()],
         };
         found.ask(file, [together(say!("yes, add them up"))].into_iter().chain(apart), ledger)
+    }
+
+    /// Warns of a part that has the numbered name of another with something added, as `Station 1 old` has. A box or a
+    /// way of voting is a further part.
+    fn check_versions(&self, ledger: &mut Ledger) {
+        let name = |part: &Part<'n>| (part.path.parent(), part.sheet.unwrap_or(part.file()));
+        let all: BTreeSet<_> = self.parts.iter().map(name).collect();
+        for (folder, name) in &all {
+            let cuts = name.match_indices([' ', '_', '(']).map(|(at, _)| name.split_at(at));
+            let is_version = |(first, rest): &(&str, &str)| {
+                first.ends_with(char::is_numeric)
+                    && names_place(first)
+                    && all.contains(&(*folder, *first))
+                    && !(names_place(rest.trim_matches([' ', '_', '(', ')', '-'])) || has(rest, "batch"))
+                    && without_stage(rest).1.is_none()
+                    && round_named(rest).is_none()
+            };
+            cuts.filter(is_version).for_each(|(first, _)| ledger.remark(both_counted(first, name)));
+        }
     }
 
     /// Whether the parts are named after the year of the election and an earlier one, after two terms of a body, or after

@@ -322,8 +322,8 @@ fn doubt_left_out(strays: &[&Stray], file: &str, headers: &[String], decides: De
         return;
     }
     let skips = Answer::new(skips(strays, headers), say!("leave these rows out"));
-    let options: Vec<_> =
-        strays.iter().map(|stray| visible(&stray.label)).map(|label| Argument::same(&label, &label)).collect();
+    let labels: BTreeSet<_> = strays.iter().map(|stray| visible(&stray.label)).collect();
+    let options: Vec<_> = labels.iter().map(|label| Argument::same(label, label)).collect();
     let ways = [skips.clone(), Answer::new(options.clone(), say!("count all rows"))];
     let doubt = say!("some rows are taken for remarks ({}), and are not counted", strays.len());
     ledger.doubt(file, doubt, decides(strays), ways);

@@ -91,12 +91,16 @@ pub(crate) struct Row {
 
 /// Opens a file and returns its first complete lines, along with a stream of its whole text.
 pub(crate) fn read_head(name: &str, path: &InputPath, wanted: &Wanted) -> Result<(Vec<u8>, Opened), Error> {
+    read_lines(name, path, wanted, HEAD_BYTES)
+}
+
+/// The same with the lines of so many `bytes`.
+fn read_lines(name: &str, path: &InputPath, wanted: &Wanted, bytes: u64) -> Result<(Vec<u8>, Opened), Error> {
     let Opened { mut text, read_as, stamp } = path.stream_to_count(name, wanted)?;
     let (mut read, mut cut) = (Vec::new(), true);
-    // Keep reading to the end of the first line: a header may be longer than `HEAD_BYTES`.
+    // Keep reading to the end of the first line: a header may be longer than that.
     while cut && !read.contains(&b'\n') && read.len() <= LONGEST_HEADER {
-        cut = (&mut text).take(HEAD_BYTES).read_to_end(&mut read).map_err(|error| explain(name, error))? as u64
-            == HEAD_BYTES;
+        cut = (&mut text).take(bytes).read_to_end(&mut read).map_err(|error| explain(name, error))? as u64 == bytes;
     }
     let end = memchr::memrchr(b'\n', &read).filter(|_| cut).map_or(read.len(), |at| at + 1);
     let mut head = read[..end].strip_prefix(BYTE_ORDER_MARK).unwrap_or(&read[..end]).to_vec();

@@ -26,7 +26,7 @@ use crate::words::choices::{
 use crate::words::figures::could_weigh;
 use crate::words::votes::{are_parts_of_vote, office};
 use crate::words::wording::range;
-use crate::words::{answer, has, suggested_role, whole_number};
+use crate::words::{answer, has, is_marked, suggested_role, whole_number};
 
 /// The most columns or sheets that are offered as the votes.
 const MAX_OFFERED: usize = 6;
@@ -252,25 +252,29 @@ fn all_votes(open: &OpenTable, offered: &[&Reading]) -> Option<Answer> {
     Some(Answer::new([Argument::column("choice", range(&votes))], say!("each of these is a vote of its own")))
 }
 
-/// Where a society's rows have answers or recurring people beside numbers, the answers that those weigh the ballots.
+/// Where a society's rows have answers, recurring people or marks beside numbers, the answers that those weigh the ballots.
 fn weighted_ballots(open: &OpenTable, choices: &DraftChoices) -> Vec<Answer> {
     let is_choice = |text: &str| if choices.answers() { is_answer(text) } else { is_personal_name(text) };
     let votes = those(open, |column| {
         let chosen: u64 = values(column).into_iter().filter(|(text, _)| is_choice(text)).map(|(_, rows)| rows).sum();
-        choices.kind == DraftKind::Custom
-            && 2 * column.distinct <= column.filled
-            && 2 * chosen > open.table.rows() as u64
+        2 * column.distinct <= column.filled && 2 * chosen > open.table.rows() as u64
     });
+    let has_marks = |column: &&Column| {
+        let marks: Option<Vec<bool>> = cells(column).into_iter().map(is_marked).collect();
+        is_choice(&column.name) && marks.is_some_and(|marks| marks.contains(&true))
+    };
+    let marks = Some(those(open, has_marks)).filter(|marks| marks.len() > 1);
+    let (role, votes) = marks.map_or(("choice", votes), |marks| ("option", marks));
     // Beside a single column of choices, votes are the figures of a table of totals.
     let may_weigh = |column: &&Column| {
-        !votes.is_empty()
-            && !column.numbering
+        choices.kind == DraftKind::Custom
+            && !(votes.is_empty() || votes.contains(&column.at) || column.numbering)
             && (votes.len() > 1 || column.header != Some(Header::Votes))
             && could_weigh(&column.name, &cells(column))
     };
     let answer = |at: &usize| {
         let mut answer = weighted_voters(None, (*at, &open.headers[*at]), &[], false);
-        answer.arguments.insert(0, Argument::column("choice", positions(open, &votes)));
+        answer.arguments.insert(0, Argument::column(role, positions(open, &votes)));
         answer
     };
     those(open, may_weigh).iter().take(MAX_OFFERED).map(answer).collect()

@@ -1,6 +1,7 @@
 //! Takes ballots through the stages.
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 
 use saylau_ingest::grouped::{DraftHints, Grouped};
 use saylau_sheets::input::InputPath;
@@ -11,6 +12,7 @@ use saylau_tally::message::say;
 use super::files::{self, DescribedFiles};
 use super::remedies;
 use crate::Role;
+use crate::amend::Election;
 use crate::amend::plan::Plan;
 use crate::ask::Argument;
 use crate::ask::Remark;
@@ -30,7 +32,7 @@ use crate::open::heads::Head;
 use crate::open::lists::List;
 use crate::propose::ballots::roles::Roles;
 use crate::propose::ballots::table::Table;
-use crate::propose::ballots::{BallotSet, contests, groups, numbering, places};
+use crate::propose::ballots::{BallotSet, contests, electorate, groups, numbering, places};
 use crate::propose::sample::serial;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
@@ -237,15 +239,8 @@ fn plan_grouped(
     let has_all_contests = election.counts_skipped_questions(&all, request);
     assumed.extend(assumed_of_rows(&all, has_all_contests));
     assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
-    let mut files: Vec<_> = grouped
-        .iter()
-        .flat_map(|grouped| &grouped.files)
-        .map(|file| (file.path.clone(), file.head.path.clone()))
-        .collect();
-    let mut seen = BTreeSet::new();
-    files.retain(|(_, name)| seen.insert(name.clone()));
-    let names_voters =
-        all.iter().any(|read| read.files.hints.iter().chain(&read.files.told).any(|role| *role == Some(Role::Voter)));
+    let files = scanned_files(grouped.as_ref());
+    let names_voters = all.iter().any(names_voters);
     let is_closed = election.contests.iter().all(|contest| contest.is_closed);
     let caveats =
         Caveats { assumed, ..ledger.caveats(is_closed.then_some(hints.candidates.is_some() || choices.answers())) };
@@ -257,10 +252,9 @@ fn plan_grouped(
                 .iter()
                 .flat_map(|grouped| from_groups(&election, &all, &shared, grouped, &asking))
                 .collect(),
-            files: &files.iter().map(|(path, name)| (path.to_path_buf(), name.clone())).collect::<Vec<_>>(),
+            files: &files,
             others: [others.clone(), from_surveys(&election, &all, &shared)].concat(),
             titles: all[0].files.titles.first().filter(|_| all[0].survey.is_none()).map_or(&[], Vec::as_slice),
-
             names_voters,
         };
         Attempt::run(
@@ -287,7 +281,8 @@ fn plan_grouped(
 
     let mut reading = crate::explain::ballots::reading(&election, &all, &within);
     reading.add_loose_ends(&ledger);
-    Ok(Plan {
+    let electorate = others.is_empty().then(|| electorate::find(&election, &all, request)).flatten();
+    let plan = Plan {
         reading,
         is_closed: Some(is_closed),
         lacks_second_date: hints.second_date.is_none()
@@ -302,7 +297,19 @@ fn plan_grouped(
             .filter_map(|read| Some(read.files.form.as_ref().and(read.survey.as_ref())?.export.clone()))
             .collect(),
         ..Plan::new(draft, count)
-    })
+    };
+    Ok(Election::with_electorate(plan, electorate, request)?)
+}
+
+/// The path of each file, and its name in the election's folder. The sheets of a workbook share theirs.
+fn scanned_files(grouped: Option<&Grouped>) -> Vec<(PathBuf, String)> {
+    let mut seen = BTreeSet::new();
+    let files = grouped.iter().flat_map(|grouped| &grouped.files).filter(|file| seen.insert(&file.head.path));
+    files.map(|file| (file.path.to_path_buf(), file.head.path.clone())).collect()
+}
+
+fn names_voters(BallotSet { files, .. }: &BallotSet) -> bool {
+    files.hints.iter().chain(&files.told).any(|role| *role == Some(Role::Voter))
 }
 
 fn assumed_of_rows(all: &[BallotSet], has_all_contests: bool) -> impl Iterator<Item = Assumed> {

@@ -100,6 +100,10 @@ impl<'a> Request<'a> {
         self.hints.tables().chain(self.controls.tables.iter().cloned()).chain(self.levels.lists.clone())
     }
 
+    pub(crate) fn has_quorum(&self) -> bool {
+        matches!(self.choices.kind, DraftKind::Senate | DraftKind::Referendum) || self.quorum.is_some()
+    }
+
     /// Whether blank ballots may count towards a majority or a quorum.
     pub(crate) fn counts_blank_ballots(&self) -> bool {
         self.choices.kind != DraftKind::Custom

@@ -147,6 +147,26 @@ pub(crate) fn weight_in(cell: &str) -> Option<u64> {
     cell.is_empty().then_some(0).or_else(|| of(3)).or_else(|| Some(of(6)? / ONE_VOTE))
 }
 
+/// The numbers of `cells` such as `90.2 m²` or `£900`, if they differ and the same unit stands beside each. A word before
+/// a number makes a name of it.
+pub(crate) fn without_common_unit<'c>(cells: impl Iterator<Item = &'c str>) -> Option<Vec<&'c str>> {
+    let mut units = BTreeSet::new();
+    let number = |cell: &'c str| {
+        let rest = cell.trim_start_matches(['£', '$', '€', '₸', '₽']);
+        let (number, unit) =
+            rest.split_at(rest.find(|sign: char| !"0123456789., \u{a0}".contains(sign)).unwrap_or(rest.len()));
+        // One share has no plural.
+        units.extend((!cell.is_empty()).then(|| (&cell[..cell.len() - rest.len()], unit.chars().next())));
+        weight_in(number.trim()).filter(|_| has_digit(number) || cell.is_empty()).map(|_| number.trim())
+    };
+    let numbers: Vec<&str> = cells.map(number).collect::<Option<_>>()?;
+    let is_unit = |(before, after): (&str, Option<char>)| {
+        !before.is_empty() || after.is_some_and(|sign| sign.is_alphabetic() || "€₸₽".contains(sign))
+    };
+    (units.len() == 1 && units.into_iter().all(is_unit) && numbers.iter().any(|number| *number != numbers[0]))
+        .then_some(numbers)
+}
+
 /// Whether the `cells` below a `header` are numbers that could weigh voters. Their ages and running numbers cannot.
 pub(crate) fn could_weigh(header: &str, cells: &[&str]) -> bool {
     let filled = cells.iter().filter(|cell| !cell.is_empty()).count();

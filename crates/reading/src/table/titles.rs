@@ -54,8 +54,13 @@ impl RowClassifier<'_> {
             self.width == 2 && above.iter().any(|(_, below)| labels(*below).filter(is_again).count() > 1);
         let is_further =
             |below: usize| self.width > 2 || has_name_again || labels(below).any(|label| first_labels.contains(label));
+        let is_next_election = |row: usize| {
+            let [own, first] = [row, first].map(|row| elected_office(self.label(row)));
+            own.zip(first).is_some_and(|(own, first)| own != first)
+        };
         let is_title = |pair @ (row, below): &(usize, usize)| {
             names_part(self.label(*row))
+                || (!head.is_empty() && self.is_set_off(*row) && is_next_election(*row))
                 || (((is_habit && touches(pair)) || self.is_set_off(*row) || is_in_series(*row)) && is_further(*below))
         };
         above.iter().filter(|pair| is_title(pair)).map(|(row, _)| *row).collect()
@@ -118,6 +123,15 @@ impl RowClassifier<'_> {
     fn label(&self, row: usize) -> &str {
         self.grid.stores.iter().map(|store| store.text(row)).find(|cell| !cell.is_empty()).unwrap_or_default()
     }
+}
+
+/// The office in a title such as `Election of the treasurer`. In Russian it has the ending of the genitive.
+fn elected_office(title: &str) -> Option<String> {
+    let is_office = |word: &&str| {
+        let stem = word.trim_end_matches(['а', 'я']);
+        ["", "ь", "й"].iter().any(|ending| Word::Office.has(&format!("{stem}{ending}")))
+    };
+    Word::Election.is_in(title).then(|| words::norm(title).split(' ').find(is_office).map(str::to_owned))?
 }
 
 /// Whether a title names a round, an office or a place.

@@ -125,7 +125,10 @@ impl LooseEnds<'_> {
         self.check_numbers(table, at, &values, used.is_empty(), ledger);
         let loose =
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
-        let decides = |value: &str| self.changes_outcome(table, &|group| column.values[column.code(group)] == value);
+        let repeats_choice = || matches!(read.roles.choices[..], [only] if read.table.repeats_choice(at, only));
+        let decides = |value: &str| {
+            !repeats_choice() && self.changes_outcome(table, &|group| column.values[column.code(group)] == value)
+        };
         if used.is_empty() {
             self.check_unused(table, at, ledger);
         }

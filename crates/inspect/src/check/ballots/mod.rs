@@ -24,11 +24,12 @@ use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::heads_several;
+use crate::ask::common::{heads_several, may_be_runoff};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign};
 use crate::check::twins::{self, Titled};
+use crate::open::cut::MAX_BYTES;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
@@ -38,6 +39,9 @@ use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
 use crate::words::figures::first_number;
 use crate::words::wording::{quoted_names, range, value_counts};
 use crate::words::{answer, has, repeated};
+
+/// A workbook with more ballots may be short, and too long to be divided once it is unpacked.
+const MAX_TYPED_BALLOTS: u64 = 2000;
 
 /// A drafted election with all its inputs, to be checked for loose ends.
 pub(crate) struct LooseEnds<'l> {
@@ -86,7 +90,7 @@ impl LooseEnds<'_> {
             self.check_strays(read, ledger);
             read.check_copies(&self.within[table], ledger);
 
-            read.check_thousands_in_weights(ledger);
+            read.check_spelling_of_weights(ledger);
             read.check_total_rows(self.request, ledger);
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
@@ -224,12 +228,12 @@ impl LooseEnds<'_> {
             self.election.contests.iter().flat_map(|contest| &contest.papers).flat_map(|paper| &paper.options);
         let sign = Sign::of_answers(options.map(|option| option.name.as_str()).filter(|_| is_one), self.asking.choices);
         let added = Added { parts: parts.collect(), is_one, has_stations: false, are_totals: false, sign };
-        if added.check(&self.asking.file, self.request, ledger) || !is_one {
+        if added.check(&self.asking.file, self.request, ledger) {
             return;
         }
         for read in sets() {
-            self.check_pair(read, ledger);
-            if self.asking.choices.decides() {
+            self.check_pair(read, is_one, ledger);
+            if is_one && self.asking.choices.decides() {
                 for column in read.added_columns(self.request) {
                     column.check(&read.files.display_name, true, self.asking.choices, ledger);
                 }
@@ -237,15 +241,24 @@ impl LooseEnds<'_> {
         }
     }
 
-    /// Warns of one of two files that has two names only: it may be the runoff of the other.
-    fn check_pair(&self, BallotSet { table, roles, files, .. }: &BallotSet, ledger: &mut Ledger) {
-        let names = &table.columns[table.file()];
-        let may_be = self.asking.choices.may_have_runoff()
-            && !(self.asking.elects_lists() || names.is_told || files.are_sheets || self.request.hints.is_runoff);
-        let has_two =
-            |at: &usize| names.values.len() == 2 && roles.is_runoff(table, table.file(), &[*at == 0, *at == 1]);
-        if let Some(at) = (0..2).filter(|_| may_be).find(has_two) {
+    /// Warns of one of two files or labels that has two names only: it may be the runoff of the other. The labels of
+    /// short files are tried as rounds, which shows more.
+    fn check_pair(&self, BallotSet { table, roles, files, .. }: &BallotSet, is_one: bool, ledger: &mut Ledger) {
+        if !self.asking.choices.may_have_runoff() || self.asking.elects_lists() || self.request.hints.is_runoff {
+            return;
+        }
+        let (names, is_open) = (&table.columns[table.file()], |at: &usize| !table.columns[*at].is_told);
+        let are_added = is_one && !files.are_sheets && is_open(&table.file());
+        if let Some(at) = are_added.then(|| roles.runoff_file(table)).flatten() {
             ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));
+        }
+        let runoff = |at: usize| Some(visible(&table.columns[at].values[roles.evident_runoff(table, at)?]));
+        let is_long = table.ballots.iter().sum::<u64>() > MAX_TYPED_BALLOTS
+            || files.paths.iter().any(|path| path.length() > Some(MAX_BYTES));
+        let columns = (0..files.headers.len()).chain(files.are_sheets.then(|| table.file()));
+        if let Some(name) = columns.filter(|at| is_long && is_open(at) && !roles.choices.contains(at)).find_map(runoff)
+        {
+            ledger.remark(may_be_runoff(&name, Argument::new("second-date", "DAY").with_placeholder()));
         }
     }
 }

@@ -99,12 +99,18 @@ impl BallotSet {
         ones.is_some_and(is_rarer) || (is_left_out && self.files.rows.first().is_some_and(has_decimals))
     }
 
-    /// Checks weights such as `1.200`, whose point may be a thousands separator or a decimal one. Read as decimals beside
-    /// weights of another form, they are a warning; read as thousands, a guess.
-    pub(super) fn check_thousands_in_weights(&self, ledger: &mut Ledger) {
+    /// Checks weights without the percent sign of others, and those such as `1.200`, whose point may be a thousands
+    /// separator or a decimal one. Read as decimals beside weights of another form, these are a warning; read as
+    /// thousands, a guess.
+    pub(super) fn check_spelling_of_weights(&self, ledger: &mut Ledger) {
         let Some(weight) = self.files.voters.weight else { return };
         let (point, thousands) = if weight.decimal_comma { (',', '.') } else { ('.', ',') };
         let cells = || self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
+        let is_bare = |cell: &&str| !cell.ends_with('%') && weight_in(cell) > Some(0);
+        if let Some((bare, share)) = cells().find(is_bare).zip(cells().find(|cell| cell.ends_with('%'))) {
+            ledger
+                .remark(say!("the weight {bare} stands beside {share}, and is read as {bare}%; write all in one way"));
+        }
         let is_ambiguous = |cell: &&str, sign: char| cell.contains(sign) && may_have_thousands_separator(cell);
         let (pointed, whole): (Vec<&str>, Vec<&str>) = cells().partition(|cell| cell.contains(point));
         let has_hundreds = whole.iter().any(|cell| cell.len() > 2);

@@ -47,7 +47,8 @@ pub(crate) struct Layout<'l> {
     contests: usize,
     /// The columns that an option names, and that of the weights.
     settled: BTreeSet<usize>,
-    is_weighted: bool,
+    /// That of the weights, and whether an option names it.
+    weight: Option<(usize, bool)>,
     /// The columns that a reader took for votes, and that are left out for having no yes or no.
     not_motions: Vec<usize>,
 }
@@ -100,7 +101,7 @@ impl<'l> Layout<'l> {
             votes,
             contests: election.contests.len(),
             settled,
-            is_weighted: files.voters.weight.is_some(),
+            weight: files.voters.weight.map(|weight| (weight.column.0, files.told[weight.column.0].is_some())),
         })
     }
 
@@ -115,7 +116,7 @@ impl<'l> Layout<'l> {
             votes: vec![reading.roles.choices.clone()],
             contests: reading.contests.len(),
             settled: (0..table.columns.len()).filter(|at| role_of(&open.given, *at).is_some()).collect(),
-            is_weighted: false,
+            weight: None,
         })
     }
 
@@ -133,7 +134,11 @@ impl<'l> Layout<'l> {
         if choices.kind == DraftKind::Custom {
             self.check_rulings(ledger);
             self.check_lone_titles(ledger);
-            self.check_weights(choices, ledger);
+            match self.weight {
+                None => self.check_weights(choices, ledger),
+                Some((at, false)) => self.check_rival_weights(at, ledger),
+                Some(_) => {}
+            }
         }
         if choices.kind == DraftKind::Custom && request.hints.candidates.is_none() {
             self.check_descriptions(ledger);

@@ -84,6 +84,10 @@ pub(super) fn check(
                 request.choices.kind != DraftKind::Custom && request.is_unreconciled(),
                 [advice],
             );
+        } else if decides && results.iter().any(|taken| is_blank_twin(open, taken)) {
+            ledger.warn(sanitized(&say!(
+                "“{name}” has the headers of the other tables, and no votes; if it should have some, they are missing from this result"
+            )));
         } else {
             check_votes(open, results, papers, ledger);
         }
@@ -189,6 +193,15 @@ fn is_damaged_twin(open: &OpenTable, taken: &TableReading) -> bool {
         && (open.headers == taken.open.headers || taken.table.head.is_empty() || taken.open.is_rearranged)
         && (votes.kind != Kind::Figure || (0..open.table.rows()).any(|row| reading::is_damaged(votes, row)))
         && votes.texts.iter().any(|text| whole_number(text).is_some())
+}
+
+/// Whether an unread table has the headers of a counted one, and nothing where that has votes.
+fn is_blank_twin(open: &OpenTable, taken: &TableReading) -> bool {
+    let roles = &taken.reading.roles;
+    let votes = if taken.is_wide() { &roles.choices } else { &roles.votes };
+    open.headers == taken.open.headers
+        && !votes.is_empty()
+        && votes.iter().all(|at| open.table.columns.get(*at).is_some_and(|column| column.kind == Kind::Empty))
 }
 
 fn report_no_rows(file: &File, ledger: &mut Ledger) {

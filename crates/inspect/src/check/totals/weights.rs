@@ -24,11 +24,15 @@ use crate::state::columns::role_of;
 use crate::state::rows::cells;
 use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::figures::{ONE_VOTE, could_weigh, weight_in};
-use crate::words::votes::office;
+use crate::words::votes::{number_of, office};
+use crate::words::wording::range;
 use crate::words::{has, has_digit, heads_weight, is, is_marked, suggested_role};
 
 /// Fewer than one ballot in this many is blank or spoilt, as a rule.
 const SPOILT_ONE_IN: usize = 7;
+
+/// The totals of one motion have no more rows: for, against, abstained, blank, invalid and their sum.
+const MAX_ANSWERS: usize = 6;
 
 /// A table with a row for each voter, which has their weight and what they chose.
 pub(crate) struct WeightedVoters<'t> {
@@ -99,24 +103,38 @@ impl<'t> WeightedVoters<'t> {
 pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> Option<DraftError> {
     let is_open =
         choices.decides() && !(choices.describe_votes() || taken.is_chosen || taken.reading.roles.votes.is_empty());
-    let found = is_open.then(|| WeightedVoters::find(taken.open, choices))??;
-    let chosen = &taken.reading.roles.choices;
+    let found = is_open.then(|| WeightedVoters::find(taken.open, choices))?;
+    let (roles, chosen) = (&taken.reading.roles, &taken.reading.roles.choices);
     let is_lost_motion = |column: &&Column| {
         let answers = || cells(column).into_iter().filter(|cell| is_answer(cell)).count();
         choices.answers()
             && column.kind == Kind::Text
             && !chosen.contains(&column.at)
             && role_of(&taken.open.given, column.at).is_none()
-            && suggested_role(&column.name).is_none()
+            && (suggested_role(&column.name).is_none() || number_of(&column.name, "question").is_some())
             && 2 * answers() > taken.table.rows()
     };
-    let question = if chosen.contains(&found.voters.at) {
-        say!("Does “{}” name the voters or the choices?", visible(&found.voters.name))
-    } else {
-        let lost = taken.table.columns.iter().find(is_lost_motion)?;
-        say!("“{}” has answers too, and would not be counted. Is it a further motion?", visible(&lost.name))
+    let lost: Vec<&Column> = taken.table.columns.iter().filter(is_lost_motion).collect();
+    let question = match found.as_ref().map(|found| found.voters).filter(|voters| chosen.contains(&voters.at)) {
+        Some(voters) => say!("Does “{}” name the voters or the choices?", visible(&voters.name)),
+        None => say!(
+            "“{}” has answers too, and would not be counted. Is it a further motion?",
+            visible(&lost.first()?.name)
+        ),
     };
-    Some(DraftError::ask(taken.open.called(), question, found.answers(choices).into_iter().chain([as_read(taken)])))
+    let answers = match (found, &taken.table.at(&roles.votes)[..]) {
+        (Some(found), _) => found.answers(choices),
+        (None, [weights])
+            if roles.places.is_empty() && roles.contests.is_empty() && taken.table.rows() > MAX_ANSWERS =>
+        {
+            let motions: Vec<usize> = chosen.iter().copied().chain(lost.iter().map(|column| column.at)).collect();
+            let mut answer = weighted_voters(None, (weights.at, &weights.name), &[], true);
+            answer.arguments.insert(0, Argument::column("choice", range(&motions)));
+            vec![answer]
+        }
+        _ => return None,
+    };
+    Some(DraftError::ask(taken.open.called(), question, answers.into_iter().chain([as_read(taken)])))
 }
 
 /// Warns of unused numbers beside ballots, if they are headed as votes or would give another outcome as their weights.

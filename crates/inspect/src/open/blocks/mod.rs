@@ -16,7 +16,7 @@ use saylau_tally::message::Message;
 
 use super::lines::{self, Line};
 use super::strays::{MIN_BALLOTS, signatures};
-use super::{HEAD_BYTES, is_markup, read_head};
+use super::{HEAD_BYTES, is_markup, read_lines};
 use crate::Role;
 use crate::words::choices::role;
 use crate::words::votes::{may_name_vote, names_part};
@@ -45,12 +45,12 @@ pub(crate) struct Sheet {
 }
 
 impl Sheet {
-    /// `None` if it is long or damaged. Its reader then says what is wrong.
-    pub(crate) fn open(path: &InputPath, wanted: &Wanted) -> Option<Self> {
-        let (text, opened) = read_head("", path, wanted).ok()?;
+    /// `None` if it is damaged, or its text has `most` bytes. Its reader then says what is wrong.
+    pub(crate) fn open(path: &InputPath, wanted: &Wanted, most: u64) -> Option<Self> {
+        let (text, opened) = read_lines("", path, wanted, most).ok()?;
         let text = String::from_utf8(text).ok().filter(|text| !is_markup(text.as_bytes()))?;
-        let length = io::copy(&mut opened.text.take(HEAD_BYTES), &mut io::sink()).ok()?;
-        let sha256 = opened.stamp.take().filter(|_| length < HEAD_BYTES)?.sha256;
+        let length = io::copy(&mut opened.text.take(most), &mut io::sink()).ok()?;
+        let sha256 = opened.stamp.take().filter(|_| length < most)?.sha256;
         let worksheet = opened
             .read_as
             .as_ref()
@@ -62,7 +62,8 @@ impl Sheet {
             name: wanted.sheet.clone(),
             unseen: worksheet.map(|sheet| Unseen::of(path, &sha256, sheet).remarks()).unwrap_or_default(),
             encoding: opened.read_as.and_then(|read_as| read_as.encoding).filter(|name| !name.starts_with("utf-")),
-            blocks: layout::blocks(&lines::read(text.as_bytes(), delimiter)?).unwrap_or_default(),
+            blocks: if length < HEAD_BYTES { layout::blocks(&lines::read(text.as_bytes(), delimiter)?) } else { None }
+                .unwrap_or_default(),
             sha256,
             text,
             delimiter,

@@ -34,7 +34,7 @@ pub(super) fn by_headers(lines: &[Line]) -> Option<Halves> {
         at == header.margin() || !are_figures(at) || header_role(header.cell(at)).is_some_and(fits)
     };
     let width = Some(header.width()).filter(|width| *width <= MAX_COLUMNS)?;
-    let [(one, first), (other, second)] = groups(&header).or_else(|| pair(&header, are_figures, is_shared))?;
+    let [(one, first), (other, second)] = groups(&header).or_else(|| pair(&header, body, are_figures, is_shared))?;
     // A column without a label, such as that of the percentages, goes with its neighbour on the left.
     let round_of = |at: usize| {
         (0..=at.min(width)).rev().find_map(|at| [&first, &second].iter().position(|own| own.contains_key(&at)))
@@ -76,6 +76,7 @@ fn header(upper: &Line, lower: &Line) -> (Line, usize) {
 /// The last two columns that may hold votes or choices, if all before them are shared.
 fn pair(
     header: &Line,
+    body: &[Line],
     are_figures: impl Fn(usize) -> bool,
     is_shared: impl Fn(usize) -> bool,
 ) -> Option<[(String, Marked); 2]> {
@@ -86,7 +87,10 @@ fn pair(
     let [one, other] = *own.last_chunk()?;
     let name = if are_figures(one.0) { "votes" } else { "choice" };
     let marked = |(at, text): (usize, &str)| (text.to_owned(), Marked::from([(at, name.to_owned())]));
-    (are_figures(one.0) == are_figures(other.0) && (0..one.0).all(is_shared)).then(|| [one, other].map(marked))
+    let earlier: BTreeSet<&str> = body.iter().map(|line| line.cell(one.0)).collect();
+    let stands_again = |line: &Line| !is_vacant(line.cell(other.0)) && earlier.contains(line.cell(other.0));
+    let are_alike = are_figures(one.0) == are_figures(other.0) && (are_figures(one.0) || body.iter().any(stands_again));
+    (are_alike && (0..one.0).all(is_shared)).then(|| [one, other].map(marked))
 }
 
 /// Two labels, at the start or the end of headers, that stand beside the same names: `Ash (R1)`, `Ash (R2)`. That of the

@@ -8,14 +8,14 @@ use saylau_tally::election::{Role as OnPaper, Round};
 use saylau_tally::message::{Message, say};
 
 use super::copies::Arrangement;
-use super::sheets::{Sheets, open_sheets};
+use super::sheets::{Sheets, open_up_to};
 use super::{by_blocks, figures};
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
-use crate::ask::common::leave_out;
+use crate::ask::common::{leave_out, may_be_runoff};
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::check::named_votes::name_different_votes;
 use crate::open::blocks::Sheet;
 use crate::open::rounds::{Divider, Division};
@@ -35,6 +35,9 @@ const UNLIKELY_LACK: u128 = 5;
 /// Counting more divisions would delay every small count.
 const MAX_TRIED: usize = 6;
 
+/// A runoff that is said to be there is looked for in longer files. The stations of a nation need about half as much.
+const MAX_STATED_BYTES: u64 = 4 << 20;
+
 /// Takes the plan of the `whole` files, unless these hold a runoff that it does not show.
 pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result<Plan, TallyError> {
     let Request { choices, hints, .. } = request;
@@ -42,7 +45,8 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
         && hints.second_round.is_empty()
         && !hints.is_runoff
         && !whole.as_ref().is_ok_and(has_runoff);
-    let Some([all, _]) = is_open.then(|| open_sheets(request)).flatten() else { return whole };
+    let bytes = if hints.second_date.is_some() { MAX_STATED_BYTES } else { 0 };
+    let Some([all, _]) = is_open.then(|| open_up_to(bytes, request)).flatten() else { return whole };
     let (sheets, days) = (Sheets::uncut(&all, request), Days { first: request.day, second: hints.second_date });
     let mut divisions = Division::all(&sheets.others, days);
     divisions.retain(|division| {
@@ -64,12 +68,12 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
     match whole {
         Ok(whole) if keeps_apart(&whole, &rounds, request) => Ok(whole),
         Ok(whole) if is_certified(&whole) && !sounds_like_runoff(division) => {
-            let text = say!(
-                "“{}” has votes only for the two who lead in the rest; if it is the runoff, add {day}",
-                visible(&division.labels[1])
-            );
+            let warning = may_be_runoff(&visible(&division.labels[1]), day);
+            if whole.draft.toml.contains(&warning.text.to_string()) {
+                return Ok(whole);
+            }
             let mut election = Election::new(whole, request)?;
-            election.remark(Remark::new(&text, [day]));
+            election.remark(warning);
             election.finished()
         }
         Err(error) if error.offers("second-date") => Err(error),
@@ -135,7 +139,10 @@ fn are_places(division: &Division) -> bool {
     let is_headed =
         matches!(&division.divider, Divider::Column(_, header) if header_role(header).is_some_and(Role::is_place));
     let label = &division.labels[1];
-    names_place(label) || (is_headed && (whole_number(label).is_some() || is_second(&words_of_name(label)).is_none()))
+    names_place(label)
+        || (is_headed
+            && (whole_number(label).is_some()
+                || (is_second(&words_of_name(label)).is_none() && !sounds_like_runoff(division))))
 }
 
 fn question(division: &Division, day: Argument, request: &Request) -> TallyError {

@@ -27,24 +27,31 @@ const MAX_BLOCKS: usize = 200;
 
 /// The sheets of both rounds; `None` unless all may have been typed by hand.
 pub(super) fn open_sheets(request: &Request) -> Option<[Vec<Sheet>; 2]> {
+    open_up_to(0, request)
+}
+
+/// The same with longer files too, as long as each keeps to its share of so many `bytes`.
+pub(super) fn open_up_to(bytes: u64, request: &Request) -> Option<[Vec<Sheet>; 2]> {
     if !request.choices.decides() || matches!(request.profile, ByProfile::Named(_)) {
         return None;
     }
     let wanted = open::wanted("", &request.look).ok()?;
-    let of_file = |path: &InputPath| -> Option<Vec<Sheet>> {
-        path.length().filter(|length| *length <= open::cut::MAX_BYTES)?;
+    let of_file = |path: &InputPath, files: usize| -> Option<Vec<Sheet>> {
+        let bytes = open::cut::MAX_BYTES.max(bytes / files as u64);
+        path.length().filter(|length| *length <= bytes)?;
         let names = if wanted.sheet.is_none() { open::sheets(path, &wanted) } else { Vec::new() };
         if names.is_empty() {
-            return Some(vec![Sheet::open(path, &wanted)?]);
+            return Some(vec![Sheet::open(path, &wanted, 2 * bytes)?]);
         }
         let sheets = names.into_iter().map(|name| Wanted { sheet: Some(name), ..wanted.clone() });
         let has_cells = |sheet: &Wanted| {
             open::read_head("", path, sheet).err().is_none_or(|error| error.kind() != ErrorKind::Empty)
         };
-        sheets.filter(has_cells).map(|sheet| Sheet::open(path, &sheet)).collect()
+        sheets.filter(has_cells).map(|sheet| Sheet::open(path, &sheet, 2 * bytes)).collect()
     };
     let [first, second] = files_by_round(request).ok()?.map(|(paths, _)| {
-        let sheets = (paths.len() <= MAX_BLOCKS).then(|| paths.iter().map(of_file).collect::<Option<Vec<_>>>())??;
+        let sheets = (paths.len() <= MAX_BLOCKS)
+            .then(|| paths.iter().map(|path| of_file(path, paths.len())).collect::<Option<Vec<_>>>())??;
         Some(sheets.into_iter().flatten().collect::<Vec<_>>())
     });
     Some([first?, second?])

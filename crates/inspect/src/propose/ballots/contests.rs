@@ -485,13 +485,8 @@ fn check_votes_and_rounds(
         let file = &read.table.columns[read.table.file()];
         let are_apart = file.hint == Some(Role::Constituency)
             || constituency_numbers(file.values.iter().map(String::as_str)).is_some();
-        (0..file.values.len()).filter(|_| file.values.len() == 2 && read.roles.round.is_none() && !are_apart).find_map(
-            |second| {
-                read.roles
-                    .is_runoff(&read.table, read.table.file(), &[second == 0, second == 1])
-                    .then(|| file.values[second].clone())
-            },
-        )
+        let second = (read.roles.round.is_none() && !are_apart).then(|| read.roles.runoff_file(&read.table))??;
+        Some(file.values[second].clone())
     };
     match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
         Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(

@@ -7,6 +7,7 @@
 
 mod areas;
 pub(crate) mod contests;
+pub(crate) mod electorate;
 pub(crate) mod groups;
 mod labels;
 mod marks;

@@ -20,7 +20,7 @@ use crate::propose::sample::cells::may_be_title;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
 use crate::words::choices::is_written_as_name;
-use crate::words::votes::{heads_motions, office};
+use crate::words::votes::{heads_motions, names_place, office};
 use crate::words::wording::range;
 use crate::words::{self, has_digit, suggested_role};
 
@@ -141,6 +141,10 @@ impl Roles {
         };
         let told: Vec<usize> =
             all.iter().copied().filter(|at| columns[*at].is_told && columns[*at].hint == Some(Role::Station)).collect();
+        let headed_choices = || {
+            (0..columns.len())
+                .filter(|at| matches!(columns[*at].hint, Some(Role::Choice | Role::Party)) && columns[*at].varies())
+        };
         let may_be = |at: &&usize| {
             let column = &columns[**at];
             let is_open = column.hint.is_none_or(|hint| matches!(hint, Role::RowNumber | Role::Ballot | Role::Place));
@@ -154,6 +158,7 @@ impl Roles {
                 && column.is_coded()
                 && !column.values.iter().all(|value| words::parse_boolean(value).is_some())
                 && rounds(column).is_none()
+                && !headed_choices().any(|choice| table.repeats_choice(**at, choice))
                 && !has_choice_values(column, asking)
         };
         let station = hinted(Role::Station).or_else(|| finest(&mut free.iter().filter(may_be)));
@@ -403,6 +408,12 @@ impl Roles {
     /// Finds the round column: by its header, or because it numbers or dates two rounds and the second looks like a
     /// runoff.
     fn find_round(&mut self, table: &Table, free: &mut Vec<usize>, asking: &BallotContext) -> Result<(), Stop> {
+        let hints = asking.hints;
+        let is_expected = hints.second_date.is_some() && hints.second_round.is_empty() && !hints.is_runoff;
+        let by_names = |at: usize| {
+            let second = is_expected.then(|| self.evident_runoff(table, at))??;
+            Some((at, vec![second == 0, second == 1]))
+        };
         if let Some(&at) = free.iter().find(|at| table.columns[**at].hint == Some(Role::Round)) {
             let column = &table.columns[at];
             let odd =
@@ -416,35 +427,76 @@ impl Roles {
                     Answer::new([Argument::column("none", column.option())], say!("nothing to count by")),
                 ]
             };
-            self.round = Some((at, rounds(column).ok_or_else(|| asking.unclear(odd(), way_out()))?));
+            let found = rounds(column).map(|second| (at, second)).or_else(|| by_names(at));
+            self.round = Some(found.ok_or_else(|| asking.unclear(odd(), way_out()))?);
         } else {
             let is_open = |at: &&usize| table.columns[**at].values.len() == 2 && !table.columns[**at].is_told;
             let fits = |at: &usize| {
                 Some((*at, rounds(&table.columns[*at]).filter(|second| self.is_runoff(table, *at, second))?))
             };
-            self.round = free.iter().filter(is_open).find_map(fits);
+            let open = || free.iter().filter(is_open);
+            let is_named = open().any(|at| rounds(&table.columns[*at]).is_some());
+            self.round = if is_named { open().find_map(fits) } else { open().copied().find_map(by_names) };
         }
         free.retain(|at| self.round.as_ref().is_none_or(|(round, _)| round != at));
         Ok(())
     }
 
+    /// Which of two files may be the runoff of the other.
+    pub(crate) fn runoff_file(&self, table: &Table) -> Option<usize> {
+        let at = Some(table.file()).filter(|at| table.columns[*at].values.len() == 2)?;
+        (0..2).find(|own| self.is_runoff(table, at, &[*own == 0, *own == 1]))
+    }
+
+    /// Which of the two labels in column `at` is that of a runoff by its ballots alone: its two names stand under the other
+    /// too, and it has at least half as many ballots.
+    pub(crate) fn evident_runoff(&self, table: &Table, at: usize) -> Option<usize> {
+        let labels = Some(&table.columns[at].values).filter(|labels| labels.len() == 2)?;
+        (0..2).filter(|own| !names_place(&labels[*own])).find(|own| {
+            let second = [*own == 0, *own == 1];
+            let [first, again] = self.votes_by_round(table, at, &second);
+            let follows = |(place, votes): (_, &BTreeMap<usize, u64>)| {
+                first.get(place).is_some_and(|first| {
+                    votes.keys().all(|name| first.contains_key(name))
+                        && 2 * votes.values().sum::<u64>() >= first.values().sum()
+                })
+            };
+            2 * again.iter().filter(|place| follows(*place)).count() > again.len() && self.is_runoff(table, at, &second)
+        })
+    }
+
     /// Whether the ballots that column `at` puts in the `second` round look like a runoff: at most two names per
-    /// station, where the other ballots have more.
-    pub(crate) fn is_runoff(&self, table: &Table, at: usize, second: &[bool]) -> bool {
-        let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return false };
-        let (is_name, mut names, mut ballots) = (choice.names(), BTreeMap::<_, BTreeSet<usize>>::new(), 0);
+    /// place, where the other ballots have more.
+    fn is_runoff(&self, table: &Table, at: usize, second: &[bool]) -> bool {
+        let [first, again] = self.votes_by_round(table, at, second);
+        let [before, after] = [&first, &again].map(|places| places.values().map(BTreeMap::len).max());
+        again.values().flat_map(BTreeMap::values).sum::<u64>() >= MANY
+            && after == Some(2)
+            && before > Some(2)
+            && again.keys().all(|place| first.contains_key(place))
+    }
+
+    /// For each of those rounds, the ballots of each name by station, or else by constituency.
+    fn votes_by_round(
+        &self,
+        table: &Table,
+        at: usize,
+        second: &[bool],
+    ) -> [BTreeMap<Option<usize>, BTreeMap<usize, u64>>; 2] {
+        let mut rounds = [BTreeMap::new(), BTreeMap::new()];
+        let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return rounds };
+        // The rounds may have passed for two stations.
+        let is_numbered = table.columns[at].values.iter().all(|value| words::whole_number(value).is_some());
+        let are_stations = !self.station.contains(&at) || at == table.file() || is_numbered;
+        let is_area = |own: &usize| *own != at && table.columns[*own].hint == Some(Role::Constituency);
+        let places = self.stations.filter(|_| are_stations).or_else(|| (0..table.file()).find(is_area));
+        let is_name = choice.names();
         for group in table.groups().filter(|group| is_name[choice.code(*group)]) {
-            let (is_second, station) =
-                (second[table.columns[at].code(group)], self.stations.map(|at| table.columns[at].code(group)));
-            names.entry((is_second, station)).or_default().insert(choice.code(group));
-            ballots += if is_second { table.ballots[group] } else { 0 };
+            let round = &mut rounds[usize::from(second[table.columns[at].code(group)])];
+            let votes = round.entry(places.map(|at| table.columns[at].code(group))).or_default();
+            *votes.entry(choice.code(group)).or_default() += table.ballots[group];
         }
-        let most = |wanted: bool| {
-            names.iter().filter(|((is_second, _), _)| *is_second == wanted).map(|(_, names)| names.len()).max()
-        };
-        let votes_again =
-            |(is_second, station): &(bool, Option<usize>)| !is_second || names.contains_key(&(false, *station));
-        ballots >= MANY && most(true) == Some(2) && most(false) > Some(2) && names.keys().all(votes_again)
+        rounds
     }
 
     /// Finds the column that says which ballot paper or question each row belongs to.

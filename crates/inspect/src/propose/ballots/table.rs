@@ -311,6 +311,15 @@ impl Table {
             .unwrap_or(0)
     }
 
+    /// Whether column `at` only repeats the `choice`, as the number of each list on the ballot paper does.
+    pub(crate) fn repeats_choice(&self, at: usize, choice: usize) -> bool {
+        let filled: Vec<bool> = self.columns[at].values.iter().map(|value| !value.is_empty()).collect();
+        filled.len() > 2
+            && at != choice
+            && self.determines(choice, at)
+            && self.determined_per_mille(at, choice, Some(&filled)) == ALL
+    }
+
     /// Per mille of ballots whose value in column `one` always goes with the same value in column `other`. `counted`
     /// restricts this to some values of `one`.
     pub(super) fn determined_per_mille(&self, one: usize, other: usize, counted: Option<&[bool]>) -> u64 {

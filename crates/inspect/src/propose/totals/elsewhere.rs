@@ -13,7 +13,6 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::OpenTable;
 use crate::state::protocol::lines::{self, Lines};
-use crate::words::figures::{is_figure, labelled_figure};
 use crate::words::votes::bare_constituency;
 use crate::words::{has_digit, header_role, place_key};
 
@@ -65,22 +64,17 @@ impl<'t> TableReading<'t> {
     }
 
     /// Takes from the titles and notes what a quorum needs and nothing else gives. Motions are put to the same voters.
-    pub(crate) fn complete_for_quorum(&mut self, Request { choices, hints, quorum, .. }: &Request) {
+    pub(crate) fn complete_for_quorum(&mut self, request @ Request { choices, hints, .. }: &Request) {
         let facts = &self.reading.facts;
         let has = |line: Account| self.accounts.keys().chain(self.account_rows.values()).any(|own| *own == line);
-        let has_quorum = matches!(choices.kind, DraftKind::Senate | DraftKind::Referendum) || quorum.is_some();
         let has_one_place = self.table.files.len() == 1
             && (self.lists_motions() || (facts.places.count() < 2 && facts.contests.len() == 1));
-        if !(has_quorum && has_one_place && self.elsewhere.is_empty()) || facts.ballots {
+        if !(request.has_quorum() && has_one_place && self.elsewhere.is_empty()) || facts.ballots {
             return;
         }
         let notes = self.notes();
         let mut lines = lines::among(&notes).unwrap_or_default();
-        let has_figure =
-            |note: &&Vec<String>| note.iter().any(|cell| is_figure(cell) || labelled_figure(cell).is_some());
-        // An unknown line may add voters.
-        let takes_voters =
-            hints.voters.is_none() && !has(Account::OnList) && lines.len() == notes.iter().filter(has_figure).count();
+        let takes_voters = hints.voters.is_none() && !has(Account::OnList) && lines::are_all(&lines, &notes);
         let fewest = self.contests().map(|own| own.options.iter().map(|(.., votes)| u128::from(*votes)).sum()).min();
         lines.retain(|line, figure| match line {
             _ if has(*line) => false,

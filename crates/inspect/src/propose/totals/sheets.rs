@@ -394,10 +394,9 @@ pub(crate) fn remove_summary(
         || !choices.decides()
         || choices.has_sheet_for_each_vote()
         || (is_custom
-            && ((choices.answers()
-                && results.iter().filter(|taken| is_station(taken)).count() + 1 != results.len()
-                && !choices.has_sheet_for_each_station())
-                || results.iter().any(|taken| taken.contests().count() > 1)))
+            && (choices.answers() || have_several_votes(results))
+            && results.iter().filter(|taken| is_station(taken)).count() + 1 != results.len()
+            && !choices.has_sheet_for_each_station())
     {
         return Ok(None);
     }

@@ -10,7 +10,7 @@ use saylau_tally::count::Account;
 use super::{accounts, names, numbers_lines};
 use crate::words::choices::{is_personal_name, is_protocol_line, may_be_line, may_count_votes, role};
 use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
-use crate::words::{has, header_role, repeated, whole_number};
+use crate::words::{has, has_digit, header_role, repeated, whole_number};
 
 /// The figures of one place that are no votes.
 pub(crate) type Lines = BTreeMap<Account, u64>;
@@ -77,6 +77,25 @@ pub(crate) fn among(notes: &[Vec<String>]) -> Option<Lines> {
         all.entry(Account::Invalid).or_insert(invalid);
     }
     Some(all)
+}
+
+/// Whether the `notes` have no figures but these `lines`. An unknown one may add voters, and so may a sentence.
+pub(crate) fn are_all(lines: &Lines, notes: &[Vec<String>]) -> bool {
+    lines.len() == notes.iter().filter(|note| note.iter().any(|cell| is_line(cell))).count()
+        && !notes.iter().flatten().any(|cell| has(cell, "supplementary") && may_count_people(cell))
+}
+
+/// Whether a text that is no line of a protocol has a number, and speaks of people or of something added. A by-election is
+/// called additional too.
+pub(crate) fn may_count_people(cell: &str) -> bool {
+    let is_added = has(cell, "supplementary") && !has(cell, "election");
+    !is_line(cell)
+        && has_digit(cell)
+        && (is_added || ["voters", "present", "members", "unit"].iter().any(|meaning| has(cell, meaning)))
+}
+
+fn is_line(cell: &str) -> bool {
+    is_figure(cell) || labelled_figure(cell).is_some()
 }
 
 /// Each label of a row with the figure below it, if there is nothing else, and most are lines of a protocol.
