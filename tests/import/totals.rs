@@ -36,6 +36,7 @@ mod notes;
 mod offices;
 mod options;
 mod other_figures;
+mod overlooked;
 mod paper;
 mod parts;
 mod proposed;

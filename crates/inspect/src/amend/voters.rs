@@ -85,13 +85,13 @@ impl Election<'_> {
         election.finished()
     }
 
-    /// Records none if a constituency has more ballots than voters.
+    /// Records none if a constituency has no more voters than ballots: they may be those who came.
     fn enter_electorate(&mut self, lines: &[BTreeMap<String, Lines>]) -> Result<(), TallyError> {
         let Loaded { election, counts, .. } = &self.loaded;
         let of_contest = |((contest, count), lines): ((&Contest, &ContestCount), &BTreeMap<String, Lines>)| {
             let own = |(id, sum): (Id, _)| {
                 let lines = if lines.len() == 1 { lines.values().next() } else { lines.get(id.as_str()) }?;
-                let voters = *lines.get(&Account::OnList).filter(|voters| **voters >= ballots_cast(&sum, contest))?;
+                let voters = *lines.get(&Account::OnList).filter(|voters| **voters > ballots_cast(&sum, contest))?;
                 let present = lines.get(&Account::Present).copied().filter(|_| contest.kind == ContestKind::Senate);
                 Some((id, VoterCounts { voters: Some(voters), present }))
             };

@@ -7,6 +7,7 @@ pub(crate) mod constituencies;
 pub(super) mod copies;
 pub(crate) mod counted;
 pub(crate) mod dittos;
+mod lines;
 pub(crate) mod names;
 mod namesakes;
 mod options;
@@ -75,6 +76,7 @@ impl LooseEnds<'_> {
             if self.asking.choices.decides() {
                 self.check_rejections(read, ledger);
                 self.check_sides(read, ledger);
+                self.check_lines(read, ledger);
                 self.check_footnotes(table, ledger);
                 rulings::check_legends(read, ledger);
                 rulings::check_piles(read, self.asking.choices, ledger);

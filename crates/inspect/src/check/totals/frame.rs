@@ -1,5 +1,6 @@
 //! Checks the figures above and below a table: they may be further votes, or show that it lacks a row.
 
+use saylau_columns::headers::{self, Says};
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -11,7 +12,7 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::protocol::lines;
 use crate::words::choices::{is_head_count, may_be_line, role};
-use crate::words::{has, header_role};
+use crate::words::{has, has_digit, header_role, whole_number};
 
 /// More files than this are not kept by hand.
 const MAX_FILES: usize = 200;
@@ -44,9 +45,10 @@ fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
             || request.filters.iter().any(|filter| filter.fits(label))
     };
     // A single cell is a title, which may end in a number.
-    let mut figures = notes.iter().filter(|note| note.len() > 1).filter_map(|note| lines::labelled(note));
+    let figures = notes.iter().filter(|note| note.len() > 1).filter_map(|note| lines::labelled(note));
+    let mut figures = figures.chain(clauses(notes, Says::AgainstAll));
     let first = figures.find(|(label, figure)| {
-        !is_line(label)
+        (!is_line(label) || headers::read(label) == Some(Says::AgainstAll))
             && papers.iter().all(|paper| !paper.votes.contains(figure))
             && papers.iter().any(|paper| paper.depends_on_missing(*figure))
     });
@@ -56,13 +58,28 @@ fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
     }
 }
 
+/// The parts of sentences that have one number, each with that, where their words say what is `wanted`.
+fn clauses(notes: &[Vec<String>], wanted: Says) -> impl Iterator<Item = (&str, u64)> {
+    let sentences = notes.iter().filter(|note| note.len() == 1 && lines::labelled(note).is_none()).flatten();
+    sentences.flat_map(|text| text.split(", ")).filter_map(move |clause| {
+        let (numbers, words): (Vec<&str>, Vec<&str>) = clause.split(' ').partition(|word| has_digit(word));
+        let [number] = numbers[..] else { return None };
+        let figure = whole_number(number.trim_end_matches('.'))?;
+        (headers::read(&words.join(" ")) == Some(wanted) && has(clause, "of-lines")).then_some((clause, figure))
+    })
+}
+
 /// Warns if the notes give another number of ballots than the table has. Without its invalid ballots it has fewer
 /// anyway, so the outcome then has to depend on the difference.
 fn check_ballots(notes: &[Vec<String>], papers: &[&Paper], ledger: &mut Ledger) {
-    let Some(stated) = lines::among(notes).and_then(|mut lines| lines.remove(&Account::InBoxes)) else { return };
     let invalid = sum(papers.iter().map(|paper| paper.invalid()));
     let votes = sum(papers.iter().flat_map(|paper| paper.votes.iter().copied()));
     let counted = sum([votes, invalid]);
+    // A sentence with a smaller figure speaks of some of the voters.
+    let figures = || clauses(notes, Says::Account(Account::InBoxes)).map(|(_, figure)| figure);
+    let in_sentence = || figures().find(|figure| *figure > counted && figure / 2 < counted);
+    let line = lines::among(notes).and_then(|mut lines| lines.remove(&Account::InBoxes));
+    let Some(stated) = line.or_else(in_sentence) else { return };
     let matters = |missing: u64| invalid > 0 || papers.iter().any(|paper| paper.depends_on_missing(missing));
     if stated < votes || (stated > counted && matters(stated - counted)) {
         ledger.remark(say!("the notes around the table give {stated} as the number of ballots, and the table has {counted}; check that no row is missing or stands twice"));

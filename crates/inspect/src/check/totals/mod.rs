@@ -4,6 +4,7 @@ mod added;
 mod apart;
 mod columns;
 mod dropped;
+mod electorate;
 mod files;
 mod frame;
 pub(crate) mod further_tables;
@@ -94,6 +95,7 @@ pub(crate) fn check(
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, papers, request, ledger);
             notes::check(taken, papers, request, ledger);
+            electorate::check_quorum(taken, papers, request, ledger);
             frame::check(taken, papers, request, ledger);
             super::strays::check_table(taken, papers, request, ledger);
             motions::check(taken, papers, request, ledger);
@@ -133,6 +135,7 @@ pub(crate) fn check(
         sums::check_counted_totals(paper, ledger);
         if request.choices.decides() {
             sums::check_last_place(paper, ledger);
+            electorate::check_places(paper, request, ledger);
         }
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);

@@ -16,11 +16,12 @@ use crate::Role;
 use crate::ask::common::may_be_further_voters;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
+use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::MAX_TYPED_ROWS;
 use crate::state::columns::{column_word, role_of};
-use crate::words::choices::is_mostly_known;
+use crate::words::choices::{is_mostly_known, role};
 use crate::words::rounds::round_named;
 use crate::words::wording::{quoted_names, range, sanitized};
 use crate::words::{answer, has, has_digit, is_all};
@@ -31,14 +32,15 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     let is_open = !(request.choices.describe_votes() || taken.is_chosen);
     let of_choices = LazyCell::new(|| figures_of_choices(taken));
     let all = table.columns.iter().zip(taken.roles().columns);
-    for (column, (role, _)) in all.filter(|(column, _)| role_of(&taken.open.given, column.at).is_none()) {
-        if is_typed && !matches!(role, Role::Choice | Role::Contest) {
+    for (column, (own, _)) in all.filter(|(column, _)| role_of(&taken.open.given, column.at).is_none()) {
+        if is_typed && !matches!(own, Role::Choice | Role::Contest) {
             check_names(taken, column, ledger);
         }
-        if role != Role::Beside {
+        if own != Role::Beside {
             continue;
         }
         check_voters(taken, column, ledger);
+        check_against_all(taken, column, papers, request, ledger);
         if let [votes] = table.at(&roles.votes)[..] {
             check_corrections(taken, column, papers, ledger);
             let decides = || {
@@ -129,6 +131,24 @@ fn check_corrections(taken: &TableReading, column: &Column, papers: &[Paper], le
             visible(name)
         ));
     }
+}
+
+/// Doubts votes against all that have a column, where the candidates have rows.
+fn check_against_all(taken: &TableReading, column: &Column, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let is_against = |name: &str| role(name) == Some("against-all");
+    let have_rows = || Paper::of_table(papers, taken).all(|paper| paper.names.iter().any(|name| is_against(name)));
+    if !is_against(&column.name) || column.name.contains('%') || column.whole() == 0 || have_rows() {
+        return;
+    }
+    let decides = |paper: &Paper| {
+        let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
+        let votes = places.filter_map(|place| place.figures.iter().map(|figure| column.number(figure.row)).max());
+        paper.changes_outcome(&paper.votes, sum(votes.chain([paper.invalid()])))
+    };
+    let doubt = say!("the votes under “{}” are not counted", visible(&column.name));
+    let advice = Answer::advice(say!("Give them a row of their own below the candidates of each place."));
+    let decides = request.is_unreconciled() && Paper::of_table(papers, taken).any(decides);
+    ledger.doubt(&taken.open.called(), doubt, decides, [advice]);
 }
 
 /// Asks about a further column with the same names in another order: the figures after it belong to those.

@@ -36,14 +36,21 @@ pub(crate) fn find(election: &Election, all: &[BallotSet], request: &Request) ->
     election.contests.iter().map(of_contest).collect()
 }
 
-fn of_file(BallotSet { files, .. }: &BallotSet, at: usize, request: &Request) -> Option<Lines> {
-    let wanted = Wanted { sheet: files.dialects.get(at)?.sheet.clone(), ..open::wanted("", &request.look).ok()? };
-    let mut head = Head::open(&files.paths[at], &wanted).ok()??;
-    head.find_strays(1, Stated { hints: request.hints, listed: &BTreeSet::new() });
-    let above = head.first_rows(head.dialect.titles.try_into().ok()?).ok()?;
-    let rows = above.iter().chain(head.strays.iter().map(|stray| &stray.row));
-    let notes: Vec<Vec<String>> =
-        rows.map(|row| row.iter().filter(|cell| !cell.is_empty()).cloned().collect()).collect();
+impl BallotSet {
+    /// The filled cells of each row that stands above the ballots of file `at`, or is none of them.
+    pub(crate) fn notes(&self, at: usize, request: &Request) -> Option<Vec<Vec<String>>> {
+        let sheet = self.files.dialects.get(at)?.sheet.clone();
+        let wanted = Wanted { sheet, ..open::wanted("", &request.look).ok()? };
+        let mut head = Head::open(&self.files.paths[at], &wanted).ok()??;
+        head.find_strays(1, Stated { hints: request.hints, listed: &BTreeSet::new() });
+        let above = head.first_rows(head.dialect.titles.try_into().ok()?).ok()?;
+        let rows = above.iter().chain(head.strays.iter().map(|stray| &stray.row));
+        Some(rows.map(|row| row.iter().filter(|cell| !cell.is_empty()).cloned().collect()).collect())
+    }
+}
+
+fn of_file(read: &BallotSet, at: usize, request: &Request) -> Option<Lines> {
+    let notes = read.notes(at, request)?;
     let is_all = |lines: &Lines| {
         lines::are_all(lines, &notes) && !notes.iter().flatten().any(|cell| lines::may_count_people(cell))
     };

@@ -12,6 +12,9 @@ use crate::words::choices::{is_personal_name, is_protocol_line, may_be_line, may
 use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
 use crate::words::{has, has_digit, header_role, repeated, whole_number};
 
+/// So many first words of a line say whom it counts: `Number of absent electors`.
+const SUBJECT_WORDS: usize = 3;
+
 /// The figures of one place that are no votes.
 pub(crate) type Lines = BTreeMap<Account, u64>;
 
@@ -94,6 +97,11 @@ pub(crate) fn may_count_people(cell: &str) -> bool {
         && (is_added || ["voters", "present", "members", "unit"].iter().any(|meaning| has(cell, meaning)))
 }
 
+/// Whether a line of voters is of those who stayed away. Further on in it, they are only said to be included.
+pub(crate) fn counts_absent(line: &str) -> bool {
+    line.split_whitespace().take(SUBJECT_WORDS).any(|word| has(word, "absent"))
+}
+
 fn is_line(cell: &str) -> bool {
     is_figure(cell) || labelled_figure(cell).is_some()
 }
@@ -131,6 +139,7 @@ fn add_up(lines: &[&str], figures: Vec<u64>) -> Option<Lines> {
     for (line, figure) in lines.iter().zip(figures) {
         let is_used = |account: &Account| match account {
             Account::Invalid => true,
+            Account::OnList if counts_absent(line) => false,
             Account::Blank => !has(line, "of-which"),
             // Only the votes would show whether `Total votes` counts them or their ballots.
             _ => !may_count_votes(line),

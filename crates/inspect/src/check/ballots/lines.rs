@@ -1,0 +1,55 @@
+//! Looks above and below the ballots for invalid ones, and for votes against all, that have no rows.
+
+use std::collections::BTreeSet;
+
+use saylau_statement::compile::visible;
+use saylau_tally::message::say;
+
+use super::LooseEnds;
+use crate::ask::Answer;
+use crate::ask::ledger::Ledger;
+use crate::check::law::sum;
+use crate::propose::ballots::BallotSet;
+use crate::propose::ballots::contests::Contest;
+use crate::state::protocol::lines::labelled;
+use crate::words::choices::{counts_invalid, role};
+
+impl LooseEnds<'_> {
+    pub(super) fn check_lines(&self, read @ BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
+        let is_against = |label: &str| role(label) == Some("against-all");
+        let is_line = |label: &String| {
+            let label = labelled(std::slice::from_ref(label)).map_or(&label[..], |(label, _)| label);
+            counts_invalid(label) || is_against(label)
+        };
+        let has_line = |at: &usize| {
+            files.titles.get(*at).into_iter().flatten().any(is_line)
+                || files.strays.iter().any(|stray| stray.row.iter().any(is_line))
+        };
+        let notes: Vec<_> =
+            (0..files.paths.len()).filter(has_line).filter_map(|at| read.notes(at, self.request)).flatten().collect();
+        let has_no_rows = |label: &str| {
+            let mut all = self.election.contests.iter().flat_map(|contest| &contest.names.votes);
+            if is_against(label) && !self.request.hints.invalid.iter().any(|word| word == label) {
+                all.all(|(names, _)| !names.iter().any(|(name, _)| is_against(name)))
+            } else {
+                (counts_invalid(label) || is_against(label)) && all.all(|(_, invalid)| *invalid == 0)
+            }
+        };
+        let lines = || notes.iter().filter_map(|note| labelled(note)).filter(|(label, _)| has_no_rows(label));
+        let Some((label, figure)) = lines().find(|(_, figure)| *figure > 0) else { return };
+        // A line may stand again as a total.
+        let figures: BTreeSet<_> = lines().map(|(label, figure)| (is_against(label), figure)).collect();
+        let ballots = sum(figures.into_iter().map(|(_, figure)| figure));
+        let decides = |contest: &Contest| {
+            contest.names.votes.iter().any(|(own, invalid)| {
+                let (names, votes): (Vec<&str>, Vec<u64>) = own.iter().map(|(name, votes)| (&name[..], *votes)).unzip();
+                let law = contest.law(self.request, self.asking);
+                // Votes against all may have rows that count as invalid.
+                *invalid < ballots && law.differs(&names, (&votes, *invalid), (&votes, sum([*invalid, ballots])))
+            })
+        };
+        let doubt = say!("“{}” ({figure}) stands apart from the ballots, and is not counted", visible(label));
+        let decides = self.request.is_unreconciled() && self.election.contests.iter().any(decides);
+        ledger.doubt(&files.display_name, doubt, decides, [Answer::advice(say!("Give each of these ballots a row."))]);
+    }
+}
