@@ -153,6 +153,17 @@ fn numbers_that_would_decide_get_a_warning_in_every_layout() {
 }
 
 #[test]
+fn the_answers_to_two_motions_are_not_taken_for_their_names() {
+    let row = |at: usize| {
+        let (weight, answer) = if at.is_multiple_of(4) { (400 + 7 * at, "Against") } else { (5 + at * 13 % 50, "For") };
+        let (name, surname) = (["Ann", "Bo", "Cy", "Di", "Ed"][at % 5], ["Ash", "Elm", "Oak", "Fir", "Yew"][at / 5]);
+        format!("{at},{name} {surname},{weight},{answer},{answer}\n")
+    };
+    let table = format!("Ballot,Member,Quota,Motion 1,Motion 2\n{}", (1..25).map(row).collect::<String>());
+    Election::of(&QUESTION, &table).finds(&[], "if they weigh the ballots");
+}
+
+#[test]
 fn numbered_cards_with_marks_may_be_weighted() {
     for mark in ["x", "1", "+"] {
         let table = holders("Card,Units,Flo Box,Gil Yew", &format!("#,$,{mark},"), &format!("#,$,,{mark}"));

@@ -101,8 +101,9 @@ impl Layout<'_> {
 
     /// For each contest that a column names, 1 for its rows and 0 for the others.
     fn rows_of_contests(&self) -> Vec<Vec<u64>> {
-        let names_them =
-            |at: &usize| self.contests > 1 && self.values(*at).is_some_and(|all| all.len() == self.contests);
+        let names_them = |at: &usize| {
+            self.contests > 1 && !self.is_counted(*at) && self.values(*at).is_some_and(|all| all.len() == self.contests)
+        };
         let mut columns = (0..self.headers.len()).filter(|at| {
             suggested_role(&self.headers[*at]) == Some(Role::Contest) || heads_motions(&self.headers[*at])
         });
