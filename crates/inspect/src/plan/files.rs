@@ -106,13 +106,10 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
             "{name} has a header and no rows; if it should have ballots, they are missing from this result"
         ));
     }
-    for list in described
-        .lists
-        .iter()
-        .chain(&described.unread)
-        .filter(|_| choices.kind == DraftKind::Custom && choices.decides())
-    {
-        register::check_weights(list, &described.ballots[0].0, ledger);
+    if choices.kind == DraftKind::Custom && choices.decides() {
+        for list in described.lists.iter().chain(&described.unread) {
+            register::check_weights(list, &described.ballots[0].0, ledger);
+        }
     }
     others.retain(|path| heads().all(|head| head.path != *path));
     described.add_other_files(&others, request, &BallotContext { insists, ..asking.clone() })?;

@@ -21,10 +21,8 @@ impl LooseEnds<'_> {
             let label = labelled(std::slice::from_ref(label)).map_or(&label[..], |(label, _)| label);
             counts_invalid(label) || is_against(label)
         };
-        let has_line = |at: &usize| {
-            files.titles.get(*at).into_iter().flatten().any(is_line)
-                || files.strays.iter().any(|stray| stray.row.iter().any(is_line))
-        };
+        let is_below = files.strays.iter().any(|stray| stray.row.iter().any(is_line));
+        let has_line = |at: &usize| is_below || files.titles.get(*at).into_iter().flatten().any(is_line);
         let notes: Vec<_> =
             (0..files.paths.len()).filter(has_line).filter_map(|at| read.notes(at, self.request)).flatten().collect();
         let has_no_rows = |label: &str| {

@@ -201,11 +201,10 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
 
 /// Whether the same people stand for the same offices on each sheet, and none is named as another occasion.
 fn have_same_offices(results: &[TableReading], choices: &DraftChoices) -> bool {
+    let all = papers(results);
     sheets::name_contests(results, choices)
         && results.iter().all(|taken| {
-            papers(from_ref(taken)) == papers(results)
-                && sheets::has_people(taken)
-                && !sheets::may_be_occasion(&label(taken))
+            papers(from_ref(taken)) == all && sheets::has_people(taken) && !sheets::may_be_occasion(&label(taken))
         })
 }
 

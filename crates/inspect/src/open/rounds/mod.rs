@@ -1,4 +1,4 @@
-//! Finds the ways in which short files may be divided into a first round and its runoff, whatever these are called. The
+//! Finds the ways in which files may be divided into a first round and its runoff, whatever these are called. The
 //! layout only proposes a division: its count has to bear it out.
 
 mod columns;

@@ -432,7 +432,10 @@ impl Roles {
         } else {
             let is_open = |at: &&usize| table.columns[**at].values.len() == 2 && !table.columns[**at].is_told;
             let fits = |at: &usize| {
-                Some((*at, rounds(&table.columns[*at]).filter(|second| self.is_runoff(table, *at, second))?))
+                Some((
+                    *at,
+                    rounds(&table.columns[*at]).filter(|second| is_runoff(&self.votes_by_round(table, *at, second)))?,
+                ))
             };
             let open = || free.iter().filter(is_open);
             let is_named = open().any(|at| rounds(&table.columns[*at]).is_some());
@@ -445,7 +448,7 @@ impl Roles {
     /// Which of two files may be the runoff of the other.
     pub(crate) fn runoff_file(&self, table: &Table) -> Option<usize> {
         let at = Some(table.file()).filter(|at| table.columns[*at].values.len() == 2)?;
-        (0..2).find(|own| self.is_runoff(table, at, &[*own == 0, *own == 1]))
+        (0..2).find(|own| is_runoff(&self.votes_by_round(table, at, &[*own == 0, *own == 1])))
     }
 
     /// Which of the two labels in column `at` is that of a runoff by its ballots alone: its two names stand under the other
@@ -453,36 +456,19 @@ impl Roles {
     pub(crate) fn evident_runoff(&self, table: &Table, at: usize) -> Option<usize> {
         let labels = Some(&table.columns[at].values).filter(|labels| labels.len() == 2)?;
         (0..2).filter(|own| !names_place(&labels[*own])).find(|own| {
-            let second = [*own == 0, *own == 1];
-            let [first, again] = self.votes_by_round(table, at, &second);
+            let rounds @ [first, again] = &self.votes_by_round(table, at, &[*own == 0, *own == 1]);
             let follows = |(place, votes): (_, &BTreeMap<usize, u64>)| {
                 first.get(place).is_some_and(|first| {
                     votes.keys().all(|name| first.contains_key(name))
                         && 2 * votes.values().sum::<u64>() >= first.values().sum()
                 })
             };
-            2 * again.iter().filter(|place| follows(*place)).count() > again.len() && self.is_runoff(table, at, &second)
+            2 * again.iter().filter(|place| follows(*place)).count() > again.len() && is_runoff(rounds)
         })
     }
 
-    /// Whether the ballots that column `at` puts in the `second` round look like a runoff: at most two names per
-    /// place, where the other ballots have more.
-    fn is_runoff(&self, table: &Table, at: usize, second: &[bool]) -> bool {
-        let [first, again] = self.votes_by_round(table, at, second);
-        let [before, after] = [&first, &again].map(|places| places.values().map(BTreeMap::len).max());
-        again.values().flat_map(BTreeMap::values).sum::<u64>() >= MANY
-            && after == Some(2)
-            && before > Some(2)
-            && again.keys().all(|place| first.contains_key(place))
-    }
-
-    /// For each of those rounds, the ballots of each name by station, or else by constituency.
-    fn votes_by_round(
-        &self,
-        table: &Table,
-        at: usize,
-        second: &[bool],
-    ) -> [BTreeMap<Option<usize>, BTreeMap<usize, u64>>; 2] {
+    /// The votes of the ballots that column `at` puts in the first round, and of those that it puts in the `second`.
+    fn votes_by_round(&self, table: &Table, at: usize, second: &[bool]) -> [RoundVotes; 2] {
         let mut rounds = [BTreeMap::new(), BTreeMap::new()];
         let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return rounds };
         // The rounds may have passed for two stations.
@@ -700,6 +686,18 @@ fn has_choice_values(column: &Column, asking: &BallotContext) -> bool {
 fn are_answers(column: &Column) -> bool {
     column.values.len() < ANSWER_VALUES_LIMIT
         && column.mostly(|code, value| words::answer(value).is_some() || column.spoilt[code].is_some())
+}
+
+/// The ballots of each name by station, or else by constituency.
+type RoundVotes = BTreeMap<Option<usize>, BTreeMap<usize, u64>>;
+
+/// Whether the second round looks like a runoff: at most two names per place, where the first has more.
+fn is_runoff([first, again]: &[RoundVotes; 2]) -> bool {
+    let [before, after] = [first, again].map(|places| places.values().map(BTreeMap::len).max());
+    again.values().flat_map(BTreeMap::values).sum::<u64>() >= MANY
+        && after == Some(2)
+        && before > Some(2)
+        && again.keys().all(|place| first.contains_key(place))
 }
 
 /// For each value of `column`, whether it means the second round; `None` unless the values are rounds or two dates.

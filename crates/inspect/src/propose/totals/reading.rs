@@ -154,9 +154,10 @@ impl<'t> TableReading<'t> {
     /// Whether each of several rows puts all its votes under one choice, as the holder of shares does. Its other cells
     /// are empty for that reason.
     pub(crate) fn has_block_votes(&self) -> bool {
-        let figures = &self.reading.facts.list;
-        let votes: BTreeSet<_> = figures.iter().map(|figure| (figure.row, figure.contest)).collect();
-        self.is_wide() && votes.len() == figures.len() && votes.len() > self.reading.roles.choices.len()
+        let (figures, mut seen) = (&self.reading.facts.list, BTreeSet::new());
+        self.is_wide()
+            && figures.len() > self.reading.roles.choices.len()
+            && figures.iter().all(|figure| seen.insert((figure.row, figure.contest)))
     }
 
     /// Whether each row is a motion, with a column for each answer.
