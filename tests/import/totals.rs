@@ -66,6 +66,7 @@ mod uneven;
 mod unlike_files;
 mod weights;
 mod workbooks;
+mod working_files;
 
 use std::collections::BTreeMap;
 use std::fs;

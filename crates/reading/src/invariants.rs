@@ -216,6 +216,7 @@ pub fn judge(facts: Facts<'_>) -> Judged<'_> {
         misfit: None,
     };
     if !judged.facts.ballots {
+        judged.remove_subtotals_of_one_label();
         if !judged.facts.namesakes {
             judged.remove_duplicates();
         }

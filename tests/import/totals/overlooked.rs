@@ -56,13 +56,17 @@ fn electors_who_all_voted_may_be_those_who_came() {
 
 #[test]
 fn a_supplementary_list_is_not_dropped_from_a_quorum() {
-    for table in [
+    let [lines @ .., sentence] = [
         "Число избирателей по основному списку,1900\nЧисло избирателей по дополнительному списку,180\n\nОтвет,Голосов\nДа,750\nНет,245\n",
         "Негізгі тізімдегі сайлаушылар саны,1900\nҚосымша тізімдегі сайлаушылар саны,180\nИә,750\nЖоқ,245\n",
         "Участок,Избирателей,Да,Нет\n1,1000,400,120\n2,900,350,125\n\nВ дополнительный список включено 180 граждан\n",
-    ] {
-        Election::of(&REFERENDUM, table).finds(&[], "if they are further voters");
+    ];
+    for table in lines {
+        let election = Election::of(&REFERENDUM, table);
+        election.asks(&[], "--voters 2080 ");
+        assert!(election.certify(&["--voters=2080"]).run.stdout.contains("No quorum"));
     }
+    Election::of(&REFERENDUM, sentence).finds(&[], "if they are further voters");
 }
 
 #[test]

@@ -41,7 +41,8 @@ pub(crate) struct Ledger {
 impl Ledger {
     /// Records a question about `file`, with the possible answers.
     pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Answer>) {
-        self.questions.push(Question::new(file.to_owned(), question, ways));
+        self.questions
+            .extend(Some(Question::new(file.to_owned(), question, ways)).filter(|own| !self.questions.contains(own)));
     }
 
     /// Records a question about a name that is not on the ballot paper. One answer holds wherever it stands.

@@ -8,14 +8,17 @@ use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::words::{Account, Header, is_name};
 use saylau_statement::DraftRule;
 use saylau_statement::compile::visible;
+use saylau_tally::count::Account::OnList;
 use saylau_tally::message::say;
 
 use crate::Role;
 use crate::ask::common::{count_only, weighted_voters};
 use crate::ask::{Answer, Argument};
+use crate::check::totals::repeats::unnumbered_total;
 use crate::check::totals::weights::WeightedVoters;
 use crate::propose::sample::cells::is_answer;
 use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::filters::RowFilter;
 use crate::state::OpenTable;
 use crate::state::areas::is_added;
 use crate::state::columns::{column_word, position};
@@ -53,6 +56,27 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
         None => answers.extend(ballots_in_rows(open, &offered, choices)),
     }
     answers
+}
+
+/// Where the places make more than their total, the answers that leave out a row with just the difference.
+pub(super) fn for_false_total(open: &OpenTable, offered: &[(usize, Reading)]) -> Vec<Answer> {
+    let Some((misfit, roles)) = offered.first().and_then(|(_, own)| Some((own.misfit.as_ref()?, &own.roles))) else {
+        return Vec::new();
+    };
+    let table = &open.table;
+    let votes = table.at(&roles.choices).into_iter().find(|column| column.name == misfit.choice);
+    let excess = misfit.made.checked_sub(misfit.said);
+    let rows = (0..table.rows()).filter(|row| votes.zip(excess).is_some_and(|(votes, all)| votes.number(*row) == all));
+    let skip = |row: usize| {
+        let is_own = |column: &&Column| {
+            let filter = RowFilter::skip("", column.text(row));
+            column.cells[row] > 0 && cells(column).into_iter().filter(|cell| filter.fits(cell)).count() == 1
+        };
+        let labels = table.at(&roles.places).into_iter().rfind(is_own)?;
+        let option = RowFilter::skip(&column_word(open, labels.at), labels.text(row)).option();
+        Some(Answer::new([option], say!("leave it out")))
+    };
+    rows.filter_map(skip).take(MAX_OFFERED).chain([Answer::advice(say!("Correct the file."))]).collect()
 }
 
 /// The answers that count one of the `others` sheets with figures or recurring choices in place of the first.
@@ -129,17 +153,20 @@ fn candidates_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Vec<Answ
     let parts = figures.iter().skip_while(|column| column.account == Some(Account::Other));
     let parts: Vec<usize> = parts.take_while(|column| column.account.is_none()).map(|column| column.at).collect();
     let alone = figures.iter().rev().filter(|column| !is_station(column)).take(MAX_OFFERED);
-    // The first figure may describe the candidate.
-    let sums = [parts.get(1..).unwrap_or_default(), &parts].into_iter().filter(|parts| parts.len() > 1);
+    // One figure may be the total of the others, or else the first may describe the candidate.
+    let odd = unnumbered_total(&open.table.at(&parts)).map(|total| total.at).or(parts.first().copied());
+    let others: Vec<usize> = parts.iter().copied().filter(|at| Some(*at) != odd).collect();
+    let sums = [&others[..], &parts].into_iter().filter(|parts| parts.len() > 1);
     let mut all: Vec<Vec<usize>> = alone.map(|column| vec![column.at]).chain(sums.map(<[usize]>::to_vec)).collect();
     all.retain(|votes| offered.iter().all(|one| one.roles.choices != [people.at] || one.roles.votes != *votes));
     let answer = |votes: &Vec<usize>| {
         let describes = |column: &&Column| {
-            let is_before_sum = votes.len() > 1 && column.kind == Kind::Figure && column.at < votes[0];
+            let is_beside_sum =
+                votes.len() > 1 && column.kind == Kind::Figure && (column.at < votes[0] || Some(column.at) == odd);
             column.at > people.at
                 && is_own(column)
                 && !votes.contains(&column.at)
-                && (is_before_sum || column.header.is_some_and(|is| is != Header::Votes))
+                && (is_beside_sum || column.header.is_some_and(|is| is != Header::Votes))
         };
         votes_in(open, people.at, votes, &those(open, describes))
     };
@@ -173,7 +200,7 @@ fn choices_in_rows(open: &OpenTable, offered: &[&Reading]) -> Option<Answer> {
 }
 
 /// The answers that leave out one of the columns that every `offered` reading takes for a choice, if it is no name among
-/// names, or alone has more votes than there are ballots.
+/// names, or alone has more votes than there are ballots. The largest may count the voters.
 fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftChoices) -> Vec<Answer> {
     let is_choice = |column: &&Column| {
         let has_it = |Reading { roles, facts, .. }: &&Reading| {
@@ -196,7 +223,14 @@ fn without_odd_choice(open: &OpenTable, offered: &[&Reading], choices: &DraftCho
     let is_odd = |column: &&Column| (has_names && !is_name(column)) || (has_one_excess && is_excessive(column));
     let odd = all().filter(is_odd).take(MAX_OFFERED);
     let unused = |column: &Column| say!("“{header}” is not used", header = visible(&open.headers[column.at]));
-    odd.map(|column| Answer::new(none(open, &[column.at]), unused(column))).collect()
+    let largest = all().map(Column::whole).max();
+    let answers = |column: &Column| {
+        let voters = Argument::column(Role::Account(OnList).option(), position(open, column.at));
+        let counts_voters = Some(column.whole()) == largest && open.table.counting(Account::Electors).next().is_none();
+        let voters = counts_voters.then(|| Answer::new([voters], say!("all who may vote")));
+        voters.into_iter().chain([Answer::new(none(open, &[column.at]), unused(column))])
+    };
+    odd.flat_map(answers).collect()
 }
 
 /// Where the only reading takes figures under a name for the numbers of stations, the answer that they are votes too.

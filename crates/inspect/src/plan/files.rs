@@ -88,6 +88,9 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         heads().count() == 1 && described.skips.is_empty() && described.ballots[0].0.vote.is_some() && !is_personal;
     if described.ballots.iter().all(|(files, _)| files.is_second)
         || means_tables
+        || (!asking.are_marks
+            && choices.columns.is_empty()
+            && members::lie_beside_totals(&described.ballots, &described.unread))
         || (!insists
             && has_books
             && !choices.has_sheet_for_each_station()

@@ -280,6 +280,7 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
             )
         })
         .collect();
+    answers.extend(alternatives::for_false_total(open, &offered));
     answers.extend(alternatives::beside(open, &offered, choices));
     answers.extend(skip_duplicates_advice(open));
     if check == IN_SEVERAL_FILES && choices.kind == DraftKind::Custom && choices.decides() {

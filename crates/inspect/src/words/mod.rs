@@ -124,6 +124,16 @@ pub(crate) fn abbreviates(text: &str, meaning: &str) -> bool {
     short.is_some_and(|short| lines_of(meaning).flat_map(|line| &line.phrases).any(|phrase| phrase.starts_with(&short)))
 }
 
+/// The phrase listed under `meaning` that `text` is with some words cut short, as in `Пр. всех`. One letter is an initial.
+pub(crate) fn in_full(text: &str, meaning: &str) -> Option<&'static str> {
+    let lower = text.contains(['.', '/']).then(|| text.to_lowercase())?;
+    let words = || lower.split(['.', '/', ' ']).filter(|word| !word.is_empty());
+    let begins = |(short, full): (&str, &str)| short.chars().count() > 1 && full.starts_with(short);
+    let fits =
+        |phrase: &&str| words().count() == phrase.split(' ').count() && words().zip(phrase.split(' ')).all(begins);
+    lines_of(meaning).flat_map(|line| &line.phrases).map(|phrase| phrase.trim_end_matches('*')).find(fits)
+}
+
 /// Whether a cell says "the same as above".
 pub(crate) fn is_ditto(cell: &str) -> bool {
     is(cell.trim_matches(['-', '–', '—', ' ']), "ditto")

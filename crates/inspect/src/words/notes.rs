@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use saylau_columns::words::{Word, is_signature, norm};
 
 use super::figures::digit_runs;
+use super::votes::names_place;
 use super::{has, has_digit, is, is_all};
 
 /// The signs that refer to a footnote.
@@ -37,6 +38,7 @@ impl Ruling {
         };
         match () {
             () if says(&["inquorate"]) => Some(Self::Exclusion),
+            () if says(&["unreported"]) && !says(&["complaint"]) && names_place(sentence) => Some(Self::Exclusion),
             () if is_denial(sentence) => None,
             () if says(&["barred", "withdrawn"]) && !is_all(sentence, "complaint") => Some(Self::Withdrawal),
             () if says(&["annulled", "uncounted"])

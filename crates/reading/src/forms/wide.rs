@@ -189,7 +189,11 @@ fn rows_are_places(table: &Table, first: &Column, proof: Proof) -> bool {
     });
     let names: Vec<&Column> = names.collect();
     // Every district may have a row called `Total`.
-    let totals = names.iter().map(|column| column.totals().filter(|is| *is).count()).max().unwrap_or(0);
+    let totals = |column: &&Column| {
+        let begins: Vec<bool> = column.texts.iter().map(|text| words::begins_total(text)).collect();
+        column.totals().zip(&column.cells).filter(|(is, cell)| *is || begins[**cell as usize]).count()
+    };
+    let totals = names.iter().map(totals).max().unwrap_or(0);
     let rows = all_rows - totals.saturating_sub(1);
     let headed: Vec<&Column> =
         table.columns.iter().filter(|column| is(column, &[Header::Place, Header::Contest])).collect();

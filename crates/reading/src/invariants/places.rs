@@ -10,7 +10,7 @@ use saylau_tally::message::{Message, say};
 
 use super::Judged;
 use super::regions::Regions;
-use crate::facts::{Fact, Facts, Places};
+use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
 use crate::index;
 use crate::sums::{BIT, Marks, bits, of_runs};
@@ -93,12 +93,16 @@ fn place_fingerprints(facts: &Facts, marks: &Marks) -> Vec<PlaceFingerprint> {
     found
 }
 
-/// For each place, whether its label marks a subtotal, such as `Ward 5 total`.
-fn called_subtotals(Places { columns, rows }: &Places) -> Vec<bool> {
+/// Whether a label marks a subtotal, such as `Ward 5 total`.
+fn says_subtotal(label: &str) -> bool {
+    words::begins_total(label) || words::ends_in_total(label)
+}
+
+/// For each place, whether one of its labels `fits`.
+fn called(Places { columns, rows }: &Places, fits: impl Fn(&str) -> bool) -> Vec<bool> {
     let mut named = vec![false; rows.len()];
     for column in columns {
-        let totals: Vec<bool> =
-            column.texts.iter().map(|text| words::begins_total(text) || words::ends_in_total(text)).collect();
+        let totals: Vec<bool> = column.texts.iter().map(|text| fits(text)).collect();
         for (named, row) in named.iter_mut().zip(rows) {
             *named |= totals[column.cells[*row as usize] as usize];
         }
@@ -153,10 +157,43 @@ const FEW_PLACES: usize = 10;
 const PARTIAL_MATCH_EVIDENCE: u64 = 12 * BIT;
 
 impl Judged<'_> {
+    /// Removes the true subtotals of a wide table that all have the same label. They would pass for one place that
+    /// reports several times.
+    pub(super) fn remove_subtotals_of_one_label(&mut self) {
+        let (facts, marks) = (&self.facts, Marks::default());
+        let named =
+            called(&facts.places, |label| says_subtotal(label) || words::account(label) == Some(Account::Total));
+        let is_total = |name: &Name| name.account == Some(Account::Total);
+        if !(named.contains(&true) || facts.contests.iter().any(is_total)) || !facts.several_a_row() {
+            return;
+        }
+        let print = |fact: &Fact| marks.of(fact.choice).wrapping_mul(fact.figure.into());
+        let label = |place: u32| facts.places.station().map_or(place, |at| facts.places.code(place, at));
+        let (mut above, mut starts) = (0_u128, FxHashSet::from_iter([0]));
+        let mut subtotals: BTreeMap<u32, Vec<(u32, u128, u128)>> = BTreeMap::new();
+        for row in facts.list.chunk_by(|one, next| one.row == next.row) {
+            let own = row.iter().filter(|fact| facts.is_choice(fact)).map(print).fold(0, u128::wrapping_add);
+            if named[row[0].place as usize] || is_total(&facts.contests[row[0].contest as usize]) {
+                subtotals.entry(label(row[0].place)).or_default().push((row[0].row, above, own));
+            } else {
+                above = above.wrapping_add(own);
+                starts.insert(above);
+            }
+        }
+        let is_true = |(_, above, own): &(u32, u128, u128)| {
+            starts.contains(&above.wrapping_sub(*own)) || starts.contains(&above.wrapping_add(*own))
+        };
+        let repeated = subtotals.into_values().filter(|all| all.len() > 1 && all.iter().all(is_true));
+        let rows: FxHashSet<u32> = repeated.flatten().map(|(row, ..)| row).collect();
+        if !rows.is_empty() {
+            self.remove_facts(Class::Total, |fact| rows.contains(&fact.row));
+        }
+    }
+
     /// Removes the places that are totals of others, and checks the remaining places against those totals.
     pub(super) fn remove_total_places(&mut self) {
         let mut known = FingerprintCache::default();
-        let (named, _) = rayon::join(|| called_subtotals(&self.facts.places), || known.get(&self.facts));
+        let (named, _) = rayon::join(|| called(&self.facts.places, says_subtotal), || known.get(&self.facts));
         let mut totals = self.subtotals(&named, known.get(&self.facts));
         let subtotals = totals.iter().map(|fact| fact.place).collect();
         for level in 0..LEVELS {

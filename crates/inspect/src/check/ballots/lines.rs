@@ -17,6 +17,7 @@ use crate::words::choices::{counts_invalid, role};
 impl LooseEnds<'_> {
     pub(super) fn check_lines(&self, read @ BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
         let is_against = |label: &str| role(label) == Some("against-all");
+        check_counted_lines(read, ledger);
         let is_line = |label: &String| {
             let label = labelled(std::slice::from_ref(label)).map_or(&label[..], |(label, _)| label);
             counts_invalid(label) || is_against(label)
@@ -49,5 +50,20 @@ impl LooseEnds<'_> {
         let doubt = say!("“{}” ({figure}) stands apart from the ballots, and is not counted", visible(label));
         let decides = self.request.is_unreconciled() && self.election.contests.iter().any(decides);
         ledger.doubt(&files.display_name, doubt, decides, [Answer::advice(say!("Give each of these ballots a row."))]);
+    }
+}
+
+/// Warns of a cell such as `Invalid ballots: 9` that counts as one spoilt ballot.
+fn check_counted_lines(BallotSet { table, roles, .. }: &BallotSet, ledger: &mut Ledger) {
+    for column in roles.choices.iter().map(|at| &table.columns[*at]) {
+        let spoilt = (0..column.values.len()).filter(|at| column.spoilt[*at].is_some() && column.ballots[*at] == 1);
+        for cell in spoilt.map(|at| &column.values[at]) {
+            if labelled(std::slice::from_ref(cell)).is_some_and(|(_, figure)| figure != 1) {
+                ledger.remark(say!(
+                    "“{}” counts as one spoilt ballot; if it gives their number, write a row for each in its place",
+                    visible(cell)
+                ));
+            }
+        }
     }
 }

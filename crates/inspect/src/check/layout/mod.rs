@@ -2,6 +2,7 @@
 
 mod columns;
 mod motions;
+mod order;
 mod parts;
 mod titles;
 mod totals;
@@ -26,6 +27,7 @@ use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::columns::role_of;
 use crate::words::choices::names_the_choice;
+use crate::words::is_marked;
 
 /// A column with more different cells is not compared with others.
 const MAX_VALUES: usize = 30;
@@ -135,14 +137,19 @@ impl<'l> Layout<'l> {
             self.check_rulings(ledger);
             self.check_lone_titles(ledger);
             match self.weight {
-                None => self.check_weights(choices, ledger),
-                Some((at, false)) => self.check_rival_weights(at, ledger),
-                Some(_) => {}
+                None => self.check_weights(request, ledger),
+                Some((at, is_told)) => {
+                    self.check_shared_weights(at, request, ledger);
+                    if !is_told {
+                        self.check_rival_weights(at, ledger);
+                    }
+                }
             }
         }
         if choices.kind == DraftKind::Custom && request.hints.candidates.is_none() {
             self.check_descriptions(ledger);
         }
+        self.check_order(request, ledger);
         self.check_uncounted(choices, ledger);
         self.check_uncounted_marks(ledger);
         self.check_same_names(ledger);
@@ -152,8 +159,20 @@ impl<'l> Layout<'l> {
         Ok(())
     }
 
+    fn sample(&self) -> impl Iterator<Item = &Vec<String>> {
+        self.rows.iter().step_by(1 + self.rows.len() / MAX_ROWS)
+    }
+
     fn cells(&self, at: usize) -> impl Iterator<Item = &str> {
-        self.rows.iter().step_by(1 + self.rows.len() / MAX_ROWS).map(move |row| row[at].as_str())
+        self.sample().map(move |row| row[at].as_str())
+    }
+
+    /// What a `row` has chosen in the vote of these `columns`: its cell, or the header of each mark.
+    fn choices<'r>(&'r self, columns: &'r [usize], row: &'r [String]) -> impl Iterator<Item = &'r str> {
+        columns.iter().filter_map(move |at| match is_marked(&row[*at]).filter(|_| columns.len() > 1) {
+            Some(is_marked) => is_marked.then_some(self.headers[*at].as_str()),
+            None => Some(row[*at].as_str()),
+        })
     }
 
     fn is_counted(&self, at: usize) -> bool {

@@ -1,6 +1,5 @@
-//! Finds numbers beside a society's ballots that would give another winner as their weights.
+//! Finds numbers beside a society's ballots that would give another outcome as their weights, and weights that count twice.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_statement::compile::visible;
@@ -11,11 +10,12 @@ use crate::Role;
 use crate::ask::common::may_be_weights;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Argument, Remark};
+use crate::check::law::{Law, sum};
 use crate::propose::sample::cells::takes_no_side;
-use crate::request::choices::DraftChoices;
+use crate::request::Request;
 use crate::words::figures::{ONE_VOTE, could_weigh, weight_in, without_common_unit};
 use crate::words::votes::heads_motions;
-use crate::words::{Spoilt, has, heads_voters, heads_weight, is_marked, suggested_role};
+use crate::words::{Spoilt, has, heads_voters, heads_weight, suggested_role};
 
 fn is_headed(header: &str) -> bool {
     heads_weight(header) || has(header, "portion") || has(header, "of-votes")
@@ -23,13 +23,9 @@ fn is_headed(header: &str) -> bool {
 
 impl Layout<'_> {
     /// Warns of such numbers, unless they come in runs as those of boxes do, or rise as those of flats.
-    pub(super) fn check_weights(&self, choices: &DraftChoices, ledger: &mut Ledger) {
-        let seats = choices.seats.and_then(|seats| seats.try_into().ok()).unwrap_or(1);
+    pub(super) fn check_weights(&self, request: &Request, ledger: &mut Ledger) {
+        let law = Law::new(request, false, false);
         let contests = self.rows_of_contests();
-        // No header names a vote that has rows of its own.
-        let is_choice = |at: &usize| contests.len() > 1 && suggested_role(&self.headers[*at]) == Some(Role::Choice);
-        let shared = (0..self.headers.len()).filter(is_choice).map(|at| vec![at]);
-        let votes: Vec<Vec<usize>> = self.votes.iter().cloned().chain(shared).collect();
         for (at, header) in self.headers.iter().enumerate().filter(|(at, _)| !self.settled.contains(at)) {
             let is_open = (matches!(suggested_role(header), None | Some(Role::Beside))
                 && !has(header, "aside")
@@ -56,14 +52,27 @@ impl Layout<'_> {
                 weights.iter().zip(&contests[0]).filter(|(_, one)| **one > 0).map(|(own, _)| *own).collect();
             let (runs, values) = (once.chunk_by(u64::eq).count(), BTreeSet::from_iter(&once).len());
             let is_scattered = runs > values || (2 * values > once.len() && !once.is_sorted());
-            let decides = |columns: &Vec<usize>| {
-                contests.iter().any(|ones| {
-                    let own: Vec<u64> = ones.iter().zip(&weights).map(|(one, weight)| one * weight).collect();
-                    self.leaders(columns, &own, seats) != self.leaders(columns, ones, seats)
-                })
-            };
-            if is_scattered && votes.iter().any(decides) {
+            if is_scattered && self.depends_on(&law, &weights, &vec![1; weights.len()]) {
                 ledger.remark(if bare.is_some() { with_unit() } else { may_be_weights(&visible(header), at + 1) });
+            }
+        }
+    }
+
+    /// Warns if the owners of one flat or lot each have its weight in column `own`, and an outcome depends on that.
+    pub(super) fn check_shared_weights(&self, own: usize, request: &Request, ledger: &mut Ledger) {
+        let weights: Vec<u64> = self.cells(own).map(|cell| weight_in(cell).unwrap_or(0)).collect();
+        let contests = self.rows_of_contests();
+        let contest = |row: usize| contests.iter().position(|rows| rows[row] > 0);
+        for at in (0..self.headers.len()).filter(|at| *at != own && has(&self.headers[*at], "property")) {
+            let mut seen = BTreeSet::new();
+            let once = self.cells(at).zip(&weights).enumerate().map(|(row, (cell, weight))| {
+                if cell.is_empty() || seen.insert((contest(row), cell, weight)) { *weight } else { 0 }
+            });
+            if self.depends_on(&Law::new(request, false, false), &weights, &once.collect::<Vec<_>>()) {
+                ledger.remark(say!(
+                    "some ballots have the same “{}” and the same weight, and the outcome depends on it; if that is the weight of the whole, give each owner only their part",
+                    visible(&self.headers[at])
+                ));
             }
         }
     }
@@ -112,23 +121,31 @@ impl Layout<'_> {
         self.values(at).into_iter().flatten().map(rows).collect()
     }
 
-    /// The choices that fill so many `seats` of the vote in these `columns`, if its rows have these `weights`.
-    fn leaders(&self, columns: &[usize], weights: &[u64], seats: usize) -> BTreeSet<&str> {
-        let mut votes: BTreeMap<&str, u128> = BTreeMap::new();
-        for at in columns {
-            for (cell, weight) in self.cells(*at).zip(weights) {
-                let choice = match is_marked(cell).filter(|_| columns.len() > 1) {
-                    Some(true) => self.headers[*at].as_str(),
-                    Some(false) => continue,
-                    None => cell,
-                };
-                *votes.entry(choice).or_default() += u128::from(*weight);
+    /// Whether the `law` gives any vote another outcome if the rows have `one` weight or the `other`.
+    fn depends_on(&self, law: &Law, one: &[u64], other: &[u64]) -> bool {
+        let contests = self.rows_of_contests();
+        // No header names a vote that has rows of its own.
+        let is_choice = |at: &usize| contests.len() > 1 && suggested_role(&self.headers[*at]) == Some(Role::Choice);
+        let shared = (0..self.headers.len()).filter(is_choice).map(|at| vec![at]);
+        self.votes.iter().cloned().chain(shared).any(|columns| {
+            contests.iter().any(|rows| {
+                let [one, other] =
+                    [one, other].map(|weights| Vec::from_iter(weights.iter().zip(rows).map(|(own, row)| own * row)));
+                self.differs(law, &columns, &one, &other)
+            })
+        })
+    }
+
+    fn differs(&self, law: &Law, columns: &[usize], one: &[u64], other: &[u64]) -> bool {
+        let (mut votes, mut spoilt) = (BTreeMap::<&str, [u64; 2]>::new(), [0; 2]);
+        for (row, weights) in self.sample().zip(one.iter().zip(other)).filter(|(_, weights)| *weights != (&0, &0)) {
+            for choice in self.choices(columns, row) {
+                let is_spoilt = takes_no_side(choice) || Spoilt::from_cell(choice).is_some();
+                let own = if is_spoilt { &mut spoilt } else { votes.entry(choice).or_default() };
+                *own = [sum([own[0], *weights.0]), sum([own[1], *weights.1])];
             }
         }
-        votes.retain(|choice, _| !takes_no_side(choice) && Spoilt::from_cell(choice).is_none());
-        let mut all: Vec<u128> = votes.values().copied().collect();
-        all.sort_by_key(|votes| Reverse(*votes));
-        let fewest = all.get(seats.saturating_sub(1)).copied().unwrap_or(0);
-        votes.into_iter().filter(|(_, votes)| *votes >= fewest).map(|(choice, _)| choice).collect()
+        let [one, other] = [0, 1].map(|at| Vec::from_iter(votes.values().map(|own| own[at])));
+        law.differs(&Vec::from_iter(votes.into_keys()), (&one, spoilt[0]), (&other, spoilt[1]))
     }
 }

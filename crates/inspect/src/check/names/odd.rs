@@ -91,6 +91,7 @@ impl Names<'_> {
         };
         let is_asked = choices.decides() || !in_totals;
         let is_ranked = is_lenient && self.firsts.is_some();
+        let meant = words::in_full(name, "for-nobody").filter(|_| choices.decides());
         let (why, is_slight) = match role(name) {
             _ if in_totals && self.total(name) == 0 => return None,
             Some("write-in") if is_barred => (say!("the law has no names written in"), false),
@@ -101,6 +102,14 @@ impl Names<'_> {
                 (say!("it stands for several, and none of them is named"), !is_barred && !in_totals)
             }
             Some(_) => return None,
+            None if meant.is_some() => {
+                return Some(Doubt {
+                    name,
+                    why: say!("it may be short for “against all”"),
+                    meant,
+                    is_slight: is_lenient,
+                });
+            }
             None if is_spreadsheet_error(name) => (say!("it is a spreadsheet's error"), is_ranked),
             None if is_asked
                 && (words::is(name, "doubtful")

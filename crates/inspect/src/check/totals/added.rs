@@ -32,6 +32,9 @@ pub(super) fn check(results: &[TableReading], papers: &[Paper], request: &Reques
     }
     let columns = results.iter().flat_map(|taken| taken.table.columns.iter().map(move |column| (taken, column)));
     columns.fold(false, |has_asked, (taken, column)| {
+        let is_titles = taken.table.title_column().is_some_and(|titles| titles.at == column.at);
+        let own: Vec<&Paper> = if is_titles { Paper::of_table(papers, taken).collect() } else { Vec::new() };
+        let paper = if let [only] = own[..] { Some(only) } else { paper };
         let added = added_column(taken, column, paper, request);
         added.is_some_and(|added| added.check(&taken.open.called(), paper.is_some(), &request.choices, ledger))
             || has_asked
@@ -62,7 +65,8 @@ fn check_files(results: &[TableReading], paper: &Paper, request: &Request, ledge
     added.check(&results[0].open.called(), request, ledger)
 }
 
-/// A column whose rows are added up, if they may be different votes. `paper` is the only one of all tables.
+/// A column whose rows are added up, if they may be different votes. `paper` is the only one of all tables, or for
+/// titles that of their sheet.
 fn added_column<'t>(
     taken: &'t TableReading,
     column: &'t Column,

@@ -9,7 +9,7 @@ use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
-use crate::ask::common::may_be_further_voters;
+use crate::ask::common::{may_be_further_voters, may_be_total};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::copies::Report;
@@ -17,7 +17,8 @@ use crate::check::law::sum;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::state::protocol::lines::{counts_absent, labelled, may_count_people};
+use crate::state::protocol::lines::{counts_absent, labelled, may_count_people, voters_in_parts};
+use crate::words::wording::quoted_names;
 use crate::words::{has, has_digit};
 
 /// A summary with a slip or two differs from the sum of its parts by no more than one vote in this many.
@@ -25,7 +26,7 @@ const SLIP_ONE_IN: u64 = 20;
 
 /// Doubts voters whose label says that they stayed away, that are just as many as the ballots, or that lack a further list.
 pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    if !request.has_quorum() || request.hints.voters.is_some() {
+    if check_parts(taken, request, ledger) || !request.has_quorum() || request.hints.voters.is_some() {
         return;
     }
     let option = || Argument::new("voters", "NUMBER").with_placeholder();
@@ -49,6 +50,29 @@ pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Req
         ledger.remark(Remark::new(&text, [option()]));
     }
     check_further_list(taken, papers, ledger);
+}
+
+/// Doubts voters who stand in several lines without their total. Returns whether there are such lines.
+fn check_parts(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> bool {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    let ([names], [figures]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) else { return false };
+    let parts = voters_in_parts(names, figures);
+    let [_, (other, _), ..] = parts[..] else { return false };
+    let used = taken.account_rows.iter().find(|(_, line)| **line == Account::OnList).map(|(label, _)| label);
+    if request.hints.voters.is_some() || used.is_some_and(|used| parts.iter().all(|(line, _)| line != used)) {
+        return true;
+    }
+    if request.has_quorum() {
+        let ways = [
+            Answer::new([Argument::new("voters", sum(parts.iter().map(|(_, own)| *own)))], say!("yes, add them up")),
+            Answer::new([Argument::new("voters", "NUMBER").with_placeholder()], say!("all who may vote")),
+        ];
+        let names = quoted_names(parts.iter().map(|(line, _)| *line));
+        ledger.ask(&taken.open.called(), say!("Are the voters the sum of {names}?"), ways);
+    } else if used.is_some() {
+        ledger.remark(may_be_further_voters(&visible(other)));
+    }
+    true
 }
 
 /// Warns of a line or a sentence about a supplementary list, unless its figure is the one that the quorum rests on.
@@ -116,7 +140,6 @@ fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let report = (paper, whole);
     let skip = report.without_file().or_else(|| Some(Answer::new([report.without_rows()?], say!("leave it out"))));
     let voters = others().map(|place| place.on_list).collect::<Option<Vec<_>>>().map(sum);
-    let doubt = say!("“{}” may be the total of the other places, and is added to them", visible(&own));
     if request.is_unreconciled() && whole.on_list.is_some() && whole.on_list == voters && slips <= rest / SLIP_ONE_IN {
         let stays = report.as_its_own().unwrap_or_else(|| Argument::column("station", "file"));
         let ways = [Answer::advice(say!("Correct the file."))].into_iter().chain(skip);
@@ -124,6 +147,6 @@ fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledger) {
             say!("“{}” has the voters of all other places, and nearly their votes. Is it their total?", visible(&own));
         ledger.ask(&whole.taken.open.called(), question, ways.chain([Answer::new([stays], say!("count all rows"))]));
     } else if slips <= rest / SLIP_ONE_IN || others().all(|place| has_digit(&name(place))) {
-        ledger.remark(doubt);
+        ledger.remark(may_be_total(&own));
     }
 }

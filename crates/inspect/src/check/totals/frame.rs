@@ -26,10 +26,16 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     let is_whole = taken.open.files.len() == 1
         && taken.elsewhere.is_empty()
         && request.filters.is_empty()
-        && (papers.len() == 1 || request.choices.kind.in_constituencies())
         && papers.iter().flat_map(|paper| &paper.places).all(|place| std::ptr::eq(place.taken, taken));
-    if is_whole && request.choices.has_one_vote() {
-        check_ballots(&notes, &papers, ledger);
+    if !is_whole || !request.choices.has_one_vote() {
+        return;
+    }
+    if papers.len() == 1 || request.choices.kind.in_constituencies() {
+        check_ballots(&notes, &papers, request, ledger);
+    } else if request.choices.answers() {
+        // The same people vote on all motions, and the largest vote shows best how many they are.
+        let largest = papers.iter().max_by_key(|paper| sum(paper.votes.iter().copied().chain([paper.invalid()])));
+        check_ballots(&notes, largest.copied().as_slice(), request, ledger);
     }
 }
 
@@ -58,20 +64,25 @@ fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
     }
 }
 
-/// The parts of sentences that have one number, each with that, where their words say what is `wanted`.
+/// The parts of sentences that have one number or `90 of 100`, each with its figure, where their words say what is `wanted`.
 fn clauses(notes: &[Vec<String>], wanted: Says) -> impl Iterator<Item = (&str, u64)> {
     let sentences = notes.iter().filter(|note| note.len() == 1 && lines::labelled(note).is_none()).flatten();
     sentences.flat_map(|text| text.split(", ")).filter_map(move |clause| {
         let (numbers, words): (Vec<&str>, Vec<&str>) = clause.split(' ').partition(|word| has_digit(word));
-        let [number] = numbers[..] else { return None };
-        let figure = whole_number(number.trim_end_matches('.'))?;
+        let figures: Vec<u64> =
+            numbers.iter().map(|one| whole_number(one.trim_end_matches('.'))).collect::<Option<_>>()?;
+        let figure = match figures[..] {
+            [figure] => figure,
+            [part, all] | [all, part] if part < all && all / 2 < part.saturating_mul(2) => part,
+            _ => return None,
+        };
         (headers::read(&words.join(" ")) == Some(wanted) && has(clause, "of-lines")).then_some((clause, figure))
     })
 }
 
 /// Warns if the notes give another number of ballots than the table has. Without its invalid ballots it has fewer
-/// anyway, so the outcome then has to depend on the difference.
-fn check_ballots(notes: &[Vec<String>], papers: &[&Paper], ledger: &mut Ledger) {
+/// anyway, so a quorum or the outcome then has to depend on the difference.
+fn check_ballots(notes: &[Vec<String>], papers: &[&Paper], request: &Request, ledger: &mut Ledger) {
     let invalid = sum(papers.iter().map(|paper| paper.invalid()));
     let votes = sum(papers.iter().flat_map(|paper| paper.votes.iter().copied()));
     let counted = sum([votes, invalid]);
@@ -80,7 +91,9 @@ fn check_ballots(notes: &[Vec<String>], papers: &[&Paper], ledger: &mut Ledger) 
     let in_sentence = || figures().find(|figure| *figure > counted && figure / 2 < counted);
     let line = lines::among(notes).and_then(|mut lines| lines.remove(&Account::InBoxes));
     let Some(stated) = line.or_else(in_sentence) else { return };
-    let matters = |missing: u64| invalid > 0 || papers.iter().any(|paper| paper.depends_on_missing(missing));
+    let matters = |missing: u64| {
+        invalid > 0 || request.has_quorum() || papers.iter().any(|paper| paper.depends_on_missing(missing))
+    };
     if stated < votes || (stated > counted && matters(stated - counted)) {
         ledger.remark(say!("the notes around the table give {stated} as the number of ballots, and the table has {counted}; check that no row is missing or stands twice"));
     }

@@ -8,20 +8,25 @@ use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use super::places::{has_ballots, skip_option};
+use crate::Role;
 use crate::ask::Remark;
 use crate::ask::ledger::Ledger;
 use crate::check::copies::{self, Suspicion};
+use crate::check::law::sum;
 use crate::check::notes::not_applied;
 use crate::request::Request;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::notes::split_remark;
-use crate::words::{consists_of, has, has_digit, is_all};
+use crate::words::{consists_of, has, has_digit, header_role, is_all, place_key};
 
 /// More labels unlike the others are no exceptions.
 const MAX_EXCEPTIONS: usize = 2;
 
 /// Votes of 1, 2 and 3 are taken for ranks if every other place has this many times more.
 const VOTES_PER_RANK: u64 = 4;
+
+/// A protocol and its correction differ by at most one vote in this many.
+const VOTES_PER_SLIP: u64 = 20;
 
 pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     check_running_totals(paper, ledger);
@@ -35,6 +40,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     };
     let odd: Vec<_> = all.iter().copied().filter(|(label, _)| is_odd(label)).collect();
     check_amended(paper, &all, &odd, ledger);
+    check_longer_labels(paper, &all, request, ledger);
     let are_exceptions = odd.len() <= MAX_EXCEPTIONS && 2 * odd.len() < all.len();
     let is_doubtful = |label: &str, place: &PlaceResult| {
         // A further number is a further station, and so is an amended protocol whose original is left out.
@@ -134,6 +140,36 @@ fn check_amended(paper: &Paper, all: &[(&str, &PlaceResult)], odd: &[(&str, &Pla
     let pairs: Vec<_> = pairs.take(MAX_CATEGORIES).collect();
     if !pairs.is_empty() {
         copies::ask(&paper.file(), &pairs, Suspicion::Amended, ledger);
+    }
+}
+
+/// Doubts a place whose label only adds the word for its level to another's: `Station 101` beside `101`. A town and its
+/// district may be named so, and therefore names need the same voters or nearly the same votes too.
+fn check_longer_labels(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Request, ledger: &mut Ledger) {
+    if all.len() > MAX_TYPED_ROWS {
+        return;
+    }
+    let is_level = |word: &&str| is_all(word, "serial") || header_role(word).is_some_and(Role::is_place);
+    let areas = |place: &PlaceResult| place.station().into_iter().rev().skip(1).map(place_key).collect::<Vec<_>>();
+    let by_label: FxHashMap<_, _> = all.iter().map(|(label, own)| ((place_key(label), areas(own)), *own)).collect();
+    let pairs = all.iter().filter(|(label, _)| !request.hints.explains(label)).filter_map(|(label, longer)| {
+        let words = label.split([' ', '№', '#', '.']).filter(|word| !word.is_empty() && !is_level(word));
+        let bare = Some(place_key(&words.collect::<Vec<_>>().join(" "))).filter(|bare| *bare != place_key(label))?;
+        let shorter = by_label.get(&(bare.clone(), areas(longer)))?;
+        let slips =
+            sum(paper.votes_in(shorter).iter().zip(paper.votes_in(longer)).map(|(one, other)| one.abs_diff(other)));
+        let is_alike = has_digit(&bare)
+            || (longer.on_list.is_some() && longer.on_list == shorter.on_list)
+            || slips <= longer.votes() / VOTES_PER_SLIP;
+        (is_alike && !longer.station().is_empty()).then_some([(paper, *shorter), (paper, *longer)])
+    });
+    let pairs: Vec<_> = pairs.take(MAX_CATEGORIES).collect();
+    let decides = |side: usize| paper.depends_on(|place, _| pairs.iter().any(|pair| std::ptr::eq(pair[side].1, place)));
+    let Some([(_, shorter), (_, longer)]) = pairs.first() else { return };
+    if decides(0) || decides(1) {
+        copies::ask(&paper.file(), &pairs, Suspicion::Decides, ledger);
+    } else {
+        ledger.remark(copies::both_counted(&shorter.called(), &longer.called()));
     }
 }
 

@@ -22,7 +22,7 @@ mod owners;
 pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
-mod repeats;
+pub(crate) mod repeats;
 pub(crate) mod rows;
 mod separators;
 pub(crate) mod sheets;
@@ -87,6 +87,7 @@ pub(crate) fn check(
             unused::check(taken, papers, request, ledger);
             merged::check(taken, papers, request, ledger);
             ways::check(taken, ledger);
+            repeats::check_columns(taken, request, ledger);
             ways::check_counts(taken, request, ledger);
             ways::check_columns(taken, papers, request, ledger);
             super::transposed::check_totals(taken, request, ledger);

@@ -188,16 +188,22 @@ impl Report for (&Paper<'_>, &PlaceResult<'_>) {
     }
 }
 
-/// In a table with a column for each place, asks about those that alone have neither voters nor ballots: they may hold
-/// each candidate's age or class. Returns whether there are any.
+/// Asks about places that alone have neither voters nor ballots, if they are columns, or rows that a total leaves out: they
+/// may hold each candidate's age or rank. Returns whether there are any.
 fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -> bool {
     let is_bare = |PlaceResult { taken, row, .. }: &&PlaceResult| {
-        taken.table.turned && taken.accounts.values().flatten().all(|at| taken.table.columns[*at].text(*row).is_empty())
+        let is_last = || taken.is_wide() && taken.total_rows().last().is_some_and(|total| total < *row);
+        (taken.table.turned || is_last())
+            && taken.accounts.values().flatten().all(|at| taken.table.columns[*at].text(*row).is_empty())
     };
     let (bare, others): (Vec<_>, Vec<_>) = paper.places.iter().filter(|place| place.votes() > 0).partition(is_bare);
     let numbering = Numbering::of(others.iter().filter_map(|place| place.station().pop()));
     let is_place = |label: &str| {
-        numbering.has(label) || words::is_way(label) || has(label, "way") || request.hints.explains(label)
+        numbering.has(label)
+            || words::is_way(label)
+            || has(label, "way")
+            || (!paper.places[0].taken.table.turned && has(label, "remote"))
+            || request.hints.explains(label)
     };
     let is_in_total = |PlaceResult { taken, .. }: &PlaceResult| {
         let choices = taken.table.at(&taken.reading.roles.choices);

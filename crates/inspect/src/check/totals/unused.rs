@@ -169,7 +169,7 @@ fn check_names(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
 fn check_voters(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
     let (name, Some(listed)) = (&column.name, taken.accounts.get(&Account::OnList)) else { return };
     let is_list = has(name, "supplementary") && (has(name, "voters") || has(name, "lists")) && !has(name, "of-which");
-    if !is_list || column.whole() == 0 {
+    if !is_list || column.whole() == 0 || taken.table.at(listed).iter().any(|own| has(&own.name, "in-all")) {
         return;
     }
     let option =

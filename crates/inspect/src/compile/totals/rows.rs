@@ -103,6 +103,8 @@ fn skip_markers(
         let own = table.columns.iter().filter(names).map(|column| {
             // `*` would be read as a wildcard.
             let mut is_own: Vec<bool> = column.texts.iter().map(|text| !text.contains('*')).collect();
+            // The count gives a merged cell the label above it.
+            is_own[0] &= !column.is_filled_down();
             (0..table.rows()).filter(|row| stays(*row)).for_each(|row| is_own[column.cells[row] as usize] = false);
             let rows = || left.iter().filter(|row| is_own[column.cells[**row] as usize]);
             (rows().count(), rows().map(|row| column.text(*row)).collect::<BTreeSet<_>>(), column)

@@ -16,7 +16,9 @@ use crate::amend::{Election, is_blocked};
 use crate::ask::common::{leave_out, may_be_runoff};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Answer, Argument};
+use crate::check::law;
 use crate::check::named_votes::name_different_votes;
+use crate::check::runoff::Runoff;
 use crate::open::blocks::Sheet;
 use crate::open::rounds::{Divider, Division};
 use crate::request::Request;
@@ -28,9 +30,6 @@ use crate::words::times::{days_in, has_day};
 use crate::words::votes::names_place;
 use crate::words::wording::{range, sanitized};
 use crate::words::{has, header_role, whole_number, words_of_name};
-
-/// By chance alone, candidates who would expect so many votes at a place get none less than once in a hundred times.
-const UNLIKELY_LACK: u128 = 5;
 
 /// Counting more divisions would delay every small count.
 const MAX_TRIED: usize = 6;
@@ -68,12 +67,11 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
     match whole {
         Ok(whole) if keeps_apart(&whole, &rounds, request) => Ok(whole),
         Ok(whole) if is_certified(&whole) && !sounds_like_runoff(division) => {
-            let warning = may_be_runoff(&visible(&division.labels[1]), day);
-            if whole.draft.toml.contains(&warning.text.to_string()) {
+            if whole.reading.offers.iter().flat_map(|remark| &remark.options).any(|option| option.name == day.name) {
                 return Ok(whole);
             }
             let mut election = Election::new(whole, request)?;
-            election.remark(warning);
+            election.remark(may_be_runoff(&visible(&division.labels[1]), day));
             election.finished()
         }
         Err(error) if error.offers("second-date") => Err(error),
@@ -218,45 +216,21 @@ impl Sheets<'_> {
     }
 }
 
-/// The votes of the candidates who have any, in both rounds of one constituency.
-struct Runoff {
-    /// From the most to the fewest.
-    first: Vec<u128>,
-    second: Vec<u128>,
-    /// All ballots of the first round.
-    ballots: u128,
-}
-
-impl Runoff {
-    /// Whether two of several candidates stood again, after nobody had a majority.
-    fn fits(&self) -> bool {
-        self.second.len() == 2 && self.first.len() > 2 && 2 * self.first[0] <= self.ballots
-    }
-
-    /// Whether it is also about as large as the first round, and does not lack the others by chance.
-    fn is_evident(&self) -> bool {
-        let [before, after] = [&self.first, &self.second].map(|votes| votes.iter().sum::<u128>());
-        self.fits() && 2 * after >= before && self.first[2..].iter().sum::<u128>() * after >= UNLIKELY_LACK * before
-    }
-}
-
 fn runoffs(plan: &Plan) -> Vec<Runoff> {
     let Ok(loaded) = &plan.count else { return Vec::new() };
     let votes = |contest, place| {
         let paper = loaded.election.contest(contest)?.constituency(place)?;
         let sum =
             loaded.counts.iter().find(|count| count.contest == *contest)?.sums().ok()?.constituencies.remove(place)?;
-        let all = || sum.votes.iter().copied().map(u128::from);
-        let own = all().zip(&paper.options).filter(|(votes, option)| *votes > 0 && option.role == OnPaper::Contender);
-        let mut own: Vec<u128> = own.map(|(votes, _)| votes).collect();
-        own.sort_unstable_by(|one, other| other.cmp(one));
-        Some((own, all().sum::<u128>() + u128::from(sum.account(Account::Invalid).unwrap_or(0))))
+        let own = sum.votes.iter().zip(&paper.options).filter(|(_, option)| option.role == OnPaper::Contender);
+        let ballots = law::sum(sum.votes.iter().copied().chain(sum.account(Account::Invalid)));
+        Some((own.map(|(votes, _)| *votes).collect::<Vec<_>>(), ballots))
     };
     let papers =
         loaded.election.contests.iter().flat_map(|one| one.constituencies.iter().map(move |paper| (one, paper)));
     let runoffs = papers.filter_map(|(contest, paper)| {
         let (first, ballots) = votes(contest.first_round()?, &paper.id)?;
-        Some(Runoff { first, second: votes(&contest.id, &paper.id)?.0, ballots })
+        Some(Runoff::new(&first, &votes(&contest.id, &paper.id)?.0, ballots))
     });
     runoffs.collect()
 }

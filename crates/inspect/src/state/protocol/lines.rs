@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Figure, Kind};
+use saylau_reading::words::{self, header_account};
 use saylau_statement::{Role, says_total};
 use saylau_tally::count::Account;
 
 use super::{accounts, names, numbers_lines};
-use crate::words::choices::{is_personal_name, is_protocol_line, may_be_line, may_count_votes, role};
+use crate::state::MAX_TYPED_ROWS;
+use crate::words::choices::{account_named_by, is_personal_name, is_protocol_line, may_be_line, may_count_votes, role};
 use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
 use crate::words::{has, has_digit, header_role, repeated, whole_number};
 
@@ -95,6 +97,30 @@ pub(crate) fn may_count_people(cell: &str) -> bool {
     !is_line(cell)
         && has_digit(cell)
         && (is_added || ["voters", "present", "members", "unit"].iter().any(|meaning| has(cell, meaning)))
+}
+
+pub(super) fn counts_voters(line: &str) -> bool {
+    account_named_by(line, header_account(line).or(Some(words::Account::Part))) == Some(Account::OnList)
+        && !(counts_absent(line) || has(line, "of-which") || has(line, "way"))
+}
+
+/// The first line of voters and those that are worded like it, each with its figure, if the figures differ: the electors
+/// of each kind of maslikhat, or a main and a supplementary list.
+pub(crate) fn voters_in_parts<'l>(labels: &'l Column, figures: &Column) -> Vec<(&'l str, u64)> {
+    let mut lines: Vec<&str> = names(labels).take(MAX_TYPED_ROWS).collect();
+    lines.retain(|line| counts_voters(line) && !has(line, "in-all"));
+    let is_alike = |line: &&&str| {
+        let [one, other] = [lines[0], line].map(|line| line.split_whitespace().collect::<Vec<_>>());
+        let same = one.iter().zip(&other).filter(|(one, other)| one == other).count();
+        one.len() == other.len() && 2 * same > one.len()
+    };
+    let voters = |line: &str| {
+        let rows = (0..labels.cells.len()).filter(|row| labels.name_of(*row) == line);
+        rows.map(|row| figures.number(row)).fold(0, u64::saturating_add)
+    };
+    let parts = lines.iter().filter(is_alike).map(|line| (*line, voters(line))).filter(|(_, voters)| *voters > 0);
+    let parts: Vec<_> = parts.collect();
+    if parts.iter().all(|(_, voters)| *voters == parts[0].1) { Vec::new() } else { parts }
 }
 
 /// Whether a line of voters is of those who stayed away. Further on in it, they are only said to be included.

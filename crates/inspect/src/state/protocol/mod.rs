@@ -196,7 +196,13 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
                 || (figures.text(*row).is_empty() && (is_remark(*row) || heads_numbered_lines(table, *row))))
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
-    let all = accounts(&lines)?.into_iter().chain(headings).collect();
+    // A quorum must not rest on a part of the voters.
+    let is_total = |line: &&str| lines::counts_voters(line) && has(line, "in-all");
+    let are_unused = matches!(statement.vote(), Vote::Regions | Vote::Question) || lines.iter().any(is_total);
+    let unused = if are_unused { lines::voters_in_parts(labels, figures) } else { Vec::new() };
+    let used: Vec<&str> = lines.iter().copied().filter(|line| unused.iter().all(|(part, _)| part != line)).collect();
+    let unused = unused.iter().filter(|(part, _)| lines.contains(part)).map(|(part, _)| ((*part).to_owned(), None));
+    let all = accounts(&used)?.into_iter().chain(unused).chain(headings).collect();
     if let Some(parts) = parts(table).filter(|_| have_own_candidates(statement, table, labels, &lines)) {
         statement.propose(parts.at, Role::Constituency);
     }

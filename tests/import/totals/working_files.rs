@@ -1,0 +1,200 @@
+//! What clerks leave in their working files: corrections, carried sums, helper rows and lists.
+
+use super::{CLUB, Election, LISTS, MAJORITY, PRESIDENT, SENATE};
+
+const MOTION: [&str; 2] = ["--rule=question", "--date=2025-05-01"];
+const HEADER: &str = "Участок,Избирателей,Недействительных,Анна Ясенева,Борис Вязов\n";
+
+#[test]
+fn a_name_that_stands_again_is_not_added_silently() {
+    let first = "Кандидат,Голосов\nАхметов,450\nБеков,400\nСериков,250\n";
+    for more in ["Беков,480\n", "Ахметов,500\nБеков,580\n", "Ахметов,500\nБеков,700\nСериков,20\n"]
+    {
+        Election::of(&PRESIDENT, &format!("{first}{more}")).finds(&[], "if that is a correction or a runoff");
+    }
+    let boxes = Election::of(&PRESIDENT, &format!("{first}Ахметов,91\nБеков,82\nСериков,43\n"));
+    assert_eq!(boxes.votes(&[]), "Ахметов 541, Беков 482, Сериков 293");
+}
+
+#[test]
+fn a_runoff_is_noticed_by_the_order_of_the_ballots_and_in_a_small_file() {
+    let table = |names: &[&str]| {
+        let rows = names.iter().zip(1..).map(|(name, number)| format!("{number},{name}\n"));
+        rows.fold("Ballot,Choice\n".to_owned(), |all, row| all + &row)
+    };
+    let first = ["Ash", "Elm", "Ash", "Oak", "Elm", "Ash", "Elm", "Oak"].repeat(5);
+    let mut both = [first.clone(), ["Elm", "Ash", "Elm"].repeat(13)].concat();
+    for _ in 0..2 {
+        Election::of(&MAJORITY, &table(&both)).finds(&[], "if they are the runoff");
+        both.reverse();
+    }
+    let piles = [first, vec!["Ash"; 20], vec!["Elm"; 19]].concat();
+    assert_eq!(Election::of(&MAJORITY, &table(&piles)).votes(&[]), "Ash 35, Elm 34, Oak 10");
+    let files =
+        [("hall.csv", "Candidate,Votes\nAsh,45\nElm,40\nOak,25\n"), ("later.csv", "Candidate,Votes\nAsh,20\nElm,28\n")];
+    Election::of_files(&MAJORITY, &files).finds(&[], "if it is the runoff");
+}
+
+#[test]
+fn a_column_of_totals_with_a_slip_is_no_station() {
+    let table = "Кандидат,УИК 101,УИК 102,УИК 103,По району\nАхметов,200,210,190,540\nБеков,190,220,180,590\n";
+    let election = Election::of(&CLUB, table);
+    let answer = ["--column", "choice=Кандидат", "--column", "votes=2-4", "--column", "none=5"];
+    assert_eq!(election.answered("How should this table be read?", &answer), "Ахметов 600, Беков 590");
+    election.finds(&["--reading=1"], "may be the total of the other places");
+}
+
+#[test]
+fn a_place_under_a_longer_label_may_be_the_same() {
+    let table = |first: &str, last: &str| {
+        format!(
+            "Участок,Избирателей,Ахметов,Беков\n{first},500,120,210\nЮжный,700,310,240\nЦентр,600,220,180\n{last}\n"
+        )
+    };
+    for [first, again] in [["101", "УИК №101"], ["Актогайский", "Актогайский район"]] {
+        let election = Election::of(&CLUB, &table(first, &format!("{again},500,125,205")));
+        assert_eq!(election.answered("once more", &["--skip", &format!("Участок={again}")]), "Ахметов 650, Беков 630");
+    }
+    let town = Election::of(&CLUB, &table("Павлодар", "Павлодар ауданы,240,60,95"));
+    assert_eq!(town.votes(&[]), "Ахметов 710, Беков 725");
+}
+
+#[test]
+fn a_note_may_say_that_a_place_has_not_reported() {
+    let table = |note: &str| format!("{HEADER}101,500,2,200,190\n102,500,3,210,215\n104,500,1,190,180\n\n{note}\n");
+    for note in ["Примечание: по участку 103 данных нет", "Station 103 has not reported"] {
+        Election::of(&PRESIDENT, &table(note)).finds(&[], "may change which votes count");
+    }
+    Election::of(&PRESIDENT, &table("Жалобы по участку 102 отсутствуют")).votes(&[]);
+}
+
+#[test]
+fn against_all_cut_short_wins_no_seat() {
+    for short in ["Пр. всех", "Пр/всех", "Барл. қарсы"] {
+        let table = format!("Участок,Отан,Ақ жол,Ауыл,{short}\n101,500,100,90,80\n102,510,115,70,75\n");
+        Election::of(&LISTS, &table).asks(&[], "it may be short for “against all”");
+    }
+}
+
+#[test]
+fn a_turnout_below_several_motions_is_held_against_them() {
+    let table = "Вопрос,За,Против\nВопрос 1,40,10\nВопрос 2,30,20\n\nВ голосовании приняли участие 90 из 100 членов\n";
+    Election::of(&MOTION, table).finds(&["--base=ballots"], "give 90 as the number of ballots");
+}
+
+#[test]
+fn electors_in_several_lines_are_not_taken_for_the_first_of_them() {
+    let table = |total: &str| {
+        format!(
+            "Число выборщиков от районных маслихатов,200\nЧисло выборщиков от областного маслихата,40\nЧисло выборщиков от городских маслихатов,90\n{total}\nКандидат,Голосов\nАхметов,90\nБеков,60\n"
+        )
+    };
+    let parts = Election::of(&SENATE, &table(""));
+    parts.asks(&[], "--voters 330 ");
+    let whole = Election::of(&SENATE, &table("Всего выборщиков,330\n"));
+    for run in [parts.certify(&["--voters=330", "--present=150"]).run, whole.certify(&["--present=150"]).run] {
+        assert!(run.stdout.contains("No quorum") && run.stdout.contains("330"), "{}", run.said());
+    }
+}
+
+#[test]
+fn two_lists_of_voters_are_no_candidates() {
+    let table = "Участок,Основной список,Дополнительный список,Да,Нет\n1,100,30,40,15\n2,100,25,38,14\n";
+    let election = Election::of(&MOTION, table);
+    election.asks(&[], "--column on_list=2-3");
+    assert!(election.certify(&["--column=on_list=2-3", "--quorum=1/2"]).run.stdout.contains("No quorum"));
+}
+
+#[test]
+fn weights_that_may_count_twice_or_be_thousands_get_a_warning() {
+    let owners = "Квартира,Собственник,Вес,Решение\n1,Иванов А.,60,за\n1,Иванова Б.,60,за\n2,Петров В.,70,против\n3,Сидоров Г.,45,против\n4,Ким Д.,38,за\n";
+    Election::of(&MOTION, owners).finds(&[], "give each owner only their part");
+    let shares = "Member;Shares;Vote\nAnn Ash;1.200;yes\nBo Elm;2.500;no\nCy Oak;1.100;yes\nDi Fir;3.000;no\n";
+    Election::of(&MOTION, shares).finds(&[], "if it means 1200");
+    let mandates = "Delegate,Mandates,Choice\nAnn Ash,3,Adams\nBo Elm,1,Brown\nCy Oak,2,Adams\nDi Fir,5,Adams\n";
+    assert_eq!(Election::of(&CLUB, mandates).answered("weighted by", &["--column", "weight=2"]), "Adams 10, Brown 1");
+}
+
+#[test]
+fn a_line_of_invalid_ballots_is_not_silently_one_of_them() {
+    let table = format!("choice\n{}Invalid ballots: 9\n", "Ash\nElm\nAsh\n".repeat(9));
+    let files = [("1.csv", &*format!("choice\n{}invalid\n", "Ash\nElm\n".repeat(9))), ("2.csv", &table)];
+    Election::of_files(&MAJORITY, &files).finds(&[], "counts as one spoilt ballot");
+}
+
+#[test]
+fn the_motions_on_each_sheet_are_not_added_up() {
+    let minutes =
+        |votes: u64| format!("Motion 1: Accounts\nFor,{votes}\nAgainst,10\n\nMotion 2: Dues\nFor,12\nAgainst,28\n");
+    let election = Election::of_sheets(&MOTION, &[("North", &minutes(30)), ("South", &minutes(21))]);
+    assert_eq!(election.asks(&[], "--column contest=title").matches("different votes by their names").count(), 1);
+}
+
+#[test]
+fn sums_that_are_carried_forward_count_once() {
+    let first = format!("{HEADER}48,1402,3,305,587\n49,1466,18,334,500\nИтого по листу,2868,21,639,1087\n");
+    for label in ["Перенос со стр. 1", "Со стр. 1"] {
+        let next = format!(
+            "{HEADER}{label},2868,21,639,1087\n52,1327,15,844,355\n53,877,3,410,258\nВсего,5072,39,1893,1700\n"
+        );
+        let election = Election::of_sheets(&PRESIDENT, &[("стр.1", &first), ("стр.2", &next)]);
+        let answer = ["--skip", "Участок=Всего", "--skip", &format!("Участок={label}")];
+        assert_eq!(election.answered("earlier pages", &answer), "Анна Ясенева 1893, Борис Вязов 1700");
+    }
+}
+
+#[test]
+fn ranks_below_the_total_are_no_votes() {
+    let table = format!("{HEADER}1,900,4,287,311\n2,800,9,320,297\nИтого,1700,13,607,608\nМесто,,,2,1\n");
+    let votes = Election::of(&CLUB, &table).answered("Are they votes?", &["--skip", "Участок=Место"]);
+    assert_eq!(votes, "Анна Ясенева 607, Борис Вязов 608");
+}
+
+#[test]
+fn the_subtotals_of_all_districts_may_have_one_label() {
+    for (header, label) in [("Сельский округ", "Итого по с/о,"), ("Район", "Итого,"), ("Район", ",итого")]
+    {
+        let table = format!(
+            "{header},{HEADER}Северный,704,775,4,231,233\n,705,510,5,140,172\n{label},1285,9,371,405\nЮжный,707,1118,16,357,330\n,708,784,1,261,268\n{label},1902,17,618,598\nОзёрный,710,818,10,218,192\nВсего по округу,,4005,36,1207,1195\n"
+        );
+        assert_eq!(Election::of(&CLUB, &table).votes(&[]), "Анна Ясенева 1207, Борис Вязов 1195", "{label}");
+    }
+}
+
+#[test]
+fn a_row_that_the_total_lacks_can_be_left_out() {
+    let table = format!(
+        "{HEADER}295,1088,12,372,359\n298,643,4,191,200\n298 (после пересчёта),643,4,211,180\n299,852,9,222,253\nИтого,2583,25,805,792\n"
+    );
+    let votes = Election::of(&CLUB, &table).answered("the places make", &["--skip", "Участок=298"]);
+    assert_eq!(votes, "Анна Ясенева 805, Борис Вязов 792");
+}
+
+fn protocol(station: u64, [one, other]: [u64; 2]) -> String {
+    format!(
+        "Протокол участковой избирательной комиссии № {station}\nЧисло избирателей в списках,900\nНедействительных бюллетеней,2\nКандидат,Число голосов\nАхметов А.А.,{one}\nБеков Б.Б.,{other}\n"
+    )
+}
+
+#[test]
+fn a_corrected_protocol_does_not_part_the_stations() {
+    let all = [protocol(23, [200, 210]), protocol(24, [310, 250]), protocol(24, [250, 310])];
+    let election = Election::of_sheets(&MAJORITY, &[("23", &all[0]), ("24", &all[1]), ("24 повторный", &all[2])]);
+    assert_eq!(election.answered("once more", &["--skip", "sheet=24"]), "Ахметов А.А. 450, Беков Б.Б. 520");
+}
+
+#[test]
+fn a_list_of_phone_numbers_does_not_displace_the_protocols() {
+    let phones =
+        "№ участка,Председатель,Телефон\n23,Акжолтаев О.К.,29745\n24,Шалгынова С.К.,28576\n25,Зимовцев О.М.,24039\n";
+    let all = [protocol(23, [200, 210]), protocol(24, [310, 250])];
+    let election = Election::of_sheets(&PRESIDENT, &[("№23", &all[0]), ("№24", &all[1]), ("Телефоны", phones)]);
+    assert_eq!(election.certify(&[]).votes, "Ахметов А.А. 510, Беков Б.Б. 460");
+}
+
+#[test]
+fn ballots_that_were_spoiled_and_replaced_are_not_invalid() {
+    let table = protocol(23, [200, 210]).replace("Недейств", "Испорчено избирателями и заменено,3\nНедейств");
+    let said = Election::of(&PRESIDENT, &table).certify(&[]).run.stdout;
+    assert!(said.lines().any(|line| line.split_whitespace().eq(["Ballots", "412"])), "{said}");
+}
