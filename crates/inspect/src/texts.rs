@@ -1,6 +1,21 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "in {place}, {figure} is counted, and the words beside it say “{words}”"
+        "{place} жолында {figure} саналады, ал жанында сөзбен “{words}” деп жазылған"
+        "в {place} учтено {figure}, а прописью рядом стоит “{words}”"
+    "the ballot “{}” is counted; if it is a test, take such rows out"
+        "“{}” бюллетені саналады; бұл сынақ болса, мұндай жолдарды алып тастаңыз"
+        "бюллетень “{}” учтён; если он пробный, уберите такие строки"
+    "the figures of {} may be percentages, and are counted as votes"
+        "{} сандары пайыз болуы мүмкін, бірақ дауыс ретінде саналады"
+        "числа в {} могут быть процентами, а считаются голосами"
+    "the quorum rests on fewer voters than “{}” has; if these may all vote, add {option}"
+        "кворум “{}” жолындағыдан аз сайлаушыға негізделген; олардың бәрі дауыс бере алса, {option} қосыңыз"
+        "кворум считается от меньшего числа избирателей, чем в строке “{}”; если все они вправе голосовать, добавьте {option}"
+    "only one sheet of each workbook is counted, and not {}; if a sheet has further votes, save it as a file of its own"
+        "әр кітаптың бір ғана парағы саналады, ал мыналар саналмайды: {}; парақта қосымша дауыстар болса, оны бөлек файл етіп сақтаңыз"
+        "из каждой книги считается только один лист, а эти не считаются: {}; если на листе есть ещё голоса, сохраните его отдельным файлом"
     "Does “{}” carry the sums of earlier pages forward?"
         "“{}” алдыңғы беттердің қосындысын көшіре ме?"
         "“{}” – это перенос сумм с предыдущих страниц?"

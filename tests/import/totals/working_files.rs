@@ -198,3 +198,122 @@ fn ballots_that_were_spoiled_and_replaced_are_not_invalid() {
     let said = Election::of(&PRESIDENT, &table).certify(&[]).run.stdout;
     assert!(said.lines().any(|line| line.split_whitespace().eq(["Ballots", "412"])), "{said}");
 }
+
+#[test]
+fn subtotals_need_no_label_and_may_be_columns() {
+    let rows = format!(
+        "{HEADER}704,775,4,231,233\n705,510,5,140,172\n,1285,9,371,405\n707,1118,16,357,330\n708,784,1,261,268\n,1902,17,618,598\nИтого,3187,26,989,1003\n"
+    );
+    assert_eq!(Election::of(&CLUB, &rows).votes(&[]), "Анна Ясенева 989, Борис Вязов 1003");
+    let columns = "Наименование,Участок 1,Участок 2,Акбулакский с/о,Участок 3,Участок 4,Карасуский с/о,Участок 5\n\
+        Число избирателей,1122,612,1734,1621,701,2322,2477\nАнна Ясенева,366,306,672,423,216,639,607\n\
+        Борис Вязов,202,103,305,334,149,483,472\nНедействительные,4,7,11,5,12,17,12\n";
+    assert_eq!(Election::of(&PRESIDENT, columns).certify(&[]).votes, "Анна Ясенева 1918, Борис Вязов 1260");
+}
+
+#[test]
+fn invalid_ballots_may_stand_only_in_the_first_row_of_their_station() {
+    let table = "№ участка,Кандидат,Число голосов,Признано недействительными\n1,Ахметов,260,30\n1,Беков,240,\n1,Сериков,5,\n2,Ахметов,255,25\n2,Беков,245,\n2,Сериков,3,\n";
+    let said = Election::of(&PRESIDENT, table).certify(&[]).run.said();
+    assert!(said.contains("go to a runoff") && !said.contains("warning"), "{said}");
+}
+
+#[test]
+fn a_count_and_its_recount_are_not_two_stations() {
+    let table = |labels: &str| {
+        format!(
+            "Показатель,{labels}\nВсего избирателей,1060,1060\nБюллетеней в урнах,825,825\nНуртазинов А.И.,307,407\nУстюжанина Д.С.,149,149\nШаймерденов Е.Б.,350,250\nНедействительные,19,19\n"
+        )
+    };
+    let election = Election::of(&MAJORITY, &table("Первоначально,После пересчёта"));
+    let votes = election.answered("once more", &["--skip", "Показатель=Первоначально"]);
+    assert_eq!(votes, "Нуртазинов А.И. 407, Устюжанина Д.С. 149, Шаймерденов Е.Б. 250");
+    Election::of(&MAJORITY, &table("Было,Стало")).finds(&[], "once more; both are counted");
+}
+
+#[test]
+fn no_sheet_of_a_station_is_left_out_silently() {
+    let all = [protocol(23, [200, 210]), protocol(24, [310, 250]), protocol(25, [0, 0]).replace(",0\n", ",\n")];
+    let blank = all[2].replace("бюллетеней,2", "бюллетеней,");
+    let sheets = [("Участок 23", &*all[0]), ("Участок 24", &all[1]), ("Участок 25", &blank)];
+    Election::of_sheets(&PRESIDENT, &sheets).finds(&[], "“Участок 25” is named like a part of this vote");
+
+    let mut two = Election::of_sheets(&PRESIDENT, &[("Стационарная", &all[0]), ("Переносная", &protocol(23, [9, 70]))]);
+    let other = Election::of_sheets(&PRESIDENT, &[("Лист1", &all[1])]);
+    std::fs::copy(other.folder.path().join("a.ods"), two.folder.path().join("b.ods")).unwrap();
+    two.arguments.push("b.ods".to_owned());
+    two.finds(&[], "and not “a.ods, Переносная”");
+}
+
+#[test]
+fn a_further_page_may_have_only_the_numbers_of_the_columns() {
+    let first = format!("{HEADER}1,2,3,4,5\n48,1402,3,305,587\n49,1466,18,334,300\n");
+    let next = "Кестенің жалғасы\n1,2,3,4,5\n52,1327,15,844,355\n53,877,3,410,258\n";
+    Election::of_sheets(&PRESIDENT, &[("1-бет", &first), ("2-бет", next)]).asks(&[], "would change the outcome");
+}
+
+#[test]
+fn places_that_may_be_no_further_votes_get_a_warning() {
+    let header = "Участок,Избирателей,Анна Ясенева,Борис Вязов,Вера Дубова\n";
+    let first = "351,1000,310,290,61\n352,1100,350,330,72\n353,900,280,301,55\n";
+    for (last, warning) in [
+        ("354,950,280,301,55", "once more; both are counted"),
+        ("\"353, 354\",1800,570,600,101", "once more; both are counted"),
+        ("354,1050,45,47,8", "may be percentages"),
+        ("Анықтама: 23:00-де берілгені,2000,600,610,120", "is counted as a station"),
+    ] {
+        Election::of(&PRESIDENT, &format!("{header}{first}{last}\n")).finds(&[], warning);
+    }
+    let growing =
+        "Нарастающим итогом\n".to_owned() + header + "1,1000,310,290,61\n2,2100,670,620,133\n3,3000,940,921,188\n";
+    Election::of(&PRESIDENT, &growing).finds(&[], "running totals");
+    let all = [protocol(0, [300, 200]), protocol(23, [200, 210]), protocol(24, [310, 350])];
+    Election::of_sheets(&PRESIDENT, &[("Образец", &all[0]), ("23", &all[1]), ("24", &all[2])])
+        .finds(&[], "--skip sheet=Образец");
+}
+
+#[test]
+fn ballots_that_are_numbered_as_a_test_get_a_warning() {
+    let rows: Vec<_> = (1..=20).map(|number| format!("{number},{}\n", ["За", "Против", "За"][number % 3])).collect();
+    let table = format!("№ бюллетеня,Отметка\nтест-1,Против\nтест-2,Против\n{}", rows.concat());
+    Election::of(&MOTION, &table).finds(&[], "if it is a test");
+}
+
+#[test]
+fn a_figure_is_held_against_its_words_in_the_next_column() {
+    let table = "Показатель,Цифрами,Прописью\nЧисло избирателей,1721,одна тысяча семьсот двадцать один\nНедействительные,10,десять\n\
+        Анна Ясенева,543,пятьсот тридцать четыре\nБорис Вязов,536,пятьсот тридцать шесть\n";
+    Election::of(&CLUB, table).finds(&[], "543 is counted");
+}
+
+#[test]
+fn a_total_does_not_excuse_a_missing_row_that_could_decide() {
+    let rows = "1,Ash,300\n1,Elm,320\n2,Ash,280\n2,Elm,300\n3,Ash,290\nTotal,Ash,870\nTotal,Elm,620\n";
+    Election::of(&CLUB, &format!("Station,Candidate,Votes\n{rows}")).finds(&[], "has no row");
+}
+
+#[test]
+fn a_quorum_rests_on_all_electors_among_other_lines() {
+    let table =
+        |lines: &str| format!("Показатель,Число\n{lines}\nНедействительных,5\nАнна Ясенева,65\nБорис Вязов,33\n");
+    for lines in [
+        "Число выборщиков необходимое для кворума,114\nЧисло выборщиков,226",
+        "Основной список,200\nДополнительный список,26\nЧисло выборщиков,226",
+    ] {
+        let said = Election::of(&SENATE, &table(lines)).certify(&[]).run.said();
+        assert!(said.contains("103 of 226"), "{said}");
+    }
+    let later = table("Число выборщиков на начало заседания,190\nЧисло выборщиков на конец заседания,210");
+    Election::of(&SENATE, &later).finds(&[], "add --voters 210");
+}
+
+#[test]
+fn ordinary_files_raise_none_of_these_doubts() {
+    let mobile = format!("{HEADER}Стационарная урна,900,4,287,311\nПеренос. урна,80,1,32,29\n");
+    assert_eq!(Election::of(&CLUB, &mobile).votes(&[]), "Анна Ясенева 319, Борис Вязов 340");
+    let calm = format!("{HEADER}1,900,4,287,311\n2,800,9,320,297\n\nНарушения на участках отсутствуют\n");
+    assert_eq!(Election::of(&CLUB, &calm).votes(&[]), "Анна Ясенева 607, Борис Вязов 608");
+    let codes = "Ballot,Choice\n1,3\n2,3\n3,2\n4,3\n5,1\n6,3\n7,2\n8,3\n";
+    let sheets = [("Бюллетени", codes), ("Предварительно", "Кандидат,Голосов\n1,1\n2,3\n3,2\n")];
+    assert_eq!(Election::of_sheets(&CLUB, &sheets).certify(&[]).votes, "1 1, 2 2, 3 5");
+}

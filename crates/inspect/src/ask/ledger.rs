@@ -41,8 +41,10 @@ pub(crate) struct Ledger {
 impl Ledger {
     /// Records a question about `file`, with the possible answers.
     pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Answer>) {
-        self.questions
-            .extend(Some(Question::new(file.to_owned(), question, ways)).filter(|own| !self.questions.contains(own)));
+        let question = Question::new(file.to_owned(), question, ways);
+        if !self.questions.contains(&question) {
+            self.questions.push(question);
+        }
     }
 
     /// Records a question about a name that is not on the ballot paper. One answer holds wherever it stands.

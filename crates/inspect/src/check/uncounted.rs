@@ -17,7 +17,7 @@ use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{counts_invalid, is_personal_name};
 use crate::words::figures::{digit_runs, leading_figure, station_number};
 use crate::words::votes::{is_remote_voting, is_unnamed, is_way_of_voting, names_place};
-use crate::words::{choice_key, has, has_digit, header_role, is_all, is_marked, whole_number};
+use crate::words::{choice_key, has, has_digit, header_role, is_all, is_marked, is_named, repeated, whole_number};
 
 /// A table that is not counted.
 pub(super) struct Uncounted<'t> {
@@ -76,10 +76,10 @@ impl<'h> Uncounted<'h> {
         let choices: Vec<Vec<_>> = self.rows.iter().map(|row| row.iter().map(key).collect()).collect();
         let label = self.sheet.unwrap_or_else(|| self.file.rsplit_once('.').map_or(self.file, |(stem, _)| stem));
         let place = station_number(label).map(|number| number.to_string());
-        let is_next_page = self.lacks_header && (is_unnamed(label) || names_place(label));
+        let is_next_page = self.lacks_header && (is_unnamed(label) || names_place(label) || is_named(label, "page"));
         let is_part = (is_remote_voting(label) || place.is_some() || is_next_page)
             && !is_counted(label)
-            && !place.is_some_and(|place| is_counted(&place));
+            && !place.as_ref().is_some_and(|place| is_counted(place));
         let mut found = Vec::from_iter(self.below_names(&choices));
         for at in 0..self.rows[0].len() {
             let totals = self.beside_names(at, &choices);
@@ -102,7 +102,10 @@ impl<'h> Uncounted<'h> {
             .retain(|further| further.header.is_some() || is_part || (self.is_whole && tallies.len() == 1) || is_given);
         let name = self.sheet.unwrap_or(self.file);
         let Some(first) = found.first() else {
-            if (self.lacks_header || self.sheet.is_none()) && is_part && names_place(label) {
+            // A station that has not reported may have a blank form.
+            let is_blank =
+                (place.is_some() || !label.contains(char::is_alphabetic)) && !is_counted(label) && is_form(&choices);
+            if ((self.lacks_header || self.sheet.is_none()) && is_part && names_place(label)) || is_blank {
                 ledger.remark(say!("“{}” is named like a part of this vote, and is not counted", visible(name)));
             }
             return;
@@ -233,6 +236,12 @@ impl<'h> Uncounted<'h> {
         let below = choices[1..].iter().filter(|keys| keys[at].is_some()).count();
         (2 * below >= self.rows.len() && !is_list).then_some(Further { votes, header: Some(header), is_doubtful })
     }
+}
+
+/// Whether several choices stand in a table, each of them once.
+fn is_form(choices: &Choices) -> bool {
+    let named = || choices.iter().flatten().flatten().copied();
+    named().nth(1).is_some() && repeated(named()).is_empty()
 }
 
 /// The number of a teller's strokes, such as `IIII`.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_columns::column::is_mark;
 use saylau_reading::Reading;
-use saylau_reading::column::{Column, Figure, Kind};
+use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::words::{Account, Header, is_name};
 use saylau_statement::DraftRule;
 use saylau_statement::compile::visible;
@@ -58,25 +58,30 @@ pub(super) fn beside(open: &OpenTable, offered: &[(usize, Reading)], choices: &D
     answers
 }
 
-/// Where the places make more than their total, the answers that leave out a row with just the difference.
+/// Where the places make more than their total, the answers that leave out a place with just the difference.
 pub(super) fn for_false_total(open: &OpenTable, offered: &[(usize, Reading)]) -> Vec<Answer> {
     let Some((misfit, roles)) = offered.first().and_then(|(_, own)| Some((own.misfit.as_ref()?, &own.roles))) else {
         return Vec::new();
     };
     let table = &open.table;
-    let votes = table.at(&roles.choices).into_iter().find(|column| column.name == misfit.choice);
-    let excess = misfit.made.checked_sub(misfit.said);
-    let rows = (0..table.rows()).filter(|row| votes.zip(excess).is_some_and(|(votes, all)| votes.number(*row) == all));
+    let (names, figures) = (table.at(&roles.choices), table.at(&roles.votes));
+    let votes = |row: usize| match names[..] {
+        [name] if !figures.is_empty() => (name.name_of(row) == misfit.choice).then(|| figures.sum_in(row)),
+        _ => names.iter().find(|column| column.name == misfit.choice).map(|column| column.number(row)),
+    };
+    let rows =
+        (0..table.rows()).filter(|row| misfit.made > misfit.said && votes(*row) == Some(misfit.made - misfit.said));
     let skip = |row: usize| {
         let is_own = |column: &&Column| {
             let filter = RowFilter::skip("", column.text(row));
-            column.cells[row] > 0 && cells(column).into_iter().filter(|cell| filter.fits(cell)).count() == 1
+            let alike = (0..table.rows()).filter(|other| filter.fits(column.text(*other)) && votes(*other).is_some());
+            column.cells[row] > 0 && alike.count() == 1
         };
         let labels = table.at(&roles.places).into_iter().rfind(is_own)?;
         let option = RowFilter::skip(&column_word(open, labels.at), labels.text(row)).option();
         Some(Answer::new([option], say!("leave it out")))
     };
-    rows.filter_map(skip).take(MAX_OFFERED).chain([Answer::advice(say!("Correct the file."))]).collect()
+    rows.take(MAX_OFFERED).filter_map(skip).chain([Answer::advice(say!("Correct the file."))]).collect()
 }
 
 /// The answers that count one of the `others` sheets with figures or recurring choices in place of the first.

@@ -90,7 +90,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         || means_tables
         || (!asking.are_marks
             && choices.columns.is_empty()
-            && members::lie_beside_totals(&described.ballots, &described.unread))
+            && members::lie_beside_totals(&described.ballots, &described.unread, choices))
         || (!insists
             && has_books
             && !choices.has_sheet_for_each_station()

@@ -16,11 +16,9 @@ use crate::open;
 use crate::open::heads::Head;
 use crate::open::members::MemberList;
 use crate::propose::sample::FileSet;
-use crate::propose::sample::cells::is_answer;
 use crate::request::Request;
-use crate::request::choices::DraftChoices;
-use crate::words::choices::counts_invalid;
-use crate::words::{is_marked, is_unknown_name, repeated, whole_number};
+use crate::request::choices::{DraftChoices, DraftKind};
+use crate::words::{is_unknown_name, repeated, whole_number};
 
 /// What kind of list all these files or sheets are, unless `--column` says that they have votes.
 pub(super) fn list(heads: &[Head], choices: &DraftChoices) -> Option<MemberList> {
@@ -71,23 +69,27 @@ pub(super) fn warn(heads: &[Head], header: &str, ledger: &mut Ledger) {
 }
 
 /// Whether what passes for `ballots` is a list, such as the phone numbers of the tellers, beside `unread` sheets of totals.
-/// No choice recurs in it, or none that several such sheets have.
-pub(super) fn lie_beside_totals(ballots: &[(FileSet, Vec<Head>)], unread: &[Head]) -> bool {
+/// Nothing recurs in it, or under the law only names that none of several protocols has.
+pub(super) fn lie_beside_totals(ballots: &[(FileSet, Vec<Head>)], unread: &[Head], choices: &DraftChoices) -> bool {
     let totals = |head: &Head| {
         let cells: Vec<String> = head.sample().ok()?.0.into_iter().flatten().chain(head.headers.clone()).collect();
-        (cells.iter().any(|cell| whole_number(cell).is_some())
-            && cells.iter().any(|cell| counts_votes(cell) || counts_invalid(cell)))
-        .then_some(cells)
+        (cells.iter().any(|cell| whole_number(cell).is_some()) && cells.iter().any(|cell| counts_votes(cell)))
+            .then_some(cells)
     };
     let sheets: Vec<_> = unread.iter().filter(|head| head.dialect.sheet.is_some()).filter_map(totals).collect();
-    let is_choice = |text: &&str| {
-        is_answer(text)
-            || is_marked(text) == Some(true)
-            || (is_unknown_name(text) && (sheets.len() < 2 || sheets.iter().flatten().any(|cell| cell.contains(text))))
+    let is_no_choice = |text: &&str| {
+        text.is_empty()
+            || (choices.kind != DraftKind::Custom
+                && sheets.len() > 1
+                && is_unknown_name(text)
+                && !sheets.iter().flatten().any(|cell| cell.contains(text)))
     };
     let is_list = |files: &FileSet| {
-        let recurring = |at: usize| repeated(files.rows.iter().map(|row| row[at].as_str()));
-        files.voters.weight.is_none() && !(0..files.headers.len()).any(|at| recurring(at).iter().any(is_choice))
+        (0..files.headers.len()).all(|at| {
+            let cells = || files.rows.iter().map(|row| row[at].as_str());
+            let is_one_figure = cells().all(|cell| cell == files.rows[0][at] && whole_number(cell).is_some());
+            is_one_figure || repeated(cells()).iter().all(is_no_choice)
+        })
     };
-    !sheets.is_empty() && ballots.iter().all(|(files, _)| is_list(files))
+    !sheets.is_empty() && ballots.iter().all(|(files, _)| files.voters.weight.is_none() && is_list(files))
 }

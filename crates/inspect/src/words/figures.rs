@@ -55,13 +55,15 @@ pub(crate) fn is_nil(cell: &str) -> bool {
 /// The digits of `43 (forty-three)` or `43 (12.5%)`. A cell whose words say something else stays as it is, and so is no number.
 pub(crate) fn without_words(cell: &str) -> &str {
     let agree = |(digits, words): &(&str, &str)| {
-        whole_number(digits).is_some_and(|number| {
-            words.ends_with('%')
-                || Language::ALL.into_iter().any(|language| numerals(&in_words(number, language)) == numerals(words))
-        })
+        whole_number(digits).is_some_and(|number| words.ends_with('%') || spells(words, number))
     };
     let parts = in_brackets(cell).map(|(digits, words)| (without_unit(digits), words));
     parts.filter(agree).map_or(without_unit(cell), |(digits, _)| digits)
+}
+
+/// Whether these `words` are the `number` written out.
+pub(crate) fn spells(words: &str, number: u64) -> bool {
+    Language::ALL.into_iter().any(|language| numerals(&in_words(number, language)) == numerals(words))
 }
 
 /// The digits of `43 votes`.

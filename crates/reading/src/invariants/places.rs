@@ -157,12 +157,16 @@ const FEW_PLACES: usize = 10;
 const PARTIAL_MATCH_EVIDENCE: u64 = 12 * BIT;
 
 impl Judged<'_> {
-    /// Removes the true subtotals of a wide table that all have the same label. They would pass for one place that
+    /// Removes the true subtotals of a wide table that all have the same label, or none. They would pass for one place that
     /// reports several times.
     pub(super) fn remove_subtotals_of_one_label(&mut self) {
         let (facts, marks) = (&self.facts, Marks::default());
-        let named =
+        let mut named =
             called(&facts.places, |label| says_subtotal(label) || words::account(label) == Some(Account::Total));
+        let has_label = called(&facts.places, |label| !label.is_empty());
+        if has_label.contains(&true) {
+            named.iter_mut().zip(has_label).for_each(|(named, has_label)| *named |= !has_label);
+        }
         let is_total = |name: &Name| name.account == Some(Account::Total);
         if !(named.contains(&true) || facts.contests.iter().any(is_total)) || !facts.several_a_row() {
             return;

@@ -100,8 +100,8 @@ impl BallotSet {
     }
 
     /// Checks weights without the percent sign of others, and those such as `1.200`, whose point may be a thousands
-    /// separator or a decimal one. Read as decimals, these are a warning unless other decimals bear that out; read
-    /// as thousands, a guess.
+    /// separator or a decimal one. Read as decimals beside weights of another form, these are a warning; read as
+    /// thousands, a guess.
     pub(super) fn check_spelling_of_weights(&self, ledger: &mut Ledger) {
         let Some(weight) = self.files.voters.weight else { return };
         let (point, thousands) = if weight.decimal_comma { (',', '.') } else { ('.', ',') };
@@ -115,8 +115,10 @@ impl BallotSet {
         let (pointed, whole): (Vec<&str>, Vec<&str>) = cells().partition(|cell| cell.contains(point));
         let has_hundreds = whole.iter().any(|cell| cell.len() > 2);
         let all_ambiguous = pointed.iter().all(|cell| is_ambiguous(cell, point));
+        // Where cells are divided by semicolons, decimals mostly have a comma.
+        let is_unusual_point = point == '.' && self.files.dialects[0].delimiter == b';';
         if let Some(cell) = pointed.iter().find(|cell| is_ambiguous(cell, point))
-            && (has_hundreds || all_ambiguous)
+            && (has_hundreds || (all_ambiguous && (!whole.is_empty() || is_unusual_point)))
         {
             let plain = cell.replace(['.', ','], "");
             ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));

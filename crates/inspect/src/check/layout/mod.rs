@@ -150,6 +150,7 @@ impl<'l> Layout<'l> {
             self.check_descriptions(ledger);
         }
         self.check_order(request, ledger);
+        self.check_tests(ledger);
         self.check_uncounted(choices, ledger);
         self.check_uncounted_marks(ledger);
         self.check_same_names(ledger);

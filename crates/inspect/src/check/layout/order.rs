@@ -1,4 +1,4 @@
-//! Looks for a runoff that nothing sets apart from the first round but the order of the ballots.
+//! Looks for ballots of another occasion: a runoff that only their order sets apart, or a test before the poll.
 
 use std::collections::BTreeMap;
 
@@ -6,16 +6,28 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::Layout;
+use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::check::runoff::Runoff;
 use crate::request::Request;
-use crate::words::Spoilt;
 use crate::words::choices::role;
+use crate::words::{Spoilt, has_digit, is_named, suggested_role};
 
 /// Ballots that were sorted into piles change their name less often than once in so many.
 const BALLOTS_PER_RUN: usize = 6;
 
 impl Layout<'_> {
+    /// Warns of ballots that are numbered like `test-1`, where the others are not.
+    pub(super) fn check_tests(&self, ledger: &mut Ledger) {
+        let is_number = |at: &usize| matches!(suggested_role(&self.headers[*at]), Some(Role::Ballot | Role::RowNumber));
+        for at in (0..self.headers.len()).filter(is_number) {
+            let is_test = |cell: &&str| has_digit(cell) && is_named(cell, "test");
+            if let Some(cell) = self.cells(at).find(is_test).filter(|_| !self.cells(at).all(|cell| is_test(&cell))) {
+                ledger.remark(say!("the ballot “{}” is counted; if it is a test, take such rows out", visible(cell)));
+            }
+        }
+    }
+
     /// Warns if the last ballots are all for the two who lead in the rest. A form may list the latest first.
     pub(super) fn check_order(&self, request: &Request, ledger: &mut Ledger) {
         // A part with a label or a file of its own is tried as a round, which shows more.
@@ -57,7 +69,9 @@ fn last_pair<'n>(names: &[&'n str]) -> Option<([&'n str; 2], usize)> {
     let (mut votes, mut last) = (BTreeMap::<&str, u64>::new(), [0_u64; 2]);
     names[..start].iter().for_each(|name| *votes.entry(name).or_default() += 1);
     names[start..].iter().for_each(|name| last[usize::from(*name == one)] += 1);
-    let is_shuffled = BALLOTS_PER_RUN * names[start..].chunk_by(<&str>::eq).count() > names.len() - start;
+    if BALLOTS_PER_RUN * names[start..].chunk_by(<&str>::eq).count() <= names.len() - start {
+        return None;
+    }
     // The first round may itself end with some ballots for the two.
     let is_runoff = |at: &usize| {
         let fewest = votes.get(one).min(votes.get(other));
@@ -67,5 +81,5 @@ fn last_pair<'n>(names: &[&'n str]) -> Option<([&'n str; 2], usize)> {
         last[usize::from(names[*at] == one)] -= 1;
         is_evident
     };
-    (start..names.len()).filter(|_| is_shuffled).find(is_runoff).map(|at| ([one, other], names.len() - at))
+    (start..names.len()).find(is_runoff).map(|at| ([one, other], names.len() - at))
 }

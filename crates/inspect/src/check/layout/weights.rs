@@ -15,7 +15,7 @@ use crate::propose::sample::cells::takes_no_side;
 use crate::request::Request;
 use crate::words::figures::{ONE_VOTE, could_weigh, weight_in, without_common_unit};
 use crate::words::votes::heads_motions;
-use crate::words::{Spoilt, has, heads_voters, heads_weight, suggested_role};
+use crate::words::{Spoilt, consists_of, has, heads_voters, heads_weight, suggested_role};
 
 fn is_headed(header: &str) -> bool {
     heads_weight(header) || has(header, "portion") || has(header, "of-votes")
@@ -63,7 +63,9 @@ impl Layout<'_> {
         let weights: Vec<u64> = self.cells(own).map(|cell| weight_in(cell).unwrap_or(0)).collect();
         let contests = self.rows_of_contests();
         let contest = |row: usize| contests.iter().position(|rows| rows[row] > 0);
-        for at in (0..self.headers.len()).filter(|at| *at != own && has(&self.headers[*at], "property")) {
+        for at in
+            (0..self.headers.len()).filter(|at| *at != own && consists_of(&self.headers[*at], "property", &["serial"]))
+        {
             let mut seen = BTreeSet::new();
             let once = self.cells(at).zip(&weights).enumerate().map(|(row, (cell, weight))| {
                 if cell.is_empty() || seen.insert((contest(row), cell, weight)) { *weight } else { 0 }

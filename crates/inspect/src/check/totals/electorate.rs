@@ -1,5 +1,7 @@
 //! Checks the voters that a quorum rests on, and the places that seem to have all of them or no ballots.
 
+use std::ops::RangeInclusive;
+
 use saylau_columns::words::is_way;
 use saylau_reading::column::Columns;
 use saylau_statement::Basis;
@@ -7,7 +9,8 @@ use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
-use super::papers::{Paper, PlaceResult};
+use super::papers::{Paper, PlaceResult, SLIP_ONE_IN};
+use super::places::has_ballots;
 use crate::Role;
 use crate::ask::common::{may_be_further_voters, may_be_total};
 use crate::ask::ledger::Ledger;
@@ -17,16 +20,17 @@ use crate::check::law::sum;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::state::protocol::lines::{counts_absent, labelled, may_count_people, voters_in_parts};
+use crate::state::protocol::lines::{counts_absent, labelled, may_count_people, of_voters, voters_in_parts};
 use crate::words::wording::quoted_names;
 use crate::words::{has, has_digit};
 
-/// A summary with a slip or two differs from the sum of its parts by no more than one vote in this many.
-const SLIP_ONE_IN: u64 = 20;
+/// Percentages may be rounded up or down.
+const ROUNDED_PERCENTAGES: RangeInclusive<u64> = 98..=102;
 
 /// Doubts voters whose label says that they stayed away, that are just as many as the ballots, or that lack a further list.
 pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    if check_parts(taken, request, ledger) || !request.has_quorum() || request.hints.voters.is_some() {
+    let are_parts = check_lines(taken, request, ledger);
+    if are_parts || !request.has_quorum() || request.hints.voters.is_some() {
         return;
     }
     let option = || Argument::new("voters", "NUMBER").with_placeholder();
@@ -52,27 +56,39 @@ pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Req
     check_further_list(taken, papers, ledger);
 }
 
-/// Doubts voters who stand in several lines without their total. Returns whether there are such lines.
-fn check_parts(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> bool {
+/// Doubts voters who stand in several lines without their total, or beside a line with more. Returns whether they stand in
+/// parts.
+fn check_lines(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> bool {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let ([names], [figures]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) else { return false };
-    let parts = voters_in_parts(names, figures);
-    let [_, (other, _), ..] = parts[..] else { return false };
-    let used = taken.account_rows.iter().find(|(_, line)| **line == Account::OnList).map(|(label, _)| label);
-    if request.hints.voters.is_some() || used.is_some_and(|used| parts.iter().all(|(line, _)| line != used)) {
-        return true;
+    let ((parts, has_total), all) = (voters_in_parts(names, figures), of_voters(names, figures));
+    let used = all.iter().find(|(line, _)| taken.account_rows.get(*line) == Some(&Account::OnList));
+    let is_open = !has_total && request.hints.voters.is_none();
+    let larger = used.and_then(|(_, used)| all.iter().find(|(_, other)| other > used));
+    match (&parts[..], larger) {
+        ([_, ..], _) if is_open && request.has_quorum() => {
+            let ways = [
+                Answer::new(
+                    [Argument::new("voters", sum(parts.iter().map(|(_, own)| *own)))],
+                    say!("yes, add them up"),
+                ),
+                Answer::new([Argument::new("voters", "NUMBER").with_placeholder()], say!("all who may vote")),
+            ];
+            let names = quoted_names(parts.iter().map(|(line, _)| *line));
+            ledger.ask(&taken.open.called(), say!("Are the voters the sum of {names}?"), ways);
+        }
+        ([_, (other, _), ..], _) if is_open && used.is_some() => ledger.remark(may_be_further_voters(&visible(other))),
+        ([], Some((line, voters))) if is_open && request.has_quorum() => {
+            let option = Argument::new("voters", voters);
+            let text = say!(
+                "the quorum rests on fewer voters than “{}” has; if these may all vote, add {option}",
+                visible(line)
+            );
+            ledger.remark(Remark::new(&text, [option]));
+        }
+        _ => {}
     }
-    if request.has_quorum() {
-        let ways = [
-            Answer::new([Argument::new("voters", sum(parts.iter().map(|(_, own)| *own)))], say!("yes, add them up")),
-            Answer::new([Argument::new("voters", "NUMBER").with_placeholder()], say!("all who may vote")),
-        ];
-        let names = quoted_names(parts.iter().map(|(line, _)| *line));
-        ledger.ask(&taken.open.called(), say!("Are the voters the sum of {names}?"), ways);
-    } else if used.is_some() {
-        ledger.remark(may_be_further_voters(&visible(other)));
-    }
-    true
+    !parts.is_empty()
 }
 
 /// Warns of a line or a sentence about a supplementary list, unless its figure is the one that the quorum rests on.
@@ -102,6 +118,7 @@ pub(super) fn check_places(paper: &Paper, request: &Request, ledger: &mut Ledger
         return;
     }
     check_largest(paper, request, ledger);
+    check_percentages(paper, ledger);
     let silent =
         || paper.places.iter().filter(|place| place.votes() == 0 && place.invalid == 0 && place.on_list > Some(0));
     let voters = sum(silent().filter_map(|place| place.on_list));
@@ -110,6 +127,20 @@ pub(super) fn check_places(paper: &Paper, request: &Request, ledger: &mut Ledger
             "{} has voters and no ballots; if it has not reported, the outcome may still change",
             place.called()
         ));
+    }
+}
+
+/// Warns of a place with about 100 votes and under half the turnout of any other.
+fn check_percentages(paper: &Paper, ledger: &mut Ledger) {
+    let turnout = |place: &PlaceResult| place.votes().saturating_mul(100).checked_div(place.on_list?);
+    let mut all: Vec<_> = paper.places.iter().filter_map(|place| Some((turnout(place)?, place))).collect();
+    all.sort_by_key(|(turnout, _)| *turnout);
+    if let [(lowest, place), (next, _), _, ..] = all[..]
+        && lowest < next / 2
+        && ROUNDED_PERCENTAGES.contains(&place.votes())
+        && !has_ballots(place)
+    {
+        ledger.remark(say!("the figures of {} may be percentages, and are counted as votes", place.called()));
     }
 }
 

@@ -3,12 +3,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use rayon::prelude::*;
+use saylau_columns::headers::counts_votes;
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::words::{Account, Header, Word};
 use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::Wanted;
 use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
@@ -18,16 +21,17 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
 use crate::check::uncounted::{Tally, Uncounted};
-use crate::open::File;
+use crate::open::heads::Head;
+use crate::open::{self, File};
 use crate::propose::totals::reading::{self, TableReading};
 use crate::propose::totals::sheets::is_summary;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::columns::column_word;
 use crate::state::{MAX_ROWS, OpenTable};
-use crate::words::choices::{has_capitals, role};
-use crate::words::whole_number;
-use crate::words::wording::sanitized;
+use crate::words::choices::{counts_invalid, has_capitals, role};
+use crate::words::wording::{quoted_names, sanitized};
+use crate::words::{choice_key, whole_number};
 
 /// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
 const TRUNCATION_FACTOR: u64 = 5;
@@ -92,6 +96,9 @@ pub(super) fn check(
             check_votes(open, results, papers, ledger);
         }
     }
+    if decides && request.look.sheet.is_none() {
+        check_further_sheets(results, papers, ledger);
+    }
     for taken in results {
         let table = taken.table;
         if results.len() > 1 && decides {
@@ -108,6 +115,43 @@ pub(super) fn check(
             }
             check_zero_formulas(taken, at, ledger);
         }
+    }
+}
+
+/// Of several workbooks, each gives one sheet. Warns of the others that have figures beside the choices or without a header.
+fn check_further_sheets(results: &[TableReading], papers: &[Paper], ledger: &mut Ledger) {
+    let files: Vec<&File> = results.iter().flat_map(|taken| &taken.open.files).collect();
+    if files.iter().all(|file| file.path == files[0].path) {
+        return;
+    }
+    let names: BTreeSet<String> = papers.iter().flat_map(|paper| &paper.names).map(|name| choice_key(name)).collect();
+    let has_votes = |head: &Head| {
+        let rows = head.sample_of(|_| true).map(|(rows, _)| rows).unwrap_or_default();
+        let cells = || rows.iter().flatten().chain(&head.headers);
+        let has_names = |cells: &mut dyn Iterator<Item = &String>| {
+            cells.filter(|cell| names.contains(&choice_key(cell))).count() > 1
+        };
+        let is_next_page = !head.headers.iter().any(|header| header.contains(char::is_alphabetic))
+            && results.iter().any(|taken| taken.is_wide() && taken.open.headers.len().abs_diff(head.headers.len()) < 2);
+        let is_protocol = || has_names(&mut cells()) && cells().any(|cell| counts_votes(cell) || counts_invalid(cell));
+        cells().any(|cell| whole_number(cell) > Some(0))
+            && (is_next_page || has_names(&mut head.headers.iter()) || is_protocol())
+    };
+    let further = |file: &&File| {
+        let others =
+            open::sheets(&file.path, &file.wanted).into_iter().filter(|sheet| Some(&**sheet) != file.worksheet());
+        let head =
+            |sheet: &String| Head::open(&file.path, &Wanted { sheet: Some(sheet.clone()), ..file.wanted.clone() });
+        let voting = others.filter(|sheet| head(sheet).is_ok_and(|head| head.as_ref().is_some_and(has_votes)));
+        voting.map(|sheet| format!("{}, {sheet}", file.name)).collect::<Vec<_>>()
+    };
+    let sheets: Vec<String> =
+        files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();
+    if !sheets.is_empty() {
+        ledger.warn(say!(
+            "only one sheet of each workbook is counted, and not {}; if a sheet has further votes, save it as a file of its own",
+            quoted_names(sheets.iter().map(String::as_str))
+        ));
     }
 }
 
@@ -129,7 +173,8 @@ fn check_votes(
         lacks_header: false,
     };
     let own = |table: &Table| table.columns.len() - usize::from(table.file_column().is_some());
-    if let Some(taken) = results.iter().find(|taken| table.head.is_empty() && own(taken.table) == own(table)) {
+    let lacks_header = !table.head.iter().flatten().any(|cell| cell.contains(char::is_alphabetic));
+    if let Some(taken) = results.iter().find(|taken| lacks_header && own(taken.table) == own(table)) {
         uncounted.borrow_header(&taken.open.headers);
     }
     let tallies = papers.iter().map(|paper| Tally {

@@ -1,22 +1,27 @@
 //! Checks whether the label of a place says that its figures are no further votes.
 
+use std::collections::BTreeSet;
+
 use rustc_hash::FxHashMap;
 use saylau_reading::column::Kind;
-use saylau_reading::words;
+use saylau_reading::words::{self, Word};
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use super::papers::{Paper, PlaceResult};
+use super::papers::{Paper, PlaceResult, SLIP_ONE_IN};
 use super::places::{has_ballots, skip_option};
 use crate::Role;
 use crate::ask::Remark;
+use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::check::copies::{self, Suspicion};
 use crate::check::law::sum;
 use crate::check::notes::not_applied;
 use crate::request::Request;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
+use crate::words::figures::first_number;
 use crate::words::notes::split_remark;
+use crate::words::votes::names_place;
 use crate::words::{consists_of, has, has_digit, header_role, is_all, place_key};
 
 /// More labels unlike the others are no exceptions.
@@ -24,9 +29,6 @@ const MAX_EXCEPTIONS: usize = 2;
 
 /// Votes of 1, 2 and 3 are taken for ranks if every other place has this many times more.
 const VOTES_PER_RANK: u64 = 4;
-
-/// A protocol and its correction differ by at most one vote in this many.
-const VOTES_PER_SLIP: u64 = 20;
 
 pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     check_running_totals(paper, ledger);
@@ -41,6 +43,9 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let odd: Vec<_> = all.iter().copied().filter(|(label, _)| is_odd(label)).collect();
     check_amended(paper, &all, &odd, ledger);
     check_longer_labels(paper, &all, request, ledger);
+    check_two_counts(paper, &all, request, ledger);
+    check_joint_labels(&all, ledger);
+    check_examples(paper, ledger);
     let are_exceptions = odd.len() <= MAX_EXCEPTIONS && 2 * odd.len() < all.len();
     let is_doubtful = |label: &str, place: &PlaceResult| {
         // A further number is a further station, and so is an amended protocol whose original is left out.
@@ -90,9 +95,11 @@ fn is_annulled(label: &str, place: &PlaceResult) -> bool {
     let says_so = |text: &str| {
         has(text, "annulled") || has(text, "uncounted") || is_all(text, "void") || is_all(text, "practice")
     };
-    readings(label).any(|(_, remark)| {
-        says_so(remark) || (remark == "*" && place.taken.notes().iter().flatten().any(|note| says_so(note)))
-    })
+    has(label, "reference")
+        || is_all(label, "example")
+        || readings(label).any(|(_, remark)| {
+            says_so(remark) || (remark == "*" && place.taken.notes().iter().flatten().any(|note| says_so(note)))
+        })
 }
 
 /// Whether a row numbers the candidates, or is labelled as their ages, their observers or a part of their votes.
@@ -143,6 +150,54 @@ fn check_amended(paper: &Paper, all: &[(&str, &PlaceResult)], odd: &[(&str, &Pla
     }
 }
 
+/// Warns of a station that stands by itself and in a label such as `352, 353`.
+fn check_joint_labels(all: &[(&str, &PlaceResult)], ledger: &mut Ledger) {
+    let numbers =
+        |label: &str| label.split([',', '+']).map(first_number).collect::<Option<Vec<_>>>().unwrap_or_default();
+    let all = all.iter().take_while(|_| all.len() <= MAX_TYPED_ROWS).map(|(label, place)| (numbers(label), *place));
+    let (joint, single): (Vec<_>, Vec<_>) = all.partition(|(numbers, _)| numbers.len() > 1);
+    for (numbers, both) in joint.iter().take_while(|_| joint.len() <= MAX_EXCEPTIONS) {
+        let is_within = |(own, place): &&(Vec<u64>, &PlaceResult)| {
+            own.first().is_some_and(|own| numbers.contains(own)) && place.votes() < both.votes()
+        };
+        if let Some((_, place)) = single.iter().find(is_within) {
+            ledger.remark(copies::both_counted(&both.called(), &place.called()));
+        }
+    }
+}
+
+/// Warns of a counted sheet that is named as a model for the others.
+fn check_examples(paper: &Paper, ledger: &mut Ledger) {
+    let sheets =
+        paper.places.iter().filter_map(|place| place.taken.open.files[0].sheet().filter(|_| place.votes() > 0));
+    let sheets: BTreeSet<&str> = sheets.collect();
+    for sheet in sheets.iter().filter(|sheet| sheets.len() > 1 && (is_all(sheet, "example") || is_all(sheet, "test"))) {
+        let options = leave_out("sheet", sheet).arguments;
+        let (label, option) = (visible(sheet), &options[0]);
+        ledger.remark(Remark::new(&say!("“{label}” is counted as a station; {option} leaves it out"), options.clone()));
+    }
+}
+
+/// Doubts the only two places, if they have no numbers and may be two counts of the same ballots: by the label of the
+/// second, or by their voters and ballots.
+fn check_two_counts(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Request, ledger: &mut Ledger) {
+    let [(one, first), (other, again)] = *all else { return };
+    if [one, other].iter().any(|label| has_digit(label) || names_place(label) || request.hints.explains(label)) {
+        return;
+    }
+    let turnout = |place: &PlaceResult| Some((place.on_list?, sum([place.votes(), place.invalid])));
+    let is_later = |label: &str| has(label, "amended") || Word::Late.is_in(label);
+    let are_alike = first.on_list == again.on_list
+        && first.figures.len() == again.figures.len()
+        && first.votes().abs_diff(again.votes()) <= first.votes() / SLIP_ONE_IN;
+    let is_recount = is_later(other) && !is_later(one) && are_alike && !again.station().is_empty();
+    if is_recount && first.on_list.is_some() {
+        copies::ask(&paper.file(), &[[(paper, first), (paper, again)]], Suspicion::Amended, ledger);
+    } else if is_recount || (first.taken.table.turned && turnout(first).is_some() && turnout(first) == turnout(again)) {
+        ledger.remark(copies::both_counted(&first.called(), &again.called()));
+    }
+}
+
 /// Doubts a place whose label only adds the word for its level to another's: `Station 101` beside `101`. A town and its
 /// district may be named so, and therefore names need the same voters or nearly the same votes too.
 fn check_longer_labels(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Request, ledger: &mut Ledger) {
@@ -160,7 +215,7 @@ fn check_longer_labels(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Re
             sum(paper.votes_in(shorter).iter().zip(paper.votes_in(longer)).map(|(one, other)| one.abs_diff(other)));
         let is_alike = has_digit(&bare)
             || (longer.on_list.is_some() && longer.on_list == shorter.on_list)
-            || slips <= longer.votes() / VOTES_PER_SLIP;
+            || slips <= longer.votes() / SLIP_ONE_IN;
         (is_alike && !longer.station().is_empty()).then_some([(paper, *shorter), (paper, *longer)])
     });
     let pairs: Vec<_> = pairs.take(MAX_CATEGORIES).collect();
@@ -173,14 +228,15 @@ fn check_longer_labels(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Re
     }
 }
 
-/// Warns of places whose votes only grow, where a header or a column of times speaks of a count in progress.
+/// Warns of places whose votes only grow, where a title, a header or a column of times speaks of a count in progress.
 fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
     let taken = paper.places[0].taken;
     let first = &taken.table.columns[0];
     let is_said = first.time
         || has(&first.name, "progress")
         || (first.kind == Kind::Share && first.text(taken.table.rows() - 1).starts_with("100"))
-        || taken.open.headers.iter().any(|header| has(header, "cumulative"));
+        || taken.open.headers.iter().any(|header| has(header, "cumulative"))
+        || (paper.places.len() <= MAX_TYPED_ROWS && taken.notes().iter().flatten().any(|note| has(note, "cumulative")));
     let mut figures = paper.places.iter().flat_map(|place| &place.figures);
     let mut before = vec![0; paper.names.len()];
     if is_said

@@ -17,6 +17,7 @@ use crate::open::Row;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::columns::role_of;
+use crate::state::protocol::lines::may_count_people;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::is_sentence;
 use crate::words::notes::{Ruling, heads_remarks, is_routine};
@@ -68,7 +69,15 @@ impl Annotated<'_> {
             let note = filled.join(" ");
             if !self.notes.check(&note, None, &place, ledger) && is_sentence(&note) {
                 let is_title = table.lines.first().is_some_and(|first| line < table.place(*first).1);
-                self.notes.check_unknown(&note, is_title, &stations, |own| self.depends_on(own), &place, ledger);
+                let may_move_quorum = request.has_quorum() && !is_title && may_count_people(&note);
+                self.notes.check_unknown(
+                    &note,
+                    is_title,
+                    &stations,
+                    |own| may_move_quorum || self.depends_on(own),
+                    &place,
+                    ledger,
+                );
             }
         }
     }

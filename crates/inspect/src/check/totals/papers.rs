@@ -12,6 +12,9 @@ use crate::check::law::{Law, sum};
 use crate::propose::totals::accounts;
 use crate::propose::totals::reading::TableReading;
 
+/// Figures with a slip or two differ from the true ones by no more than one vote in this many.
+pub(super) const SLIP_ONE_IN: u64 = 20;
+
 /// A place gets room for so many figures at once, if its paper has as many names.
 const USUAL_NAMES: usize = 12;
 

@@ -22,6 +22,7 @@ use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::stations::station_in_title;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
+use crate::state::MAX_TYPED_ROWS;
 use crate::state::columns::{column_word, role_of};
 use crate::words::wording::{joined, sanitized};
 use crate::words::{has, has_digit, place_key};
@@ -52,6 +53,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     // A plain sum takes the rows as they are, and the engine reports identical protocols itself.
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
         check_duplicates(paper, request, ledger);
+        check_same_votes(paper, ledger);
         check_shared_stations(paper, ledger);
         super::repeats::check(paper, ledger);
         super::labels::check(paper, request, ledger);
@@ -157,6 +159,20 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     copies::ask(&again.taken.open.called(), &offered, why, ledger);
 }
 
+/// Warns of a station that has the votes of another beside voters of its own, as a copied form does.
+fn check_same_votes(paper: &Paper, ledger: &mut Ledger) {
+    let mut by_votes = FxHashMap::default();
+    for place in paper.places.iter().take_while(|_| paper.places.len() <= MAX_TYPED_ROWS) {
+        let votes = paper.votes_in(place);
+        let is_telling = votes.iter().filter(|votes| **votes > 0).count() > 2
+            && votes.iter().filter(|votes| **votes >= MIN_DISTINCTIVE_VOTES).count() > 1;
+        let first: &PlaceResult = by_votes.entry(votes).or_insert(place);
+        if is_telling && first.on_list != place.on_list {
+            return ledger.remark(copies::both_counted(&first.called(), &place.called()));
+        }
+    }
+}
+
 /// Whether the titles of two protocols name one station.
 fn are_titled_alike(first: &PlaceResult, again: &PlaceResult) -> bool {
     let title = |place: &PlaceResult| station_in_title(place.taken, place.row);
@@ -192,7 +208,9 @@ impl Report for (&Paper<'_>, &PlaceResult<'_>) {
 /// may hold each candidate's age or rank. Returns whether there are any.
 fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -> bool {
     let is_bare = |PlaceResult { taken, row, .. }: &&PlaceResult| {
-        let is_last = || taken.is_wide() && taken.total_rows().last().is_some_and(|total| total < *row);
+        let is_last = || {
+            taken.is_wide() && !taken.accounts.is_empty() && taken.total_rows().last().is_some_and(|total| total < *row)
+        };
         (taken.table.turned || is_last())
             && taken.accounts.values().flatten().all(|at| taken.table.columns[*at].text(*row).is_empty())
     };
@@ -317,9 +335,7 @@ fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
             let others = all.saturating_sub(paper.votes[name]).saturating_sub(place.votes()).max(1);
             let likely = u128::from(paper.votes[name]) * u128::from(place.votes()) / u128::from(others);
             let likely = u64::try_from(likely).unwrap_or(u64::MAX);
-            if likely >= MIN_EXPECTED_VOTES
-                && place.taken.reading.classes.iter().all(|(_, class)| *class != Class::Total)
-            {
+            if likely >= MIN_EXPECTED_VOTES {
                 votes[name] = votes[name].saturating_add(likely);
                 missed.push((name, *place));
             }
@@ -332,7 +348,10 @@ fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
         .map(|(name, place)| say!("“{}” has no row in {}", paper.names[*name], place.called()));
     let rows = sanitized(&joined(named, "; "));
     let (taken, column) = (place.taken, place.taken.reading.roles.votes[0]);
-    let is_said = role_of(&taken.open.given, column) == Some(Role::Votes);
+    // A total shows that no row was lost on the way, but not that all were typed.
+    let has_total = |place: &PlaceResult| place.taken.reading.classes.iter().any(|(_, class)| *class == Class::Total);
+    let is_said =
+        role_of(&taken.open.given, column) == Some(Role::Votes) || missed.iter().all(|(_, own)| has_total(own));
     let decides = paper.changes_outcome(&votes, paper.invalid());
     // A single other place does not show who stands everywhere.
     if decides && !is_said && places.len() > 2 {

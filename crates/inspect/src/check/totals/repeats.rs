@@ -7,7 +7,7 @@ use saylau_reading::words::is_way;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use super::papers::{Figure, Paper, PlaceResult};
+use super::papers::{Figure, Paper, PlaceResult, SLIP_ONE_IN};
 use crate::ask::common::{may_be_summary, may_be_total};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
@@ -23,7 +23,7 @@ use crate::state::columns::column_word;
 use crate::words::choices::role;
 use crate::words::votes::names_place;
 use crate::words::wording::sanitized;
-use crate::words::{has, has_digit, repeated};
+use crate::words::{has, has_digit, is_all, repeated};
 
 /// Two counts of the same ballots differ by at most one vote in so many.
 const VOTES_PER_SLIP: u64 = 40;
@@ -67,12 +67,14 @@ fn check_rows(paper: &Paper, ledger: &mut Ledger) {
     let is_joined = |name: &str| paper.law.request.hints.same.iter().any(|(_, meant)| meant == name);
     let is_candidate = |figure: &&Figure| {
         let name = paper.names[figure.name];
-        figure.votes > 0 && role(name).is_none() && !is_joined(name)
+        role(name).is_none() && !is_joined(name)
     };
     for place in paper.places.iter().filter(|place| !place.taken.is_wide() && has_repeated_name(place)) {
         let PlaceResult { taken, figures, .. } = place;
         let tells_apart = |column: &&Column| {
-            !(taken.reading.roles.votes.contains(&column.at) || column.numbering || column.kind == Kind::Share)
+            !(taken.reading.roles.votes.contains(&column.at)
+                || (column.numbering && is_all(&column.name, "serial"))
+                || column.kind == Kind::Share)
         };
         let mut rows = BTreeMap::<Vec<u32>, Vec<&Figure>>::new();
         for figure in figures.iter().filter(is_candidate) {
@@ -97,15 +99,22 @@ fn check_rows(paper: &Paper, ledger: &mut Ledger) {
     }
 }
 
-/// Asks about rows that carry the sums of earlier pages forward, by their figures or by their labels.
+/// Asks about rows that carry the sums of earlier pages forward, exactly or under a word for that.
 fn check_pages(paper: &Paper, ledger: &mut Ledger) {
     let (mut before, mut carried) = (vec![0; paper.names.len()], Vec::new());
+    let is_about = |place: &PlaceResult, votes: &[u64]| {
+        place.votes().abs_diff(sum(votes.iter().copied())) < place.votes() / SLIP_ONE_IN
+    };
     let places = paper.places.iter().take(MAX_TYPED_ROWS).enumerate();
     for (at, place) in places.filter(|(_, place)| place.votes() > 0) {
         let (own, label) = (paper.votes_in(place), place.station().pop().unwrap_or_default());
         let begins_page = || at > 1 && !std::ptr::eq(place.taken, paper.places[at - 1].taken);
         let is_open = label.contains(char::is_alphabetic) && !paper.law.request.hints.explains(label);
-        if is_open && (has(label, "carried") || (own == before && own.len() > 1 && begins_page())) {
+        if is_open
+            && own.len() > 1
+            && begins_page()
+            && (own == before || (has(label, "carried") && is_about(place, &before)))
+        {
             carried.push((label, place));
         } else {
             before.iter_mut().zip(own).for_each(|(all, own)| *all = all.saturating_add(own));
@@ -146,7 +155,8 @@ pub(super) fn check_columns(taken: &TableReading, request: &Request, ledger: &mu
 pub(crate) fn unnumbered_total<'c>(columns: &[&'c Column]) -> Option<&'c Column> {
     let (parts, others): (Vec<&Column>, Vec<_>) = columns.iter().partition(|column| has_digit(&column.name));
     let [total] = others[..] else { return None };
-    (parts.len() > 1 && 4 * total.whole() > 3 * parts.whole() && !is_way(&total.name)).then_some(total)
+    (parts.len() > 1 && 4 * total.whole() > 3 * parts.whole() && !is_way(&total.name) && !has(&total.name, "remote"))
+        .then_some(total)
 }
 
 fn check_files(paper: &Paper, ledger: &mut Ledger) {

@@ -22,6 +22,7 @@ use crate::request::Request;
 use crate::state::MAX_TYPED_ROWS;
 use crate::state::columns::{column_word, role_of};
 use crate::words::choices::{is_mostly_known, role};
+use crate::words::figures::spells;
 use crate::words::rounds::round_named;
 use crate::words::wording::{quoted_names, range, sanitized};
 use crate::words::{answer, has, has_digit, is_all};
@@ -43,6 +44,9 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         check_against_all(taken, column, papers, request, ledger);
         if let [votes] = table.at(&roles.votes)[..] {
             check_corrections(taken, column, papers, ledger);
+            if is_typed && column.kind == Kind::Text {
+                check_words(taken, [votes, column], ledger);
+            }
             let decides = || {
                 is_typed
                     && of_choices.iter().any(|own| own.at == column.at)
@@ -102,6 +106,16 @@ fn check_other_count(
         let text =
             say!("“{name}” may be a later count or round, and is not counted; to count it instead, add {option}");
         ledger.remark(Remark::new(&sanitized(&text), [option]));
+    }
+}
+
+/// Warns of a figure that is not what the `words` beside it say, where most others are.
+fn check_words(TableReading { open, table, .. }: &TableReading, [figures, words]: [&Column; 2], ledger: &mut Ledger) {
+    let rows = (0..table.rows()).filter(|row| words.cells[*row] > 0 && figures.number(*row) > 0);
+    let (same, others): (Vec<_>, Vec<_>) = rows.partition(|row| spells(words.text(*row), figures.number(*row)));
+    if let Some(&row) = others.first().filter(|_| same.len() > others.len()) {
+        let (place, figure, words) = (open.line_called(table.lines[row]), figures.number(row), words.text(row));
+        ledger.remark(sanitized(&say!("in {place}, {figure} is counted, and the words beside it say “{words}”")));
     }
 }
 

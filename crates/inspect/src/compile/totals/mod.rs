@@ -162,8 +162,8 @@ impl TotalsLayout {
         if described.source.parts.iter().any(|part| described.source.votes.contains(part)) {
             described.says.push(say!("each candidate has several rows in a station; they are added up"));
         }
-        // Who picks a reading has answered the question about its totals.
-        if taken.is_chosen && reading.misfit.is_none() {
+        // Who picks a reading has answered the question about its totals. The count cannot tell which columns a subtotal sums.
+        if (taken.is_chosen || (table.turned && rows::has_partial_subtotals(taken))) && reading.misfit.is_none() {
             for (column, cells) in std::mem::take(&mut described.source.total) {
                 described.source.drop.entry(column).or_default().extend(cells);
             }

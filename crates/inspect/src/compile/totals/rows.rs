@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::column::{Column, Columns, Groups, Kind};
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::{Reading, Table, words};
 use saylau_statement::compile::RowMarkers;
@@ -28,6 +28,14 @@ pub(super) fn totals(table: &Table, reading: &Reading) -> Option<RowMarkers> {
     let totals = rows_in_class(table, reading, |class| class == Class::Total);
     let copies = rows_in_class(table, reading, |class| class == Class::Copy);
     skip_markers(table, reading, |row| totals[row], |row| !totals[row] && !copies[row])
+}
+
+/// Whether a wide table has subtotals for only some of its places.
+pub(super) fn has_partial_subtotals(taken: &TableReading) -> bool {
+    let choices = taken.table.at(&taken.reading.roles.choices);
+    let totals: Vec<u128> = taken.total_rows().map(|row| choices.sum_in(row).into()).collect();
+    let all = choices.whole().saturating_sub(totals.iter().sum());
+    taken.is_wide() && (1..all).contains(&totals.iter().filter(|total| **total != all).sum())
 }
 
 /// For each row, whether it must be kept: it holds votes or one of `accounts`, or belongs to a contest that was not

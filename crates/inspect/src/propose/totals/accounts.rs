@@ -310,7 +310,8 @@ fn non_voters_column(table: &Table, reading: &Reading) -> Option<usize> {
     is_electorate(table, away.whole() + ballots).then_some(away.at)
 }
 
-/// Finds account columns in a table with one row per choice: their value repeats in all rows of a place.
+/// Finds account columns in a table with one row per choice: their value repeats in all rows of a place, or stands
+/// only in the first.
 fn repeated_per_place(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
     let roles = &reading.roles;
     let named: Vec<&Column> = roles.places.iter().chain(&roles.contests).map(|at| &table.columns[*at]).collect();
@@ -332,9 +333,14 @@ fn repeated_per_place(table: &Table, reading: &Reading, free: &[&Column]) -> Acc
             areas.count() < places.count() && areas.determines(column, Tolerance::Exactly) && !is_own(&areas)
         })
     };
+    let stands_first = |column: &Column| {
+        places.count() > 1
+            && (0..table.rows())
+                .all(|row| (places.first[places.of[row] as usize] as usize == row) == (column.cells[row] > 0))
+    };
     accounts
         .filter(|(_, column)| {
-            places.determines(column, Tolerance::ButForSlips)
+            (places.determines(column, Tolerance::ButForSlips) || stands_first(column))
                 && (column.account == Some(words::Account::Invalid) || !of_more(column))
         })
         .map(|(account, column)| (account, vec![column.at]))

@@ -141,12 +141,13 @@ pub(crate) fn are_stations(results: &[TableReading], choices: &DraftChoices) -> 
     {
         return choices.has_sheet_for_each_station();
     }
-    let titles: Option<BTreeSet<_>> = results.iter().map(|taken| station_in_title(taken, 0)).collect();
+    // A corrected protocol has the title of the first.
+    let firsts = || results.iter().filter(|taken| !has(&label(taken), "amended"));
+    let titles: BTreeSet<_> = firsts().filter_map(|taken| station_in_title(taken, 0)).collect();
     choices.has_sheet_for_each_station()
         || results.iter().all(|taken| is_named_as_station(&label(taken)))
         || results.iter().map(voters).collect::<Option<BTreeSet<_>>>().is_some_and(|voters| voters.len() > 1)
-        // A corrected protocol has the title of the first.
-        || titles.is_some_and(|titles| 2 * titles.len() > results.len())
+        || (titles.len() == firsts().count() && titles.len() >= results.len().min(2))
 }
 
 /// The names that have at least so many `votes` on a sheet, without lines such as "against all".

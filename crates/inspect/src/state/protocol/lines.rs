@@ -99,28 +99,32 @@ pub(crate) fn may_count_people(cell: &str) -> bool {
         && (is_added || ["voters", "present", "members", "unit"].iter().any(|meaning| has(cell, meaning)))
 }
 
-pub(super) fn counts_voters(line: &str) -> bool {
+pub(crate) fn counts_voters(line: &str) -> bool {
     account_named_by(line, header_account(line).or(Some(words::Account::Part))) == Some(Account::OnList)
         && !(counts_absent(line) || has(line, "of-which") || has(line, "way"))
 }
 
-/// The first line of voters and those that are worded like it, each with its figure, if the figures differ: the electors
-/// of each kind of maslikhat, or a main and a supplementary list.
-pub(crate) fn voters_in_parts<'l>(labels: &'l Column, figures: &Column) -> Vec<(&'l str, u64)> {
-    let mut lines: Vec<&str> = names(labels).take(MAX_TYPED_ROWS).collect();
-    lines.retain(|line| counts_voters(line) && !has(line, "in-all"));
-    let is_alike = |line: &&&str| {
-        let [one, other] = [lines[0], line].map(|line| line.split_whitespace().collect::<Vec<_>>());
-        let same = one.iter().zip(&other).filter(|(one, other)| one == other).count();
-        one.len() == other.len() && 2 * same > one.len()
-    };
+/// The lines of voters, each with the sum of its figures.
+pub(crate) fn of_voters<'l>(labels: &'l Column, figures: &Column) -> Vec<(&'l str, u64)> {
     let voters = |line: &str| {
         let rows = (0..labels.cells.len()).filter(|row| labels.name_of(*row) == line);
         rows.map(|row| figures.number(row)).fold(0, u64::saturating_add)
     };
-    let parts = lines.iter().filter(is_alike).map(|line| (*line, voters(line))).filter(|(_, voters)| *voters > 0);
-    let parts: Vec<_> = parts.collect();
-    if parts.iter().all(|(_, voters)| *voters == parts[0].1) { Vec::new() } else { parts }
+    let lines = names(labels).take(MAX_TYPED_ROWS).filter(|line| counts_voters(line));
+    lines.map(|line| (line, voters(line))).filter(|(_, voters)| *voters > 0).collect()
+}
+
+/// Those of them that count the electors of each kind of maslikhat, or a main and a supplementary list; and whether
+/// another line has their total.
+pub(crate) fn voters_in_parts<'l>(labels: &'l Column, figures: &Column) -> (Vec<(&'l str, u64)>, bool) {
+    let is_part = |(line, _): &(&str, u64)| {
+        ["regional", "municipal", "main", "supplementary"].iter().any(|meaning| has(line, meaning))
+            && !has(line, "in-all")
+    };
+    let (parts, others): (Vec<_>, Vec<_>) = of_voters(labels, figures).into_iter().partition(is_part);
+    let all = parts.iter().map(|(_, voters)| *voters).fold(0, u64::saturating_add);
+    let has_total = others.iter().any(|(line, voters)| *voters == all || has(line, "in-all"));
+    if parts.len() > 1 { (parts, has_total) } else { Default::default() }
 }
 
 /// Whether a line of voters is of those who stayed away. Further on in it, they are only said to be included.

@@ -21,7 +21,7 @@ use crate::state::columns::AssignedRole;
 use crate::words::choices::heads_station;
 use crate::words::choices::sounds_like_line;
 use crate::words::choices::{
-    account_named_by, has_capitals, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role,
+    account_named_by, counts_invalid, has_capitals, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role,
 };
 use crate::words::figures::is_figure;
 use crate::words::header_role;
@@ -197,9 +197,9 @@ pub(super) fn propose(statement: &mut Statement, table: &Table, columns: [usize;
     };
     let headings = (0..labels.distinct).filter(is_heading).map(|row| (labels.name_of(row).to_owned(), None));
     // A quorum must not rest on a part of the voters.
-    let is_total = |line: &&str| lines::counts_voters(line) && has(line, "in-all");
-    let are_unused = matches!(statement.vote(), Vote::Regions | Vote::Question) || lines.iter().any(is_total);
-    let unused = if are_unused { lines::voters_in_parts(labels, figures) } else { Vec::new() };
+    let (voters, has_total) = lines::voters_in_parts(labels, figures);
+    let unused =
+        if has_total || matches!(statement.vote(), Vote::Regions | Vote::Question) { voters } else { Vec::new() };
     let used: Vec<&str> = lines.iter().copied().filter(|line| unused.iter().all(|(part, _)| part != line)).collect();
     let unused = unused.iter().filter(|(part, _)| lines.contains(part)).map(|(part, _)| ((*part).to_owned(), None));
     let all = accounts(&used)?.into_iter().chain(unused).chain(headings).collect();
@@ -239,6 +239,7 @@ fn heads_numbered_lines(table: &Table, row: usize) -> bool {
 fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
     let mut all: BTreeMap<String, Option<Account>> = BTreeMap::new();
     let are_known = lines.iter().all(|line| words::header_account(line).is_some());
+    let has_invalid = lines.iter().any(|line| counts_invalid(line) && !has(line, "replaced"));
     for line in lines {
         let mut account = match header_role(line) {
             Some(Role::Part(boxes @ Account::InBoxes) | Role::Account(boxes @ Account::InMobileBoxes)) if are_known => {
@@ -247,6 +248,8 @@ fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
             }
             Some(Role::Part(_)) if are_known => return None,
             Some(Role::Part(_) | Role::Account(Account::InMobileBoxes)) if !are_known => None,
+            _ if has(line, "replaced") && !has(line, "negation") && has_invalid => None,
+            _ if lines::counts_voters(line) && has(line, "quorum") => None,
             _ if is_no_vote(line) => Some(Account::Blank),
 
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),
