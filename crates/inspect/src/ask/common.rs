@@ -190,10 +190,6 @@ pub(crate) fn may_be_summary(file: &str) -> Remark {
     Remark::new(&say!("If “{}” is the summary of the other files, add {}", visible(file), options[0]), options)
 }
 
-pub(crate) fn may_be_total(place: &str) -> Message {
-    say!("“{}” may be the total of the other places, and is added to them", visible(place))
-}
-
 pub(crate) fn name_as_place() -> Answer {
     Answer::advice(say!("If the files have different votes, name each as its place, such as “Box 2” or “Postal”."))
 }

@@ -1,57 +1,36 @@
-//! Checks the voters that a quorum rests on, and the places that seem to have all of them or no ballots.
+//! Checks the voters that a quorum rests on.
 
-use std::ops::RangeInclusive;
-
-use saylau_columns::words::is_way;
-use saylau_reading::column::Columns;
+use crate::state::columns::column_word;
+use saylau_reading::column::{Column, Columns};
+use saylau_reading::words::norm;
 use saylau_statement::Basis;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
-use super::papers::{Paper, PlaceResult, SLIP_ONE_IN};
-use super::places::has_ballots;
+use super::papers::{Paper, PlaceResult};
 use crate::Role;
-use crate::ask::common::{may_be_further_voters, may_be_total};
+use crate::ask::common::may_be_further_voters;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
-use crate::check::copies::Report;
 use crate::check::law::sum;
-use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::protocol::lines::{counts_absent, labelled, may_count_people, of_voters, voters_in_parts};
-use crate::words::wording::quoted_names;
-use crate::words::{has, has_digit};
+use crate::words::has;
+use crate::words::wording::{quoted_names, range};
 
-/// Percentages may be rounded up or down.
-const ROUNDED_PERCENTAGES: RangeInclusive<u64> = 98..=102;
-
-/// Doubts voters whose label says that they stayed away, that are just as many as the ballots, or that lack a further list.
+/// Doubts voters whose label says that they stayed away, or that lack a further list.
 pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let are_parts = check_lines(taken, request, ledger);
     if are_parts || !request.has_quorum() || request.hints.voters.is_some() {
         return;
     }
-    let option = || Argument::new("voters", "NUMBER").with_placeholder();
     let mut listed = taken.account_rows.iter().filter(|(_, line)| **line == Account::OnList).map(|(label, _)| label);
     if let Some(label) = listed.find(|label| counts_absent(label)) {
         let question = say!("“{}” is not the number of all who may vote. How many are they?", visible(label));
-        return ledger.ask(&taken.open.called(), question, [Answer::new([option()], say!("all who may vote"))]);
-    }
-    let is_stated = taken.open.statement.as_ref().is_some_and(|statement| {
-        statement.columns(Role::Account(Account::OnList)).iter().any(|at| statement.basis(*at) != Some(Basis::Proposed))
-    });
-    let mut places = Paper::of_table(papers, taken).flat_map(|paper| &paper.places).peekable();
-    let is_full = |place: &PlaceResult| place.on_list == Some(sum([place.votes(), place.invalid]));
-    let has_present = taken.accounts.keys().chain(taken.account_rows.values()).any(|line| *line == Account::Present);
-    if request.choices.kind != DraftKind::Custom
-        && !(is_stated || has_present)
-        && places.peek().is_some()
-        && places.all(is_full)
-    {
-        let text = say!("there are as many voters as ballots; if they are only those who came, add {}", option());
-        ledger.remark(Remark::new(&text, [option()]));
+        return ledger.ask(&taken.open.called(), question, [Answer::new([all_voters()], say!("all who may vote"))]);
     }
     check_further_list(taken, papers, ledger);
 }
@@ -72,7 +51,7 @@ fn check_lines(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> 
                     [Argument::new("voters", sum(parts.iter().map(|(_, own)| *own)))],
                     say!("yes, add them up"),
                 ),
-                Answer::new([Argument::new("voters", "NUMBER").with_placeholder()], say!("all who may vote")),
+                Answer::new([all_voters()], say!("all who may vote")),
             ];
             let names = quoted_names(parts.iter().map(|(line, _)| *line));
             ledger.ask(&taken.open.called(), say!("Are the voters the sum of {names}?"), ways);
@@ -112,72 +91,70 @@ fn check_further_list(taken: &TableReading, papers: &[Paper], ledger: &mut Ledge
     }
 }
 
-/// Under the law, doubts a place that may be the sum of the others, and one that may not have reported.
-pub(super) fn check_places(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    if request.choices.kind == DraftKind::Custom || paper.places[0].taken.reading.facts.ballots {
+/// Doubts a supplementary list of voters that is left out. Unless the other is called the main one, it may include them.
+pub(super) fn check_further_column(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
+    let (name, Some(listed)) = (&column.name, taken.accounts.get(&Account::OnList)) else { return };
+    let is_list = has(name, "supplementary") && (has(name, "voters") || has(name, "lists")) && !has(name, "of-which");
+    if !is_list || column.whole() == 0 || taken.table.at(listed).iter().any(|own| has(&own.name, "in-all")) {
         return;
     }
-    check_largest(paper, request, ledger);
-    check_percentages(paper, ledger);
-    let silent =
-        || paper.places.iter().filter(|place| place.votes() == 0 && place.invalid == 0 && place.on_list > Some(0));
-    let voters = sum(silent().filter_map(|place| place.on_list));
-    if let Some(place) = silent().next().filter(|_| request.is_unreconciled() && paper.depends_on_missing(voters)) {
-        ledger.remark(say!(
-            "{} has voters and no ballots; if it has not reported, the outcome may still change",
-            place.called()
-        ));
+    let option =
+        Argument::column(Role::Account(Account::OnList).option(), range(&[&listed[..], &[column.at]].concat()));
+    let main = taken.table.at(listed).into_iter().find(|own| has(&own.name, "main"));
+    if let Some(main) = main {
+        let names = quoted_names([main.name.as_str(), name]);
+        let unused = Answer::new([Argument::column("none", column.at + 1)], say!("only “{}” counts", main.name));
+        ledger.ask(
+            &taken.open.called(),
+            say!("Are the voters the sum of {names}?"),
+            [Answer::new([option], say!("yes, add them up")), unused],
+        );
+    } else {
+        ledger.remark(may_be_further_voters(&visible(name)));
     }
 }
 
-/// Warns of a place with about 100 votes and under half the turnout of any other.
-fn check_percentages(paper: &Paper, ledger: &mut Ledger) {
-    let turnout = |place: &PlaceResult| place.votes().saturating_mul(100).checked_div(place.on_list?);
-    let mut all: Vec<_> = paper.places.iter().filter_map(|place| Some((turnout(place)?, place))).collect();
-    all.sort_by_key(|(turnout, _)| *turnout);
-    if let [(lowest, place), (next, _), _, ..] = all[..]
-        && lowest < next / 2
-        && ROUNDED_PERCENTAGES.contains(&place.votes())
-        && !has_ballots(place)
+/// Doubts voters who are just as many as the ballots in every place: they may be those who came. Under the header `voters`
+/// it is a question, and under an undocumented one a warning.
+pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let mut places = papers.iter().flat_map(|paper| &paper.places).peekable();
+    let Some(&&PlaceResult { taken, .. }) = places.peek() else { return };
+    if !matches!(request.choices.kind, DraftKind::Senate | DraftKind::Referendum)
+        || request.hints.voters.is_some()
+        || !places.all(|place| place.on_list == Some(sum([place.votes(), place.invalid])))
     {
-        ledger.remark(say!("the figures of {} may be percentages, and are counted as votes", place.called()));
+        return;
+    }
+    let has_line = |account| taken.accounts.keys().chain(taken.account_rows.values()).any(|line| *line == account);
+    let stated = taken.open.statement.iter().flat_map(|statement| {
+        statement.columns(Role::Account(Account::OnList)).into_iter().map(|at| (at, statement.basis(at)))
+    });
+    match Vec::from_iter(stated.filter(|(_, basis)| *basis != Some(Basis::Proposed)))[..] {
+        [] if !has_line(Account::Present) => {
+            let text =
+                say!("there are as many voters as ballots; if they are only those who came, add {}", all_voters());
+            ledger.remark(Remark::new(&text, [all_voters()]));
+        }
+        [(at, Some(Basis::Header))]
+            if norm(&taken.table.columns[at].name) == "voters" && !has_line(Account::InBoxes) =>
+        {
+            let (header, as_is) =
+                (&taken.table.columns[at].name, Argument::column("on_list", column_word(taken.open, at)));
+            let ways = [
+                Answer::new(
+                    [all_voters()],
+                    say!("those who came; give the number of those who may vote, or a table of them"),
+                ),
+                Answer::new([as_is], say!("those who may vote, and all of them came")),
+            ];
+            let question =
+                say!("“{header}” equals the ballots in every row, and the quorum depends on it. Whom does it count?");
+            ledger.ask(&taken.open.called(), question, ways);
+        }
+        _ => {}
     }
 }
 
-/// It is a question if the largest place has the voters of all others and nearly their votes. Beside numbered stations,
-/// one without a number that has nearly as many votes or more gets a warning.
-fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let Some(whole) = paper.places.iter().max_by_key(|place| place.votes()).filter(|_| paper.places.len() > 2) else {
-        return;
-    };
-    let others = || paper.places.iter().filter(|place| !std::ptr::eq(*place, whole));
-    let name = |place: &PlaceResult| {
-        let file = || Some(place.taken.table.file_column()?.text(place.row));
-        place.station().pop().or_else(file).map_or_else(|| label(place.taken), str::to_owned)
-    };
-    let (own, rest) = (name(whole), sum(others().map(PlaceResult::votes)));
-    let slips = sum(paper.votes_in(whole).iter().zip(&paper.votes).map(|(own, all)| own.abs_diff(all - own)));
-    let is_told = request.hints.explains(&own) || request.choices.told().any(|told| told.names_files());
-    // A sum without a slip is known as such.
-    if slips == 0
-        || whole.votes() < rest - rest / SLIP_ONE_IN
-        || is_told
-        || has_digit(&own)
-        || is_way(&own)
-        || has(&own, "way")
-    {
-        return;
-    }
-    let report = (paper, whole);
-    let skip = report.without_file().or_else(|| Some(Answer::new([report.without_rows()?], say!("leave it out"))));
-    let voters = others().map(|place| place.on_list).collect::<Option<Vec<_>>>().map(sum);
-    if request.is_unreconciled() && whole.on_list.is_some() && whole.on_list == voters && slips <= rest / SLIP_ONE_IN {
-        let stays = report.as_its_own().unwrap_or_else(|| Argument::column("station", "file"));
-        let ways = [Answer::advice(say!("Correct the file."))].into_iter().chain(skip);
-        let question =
-            say!("“{}” has the voters of all other places, and nearly their votes. Is it their total?", visible(&own));
-        ledger.ask(&whole.taken.open.called(), question, ways.chain([Answer::new([stays], say!("count all rows"))]));
-    } else if slips <= rest / SLIP_ONE_IN || others().all(|place| has_digit(&name(place))) {
-        ledger.remark(may_be_total(&own));
-    }
+fn all_voters() -> Argument {
+    Argument::new("voters", "NUMBER").with_placeholder()
 }

@@ -8,12 +8,17 @@ use saylau_reading::grid::Class;
 use saylau_reading::words;
 use saylau_tally::message::{Message, say};
 
+use super::papers::{Paper, PlaceResult};
+use super::places::has_ballots;
 use crate::ask::common::lack_contest;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
+use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
+use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
+use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
 use crate::words::has_digit;
 use crate::words::wording::sanitized;
@@ -123,5 +128,36 @@ pub(super) fn check_contests(TableReading { table, reading, .. }: &TableReading,
         table.columns.iter().find(|column| column.filled == 0 && column.header == Some(words::Header::Contest));
     if let Some(column) = unused.filter(|_| reading.contests.len() == 1 && has_headings()) {
         ledger.remark(lack_contest(&column.name));
+    }
+}
+
+/// Warns of a place with voters and no ballots, if it could decide, and of one that may have sent percentages.
+pub(super) fn check_turnouts(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    check_percentages(paper, ledger);
+    let silent =
+        || paper.places.iter().filter(|place| place.votes() == 0 && place.invalid == 0 && place.on_list > Some(0));
+    let voters = sum(silent().filter_map(|place| place.on_list));
+    if let Some(place) = silent().next().filter(|_| request.is_unreconciled() && paper.depends_on_missing(voters)) {
+        ledger.remark(say!(
+            "{} has voters and no ballots; if it has not reported, the outcome may still change",
+            place.called()
+        ));
+    }
+}
+
+/// The sign of percentages is a place with about 100 votes and under half the turnout of any other.
+fn check_percentages(paper: &Paper, ledger: &mut Ledger) {
+    let turnout = |place: &PlaceResult| place.votes().saturating_mul(100).checked_div(place.on_list?);
+    if paper.places.len() > MAX_TYPED_ROWS {
+        return;
+    }
+    let mut all: Vec<_> = paper.places.iter().filter_map(|place| Some((turnout(place)?, place))).collect();
+    all.sort_by_key(|(turnout, _)| *turnout);
+    if let [(lowest, place), (next, _), _, ..] = all[..]
+        && lowest < next / 2
+        && place.votes().abs_diff(100) <= 2
+        && !has_ballots(place)
+    {
+        ledger.remark(say!("the figures of {} may be percentages, and are counted as votes", place.called()));
     }
 }

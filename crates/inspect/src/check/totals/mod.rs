@@ -22,7 +22,7 @@ mod owners;
 pub(crate) mod papers;
 pub(crate) mod percentages;
 pub(crate) mod places;
-pub(crate) mod repeats;
+mod repeats;
 pub(crate) mod rows;
 mod separators;
 pub(crate) mod sheets;
@@ -32,6 +32,7 @@ mod titles;
 mod unused;
 mod ways;
 pub(crate) mod weights;
+pub(crate) mod wholes;
 
 use saylau_tally::message::say;
 
@@ -87,7 +88,7 @@ pub(crate) fn check(
             unused::check(taken, papers, request, ledger);
             merged::check(taken, papers, request, ledger);
             ways::check(taken, ledger);
-            repeats::check_columns(taken, request, ledger);
+            wholes::check_columns(taken, request, ledger);
             ways::check_counts(taken, request, ledger);
             ways::check_columns(taken, papers, request, ledger);
             super::transposed::check_totals(taken, request, ledger);
@@ -115,7 +116,7 @@ pub(crate) fn check(
     check_twins(results, papers, request, ledger);
     apart::check_files(results, papers, request, ledger);
     motions::check_everywhere(results, papers, request, ledger);
-    sums::check_voters(papers, request, ledger);
+    electorate::check_full_turnout(papers, request, ledger);
     names::check(papers, request, ledger);
     super::options::check_chains(request.hints, |name| papers.iter().any(|paper| paper.names.contains(&name)), ledger);
     let has_runoff = papers.iter().any(|paper| files::ask_about_runoff(paper, &request.choices, ledger));
@@ -133,10 +134,9 @@ pub(crate) fn check(
         outsiders::check_left_out(paper, request, ledger);
         outsiders::check_stations(paper, request, ledger);
         outsiders::check_people_as_places(paper, request, ledger);
-        sums::check_counted_totals(paper, ledger);
+        wholes::check_counted_totals(paper, ledger);
         if request.choices.decides() {
-            sums::check_last_place(paper, ledger);
-            electorate::check_places(paper, request, ledger);
+            wholes::check_last_place(paper, ledger);
         }
         sums::check_column_numbers(paper, ledger);
         sums::check_blank(paper, ledger);

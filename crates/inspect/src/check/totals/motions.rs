@@ -10,7 +10,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::Paper;
-use super::sums::ask_if_total;
+use super::wholes::ask_if_total;
 use crate::ask::common::{add_up, are_parts, count_apart};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};

@@ -11,6 +11,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::papers::{Paper, PlaceResult};
+use super::wholes;
 use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
@@ -21,6 +22,7 @@ use crate::propose::totals::accounts::row_sum;
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::stations::station_in_title;
 use crate::request::Request;
+use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::MAX_TYPED_ROWS;
 use crate::state::columns::{column_word, role_of};
@@ -58,7 +60,11 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         super::repeats::check(paper, ledger);
         super::labels::check(paper, request, ledger);
         if !ask_about_attributes(paper, request, ledger) {
-            check_unnumbered(paper, request, ledger);
+            wholes::check_largest(paper, request, ledger);
+        }
+        wholes::check_pages(paper, ledger);
+        if request.choices.kind != DraftKind::Custom {
+            super::gaps::check_turnouts(paper, request, ledger);
         }
         check_missing_rows(paper, ledger);
     }
@@ -245,31 +251,6 @@ fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -
         has_asked = true;
     }
     has_asked
-}
-
-/// Asks about the only place without a number if it outvotes all stations together, as their total does when one of
-/// them is missing.
-fn check_unnumbered(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let Some(largest) = paper.places.iter().max_by_key(|place| place.votes()) else { return };
-    let others = || paper.places.iter().filter(|place| !std::ptr::eq(*place, largest));
-    if others().count() < 2 || largest.votes() <= sum(others().map(PlaceResult::votes)) {
-        return;
-    }
-    let numbering = Numbering::of(others().filter_map(|place| place.station().pop()));
-    let is_numbered = |place: &PlaceResult| place.station().last().is_some_and(|label| numbering.has(label));
-    // Remote voting may be named by its place alone, and be of any size.
-    let own = largest.taken.station.last().map(|at| largest.taken.table.columns[*at].text(largest.row));
-    let label = own.filter(|label| !label.is_empty() && !numbering.has(label) && !request.hints.explains(label));
-    if let Some(label) = label.filter(|_| others().all(is_numbered)) {
-        let question =
-            say!("{} has no number, and more votes than all stations together. Is it a total?", largest.called());
-        let skip = skip_option(paper, largest).map(|option| Answer::new([option], say!("leave these rows out")));
-        let ways = [
-            Answer::advice(say!("If so, add the stations that it sums and the file lacks.")),
-            Answer::new([Argument::same(label, label)], say!("no, each stands alone")),
-        ];
-        ledger.ask(&paper.file(), question, ways.into_iter().chain(skip));
-    }
 }
 
 /// Warns of a station that two tables may both report. They may name it by different columns, so that the count takes

@@ -1,29 +1,21 @@
-//! Checks that what is added up is no summary of the rest and no second count: files, rows of one name, pages and columns.
+//! Checks that the files, and the rows of one name, that are added up are no second count and no summary.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::{Column, Columns, Kind};
-use saylau_reading::words::is_way;
-use saylau_statement::compile::visible;
+use saylau_reading::column::{Column, Kind};
 use saylau_tally::message::say;
 
-use super::papers::{Figure, Paper, PlaceResult, SLIP_ONE_IN};
-use crate::ask::common::{may_be_summary, may_be_total};
+use super::papers::{Figure, Paper, PlaceResult};
+use crate::ask::common::may_be_summary;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
 use crate::check::copies::both_counted;
 use crate::check::law::sum;
-use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::is_summary;
 use crate::propose::totals::stations::station_in_title;
-use crate::request::Request;
-use crate::request::filters::RowFilter;
-use crate::state::MAX_TYPED_ROWS;
-use crate::state::columns::column_word;
 use crate::words::choices::role;
 use crate::words::votes::names_place;
 use crate::words::wording::sanitized;
-use crate::words::{has, has_digit, is_all, repeated};
+use crate::words::{is_all, repeated};
 
 /// Two counts of the same ballots differ by at most one vote in so many.
 const VOTES_PER_SLIP: u64 = 40;
@@ -56,7 +48,6 @@ impl<'p> Protocol<'p> {
 pub(super) fn check(paper: &Paper, ledger: &mut Ledger) {
     check_files(paper, ledger);
     check_rows(paper, ledger);
-    check_pages(paper, ledger);
 }
 
 /// Warns of rows of one name and place that differ in nothing but their votes. They may be the counts of several boxes,
@@ -99,64 +90,9 @@ fn check_rows(paper: &Paper, ledger: &mut Ledger) {
     }
 }
 
-/// Asks about rows that carry the sums of earlier pages forward, exactly or under a word for that.
-fn check_pages(paper: &Paper, ledger: &mut Ledger) {
-    let (mut before, mut carried) = (vec![0; paper.names.len()], Vec::new());
-    let is_about = |place: &PlaceResult, votes: &[u64]| {
-        place.votes().abs_diff(sum(votes.iter().copied())) < place.votes() / SLIP_ONE_IN
-    };
-    let places = paper.places.iter().take(MAX_TYPED_ROWS).enumerate();
-    for (at, place) in places.filter(|(_, place)| place.votes() > 0) {
-        let (own, label) = (paper.votes_in(place), place.station().pop().unwrap_or_default());
-        let begins_page = || at > 1 && !std::ptr::eq(place.taken, paper.places[at - 1].taken);
-        let is_open = label.contains(char::is_alphabetic) && !paper.law.request.hints.explains(label);
-        if is_open
-            && own.len() > 1
-            && begins_page()
-            && (own == before || (has(label, "carried") && is_about(place, &before)))
-        {
-            carried.push((label, place));
-        } else {
-            before.iter_mut().zip(own).for_each(|(all, own)| *all = all.saturating_add(own));
-        }
-    }
-    let Some((label, first)) = carried.first() else { return };
-    // The totals of those pages include what was carried forward.
-    let skips = carried.iter().flat_map(|(_, PlaceResult { taken, row, .. })| {
-        [*row].into_iter().chain(taken.total_rows()).filter_map(|row| {
-            let column = taken.table.at(&taken.station).into_iter().rfind(|column| column.cells[row] > 0)?;
-            Some(RowFilter::skip(&column_word(taken.open, column.at), column.text(row)).option())
-        })
-    });
-    let ways = [
-        Answer::new(skips.collect::<BTreeSet<_>>(), say!("leave these rows out")),
-        Answer::new(carried.iter().map(|(label, _)| Argument::same(label, label)), say!("count all rows")),
-    ];
-    let question = say!("Does “{}” carry the sums of earlier pages forward?", visible(label));
-    ledger.ask(&first.taken.open.called(), question, ways);
-}
-
 fn has_repeated_name(PlaceResult { figures, .. }: &PlaceResult) -> bool {
     !figures.is_sorted_by(|one, next| one.name < next.name)
         && figures.iter().map(|figure| figure.name).collect::<BTreeSet<_>>().len() < figures.len()
-}
-
-/// Warns of the only added column without a number, if it has nearly as many votes as all others or more.
-pub(super) fn check_columns(taken: &TableReading, request: &Request, ledger: &mut Ledger) {
-    let roles = &taken.reading.roles;
-    let Some(total) = unnumbered_total(&taken.table.at(&roles.votes)).filter(|_| !request.choices.describe_votes())
-    else {
-        return;
-    };
-    ledger.remark(may_be_total(&total.name));
-}
-
-/// The only one of these `columns` without a number, if it may be the sum of the others with a slip.
-pub(crate) fn unnumbered_total<'c>(columns: &[&'c Column]) -> Option<&'c Column> {
-    let (parts, others): (Vec<&Column>, Vec<_>) = columns.iter().partition(|column| has_digit(&column.name));
-    let [total] = others[..] else { return None };
-    (parts.len() > 1 && 4 * total.whole() > 3 * parts.whole() && !is_way(&total.name) && !has(&total.name, "remote"))
-        .then_some(total)
 }
 
 fn check_files(paper: &Paper, ledger: &mut Ledger) {

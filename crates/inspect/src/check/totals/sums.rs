@@ -3,25 +3,22 @@
 use rustc_hash::FxHashMap;
 use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::words::{self, is_way, norm};
-use saylau_statement::{Basis, Meaning, Role, says_total};
+use saylau_reading::words::{self, is_way};
+use saylau_statement::Meaning;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
-use super::names::exclude_option;
 use super::papers::{Paper, PlaceResult};
-use super::places::skip_option;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::accounts::adds_up;
 use crate::propose::totals::reading::{self, TableReading};
 use crate::request::Request;
-use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
+use crate::words::has;
 use crate::words::wording::{range, sanitized};
-use crate::words::{has, has_digit};
 
 /// Asks about a total that is below the votes of its place: it may stand where a candidate's name should. One
 /// above them may include other ballots, and is only doubted.
@@ -106,96 +103,6 @@ pub(super) fn check_excess(taken: &TableReading, papers: &[Paper], request: &Req
 /// Whether an outcome may depend on the ballots that are `missing` from a table.
 fn lacks_deciding(missing: u64, taken: &TableReading, papers: &[Paper], request: &Request) -> bool {
     request.is_unreconciled() && Paper::of_table(papers, taken).any(|paper| paper.depends_on_missing(missing))
-}
-
-/// Asks before a quorum rests on a column `voters` that equals the ballots everywhere: it may count those who came.
-pub(super) fn check_voters(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    let mut places = papers.iter().flat_map(|paper| &paper.places).peekable();
-    let Some(&&PlaceResult { taken, .. }) = places.peek() else { return };
-    let Some(statement) = &taken.open.statement else { return };
-    let [at] = statement.columns(Role::Account(Account::OnList))[..] else { return };
-    let header = &taken.table.columns[at].name;
-    if matches!(request.choices.kind, DraftKind::Senate | DraftKind::Referendum)
-        && request.hints.voters.is_none()
-        && statement.basis(at) == Some(Basis::Header)
-        && norm(header) == "voters"
-        && !taken.accounts.contains_key(&Account::InBoxes)
-        && places.all(|place| place.on_list == Some(sum([place.votes(), place.invalid])))
-    {
-        let ways = [
-            Answer::new(
-                [Argument::new("voters", "NUMBER").with_placeholder()],
-                say!("those who came; give the number of those who may vote, or a table of them"),
-            ),
-            Answer::new(
-                [Argument::column("on_list", column_word(taken.open, at))],
-                say!("those who may vote, and all of them came"),
-            ),
-        ];
-        let question =
-            say!("“{header}” equals the ballots in every row, and the quorum depends on it. Whom does it count?");
-        ledger.ask(&taken.open.called(), question, ways);
-    }
-}
-
-/// Asks about a counted row that is labelled as a total in a column which the reading does not use.
-pub(super) fn check_counted_totals(paper: &Paper, ledger: &mut Ledger) {
-    let taken = paper.places[0].taken;
-    let (table, roles) = (taken.table, &taken.reading.roles);
-    let is_unused = |at: &usize| [&roles.places, &roles.contests].iter().all(|used| !used.contains(at));
-    let has_labels = |column: &&Column| column.kind == Kind::Text || (column.at == 0 && !roles.choices.contains(&0));
-    let Some(labels) = table.columns.iter().filter(has_labels).find(|column| is_unused(&column.at)) else {
-        return;
-    };
-    if !taken.is_wide() || !labels.texts.iter().any(|label| says_total(label)) {
-        return;
-    }
-    let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
-    let figures = places.flat_map(|place| &place.figures).map(|figure| (labels.text(figure.row), figure.votes));
-    let (totals, others): (Vec<_>, Vec<_>) = figures.partition(|(label, _)| says_total(label));
-    let [in_totals, in_others] = [&totals, &others].map(|figures| sum(figures.iter().map(|(_, votes)| *votes)));
-    if let Some((label, _)) =
-        totals.first().filter(|(label, _)| in_totals == in_others && !taken.open.applied.confirms(label))
-    {
-        let skip = RowFilter::skip(&column_word(taken.open, labels.at), label).option();
-        ask_if_total(label, skip, [], paper, ledger);
-    }
-}
-
-/// Asks about a last place without a number whose figures are the sums of all others, but for one that it lacks.
-pub(super) fn check_last_place(paper: &Paper, ledger: &mut Ledger) {
-    let [_, _, .., last] = &paper.places[..] else { return };
-    let is_sum = |one: &super::papers::Figure| one.votes > 0 && one.votes == paper.votes[one.name] - one.votes;
-    let is_open = |label: &&str| !has_digit(label) && !last.taken.open.applied.confirms(label);
-    if (2..paper.names.len()).contains(&last.figures.len())
-        && last.figures.iter().all(is_sum)
-        && let Some(label) = last.station().pop().filter(is_open)
-        && let Some(skip) = skip_option(paper, last)
-    {
-        let lacking = (0..paper.names.len()).filter(|name| last.figures.iter().all(|one| one.name != *name));
-        let unused = lacking.filter_map(|name| {
-            Some(Answer::new(
-                [exclude_option(paper, name)?],
-                say!("“{header}” is not used", header = paper.names[name]),
-            ))
-        });
-        ask_if_total(label, skip, unused, paper, ledger);
-    }
-}
-
-pub(super) fn ask_if_total(
-    label: &str,
-    skip: Argument,
-    more: impl IntoIterator<Item = Answer>,
-    paper: &Paper,
-    ledger: &mut Ledger,
-) {
-    let ways = [
-        Answer::new([skip], say!("leave it out")),
-        Answer::new([Argument::same(label, label)], say!("count all rows")),
-    ];
-    let question = say!("“{label}” has as many votes as all others together. Is it their total?");
-    ledger.ask(&paper.file(), sanitized(&question), ways.into_iter().chain(more));
 }
 
 /// Warns if the row that is taken for the numbers of the columns would change the outcome as station 1.

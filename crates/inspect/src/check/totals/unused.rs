@@ -1,4 +1,4 @@
-//! Checks the unused columns of a table that has a row for each choice, and those beside the voters.
+//! Checks the unused columns of a table that has a row for each choice.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -7,13 +7,11 @@ use saylau_columns::words::{Word, year_of};
 use saylau_reading::column::{Column, Kind};
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
-use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::Paper;
 use super::ways::figures_of_choices;
 use crate::Role;
-use crate::ask::common::may_be_further_voters;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
@@ -24,7 +22,7 @@ use crate::state::columns::{column_word, role_of};
 use crate::words::choices::{is_mostly_known, role};
 use crate::words::figures::spells;
 use crate::words::rounds::round_named;
-use crate::words::wording::{quoted_names, range, sanitized};
+use crate::words::wording::sanitized;
 use crate::words::{answer, has, has_digit, is_all};
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
@@ -40,7 +38,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if own != Role::Beside {
             continue;
         }
-        check_voters(taken, column, ledger);
+        super::electorate::check_further_column(taken, column, ledger);
         check_against_all(taken, column, papers, request, ledger);
         if let [votes] = table.at(&roles.votes)[..] {
             check_corrections(taken, column, papers, ledger);
@@ -176,28 +174,5 @@ fn check_names(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
         let advice = say!("Give each candidate one row, with all of their votes.");
         let unused = Answer::new([Argument::column("none", column.at + 1)], say!("only “{}” counts", names.name));
         ledger.ask(&taken.open.called(), question, [Answer::advice(advice), unused]);
-    }
-}
-
-/// Doubts a supplementary list of voters that is left out. Unless the other is called the main one, it may include them.
-fn check_voters(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
-    let (name, Some(listed)) = (&column.name, taken.accounts.get(&Account::OnList)) else { return };
-    let is_list = has(name, "supplementary") && (has(name, "voters") || has(name, "lists")) && !has(name, "of-which");
-    if !is_list || column.whole() == 0 || taken.table.at(listed).iter().any(|own| has(&own.name, "in-all")) {
-        return;
-    }
-    let option =
-        Argument::column(Role::Account(Account::OnList).option(), range(&[&listed[..], &[column.at]].concat()));
-    let main = taken.table.at(listed).into_iter().find(|own| has(&own.name, "main"));
-    if let Some(main) = main {
-        let names = quoted_names([main.name.as_str(), name]);
-        let unused = Answer::new([Argument::column("none", column.at + 1)], say!("only “{}” counts", main.name));
-        ledger.ask(
-            &taken.open.called(),
-            say!("Are the voters the sum of {names}?"),
-            [Answer::new([option], say!("yes, add them up")), unused],
-        );
-    } else {
-        ledger.remark(may_be_further_voters(&visible(name)));
     }
 }
