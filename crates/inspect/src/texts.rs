@@ -1,6 +1,15 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "The quorum rests on {used} voters, and “{}” has {voters}. How many may vote?"
+        "Кворум {used} сайлаушыға негізделген, ал “{}” жолында {voters}. Қанша адам дауыс бере алады?"
+        "Кворум считается от числа {used}, а в строке “{}” стоит {voters}. Сколько человек вправе голосовать?"
+    "the figure in {cell} of {} has a comment, which is not read; if that corrects it, write the right figure in the cell"
+        "{cell} ұяшығындағы санда ({}) ескертпе бар, ол оқылмайды; ол санды түзетсе, дұрыс санды ұяшыққа жазыңыз"
+        "у числа в ячейке {cell} ({}) есть примечание, которое не читается; если оно исправляет число, впишите верное в ячейку"
+    "a note gives {stated} as the number of stations, and the files have {found}; check that none is missing"
+        "ескертпеде учаскелер саны {stated} деп көрсетілген, ал файлдарда {found}; ешқайсысы түсіп қалмағанын тексеріңіз"
+        "в примечании число участков – {stated}, а в файлах их {found}; проверьте, не пропущен ли какой-нибудь"
     "in {place}, {figure} is counted, and the words beside it say “{words}”"
         "{place} жолында {figure} саналады, ал жанында сөзбен “{words}” деп жазылған"
         "в {place} учтено {figure}, а прописью рядом стоит “{words}”"

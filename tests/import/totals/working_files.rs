@@ -305,6 +305,9 @@ fn a_quorum_rests_on_all_electors_among_other_lines() {
     }
     let later = table("Число выборщиков на начало заседания,190\nЧисло выборщиков на конец заседания,210");
     Election::of(&SENATE, &later).finds(&[], "add --voters 210");
+    Election::of(&SENATE, &later.replace("190", "103")).asks(&[], "--voters 210");
+    let whole = table("Число выборщиков для определения кворума,200");
+    assert_eq!(Election::of(&SENATE, &whole).votes(&[]), "Анна Ясенева 65, Борис Вязов 33");
 }
 
 #[test]
@@ -316,4 +319,43 @@ fn ordinary_files_raise_none_of_these_doubts() {
     let codes = "Ballot,Choice\n1,3\n2,3\n3,2\n4,3\n5,1\n6,3\n7,2\n8,3\n";
     let sheets = [("Бюллетени", codes), ("Предварительно", "Кандидат,Голосов\n1,1\n2,3\n3,2\n")];
     assert_eq!(Election::of_sheets(&CLUB, &sheets).certify(&[]).votes, "1 1, 2 2, 3 5");
+}
+
+#[test]
+fn a_station_with_the_same_voters_and_ballots_may_be_counted_twice() {
+    let table = "№ участка,Избирателей,Анна Ясенева,Борис Вязов,Источник\n299,1108,309,402,по телефону\n299,1108,392,319,протокол\n\
+        300,1039,426,325,протокол\n301,473,188,213,протокол\n302,1729,556,643,протокол\n";
+    let said = Election::of(&CLUB, table).certify(&[]).run.said();
+    assert!(said.contains("once more") || said.contains("is given again"), "{said}");
+}
+
+#[test]
+fn a_remark_or_a_number_of_stations_in_a_protocol_is_heeded() {
+    let files = |all: &str, last: &str| {
+        let with = |note: &str, own: String| own.replace("Число избирателей", &format!("{note}\nЧисло избирателей"));
+        Election::of_files(&PRESIDENT, &[])
+            .and("23.csv", &with(all, protocol(23, [200, 210])))
+            .and("24.csv", &with(all, protocol(24, [310, 250])))
+            .and("25.csv", &with(last, protocol(25, [90, 300])))
+    };
+    files("", "Примечание: из другого округа попал по ошибке").finds(&[], "may change which votes count");
+    files("", "Примечание: жалоб и заявлений не поступало").votes(&[]);
+    let [three, four] = [3, 4].map(|all| format!("Всего участков в округе: {all}"));
+    files(&four, &four).finds(&[], "check that none is missing");
+    files(&three, &three).votes(&[]);
+}
+
+#[test]
+fn a_comment_on_a_figure_gets_a_warning() {
+    let table =
+        format!("{HEADER}1,900,4,<office:annotation>recount: 278</office:annotation>287,311\n2,800,9,320,297\n");
+    Election::of_sheets(&CLUB, &[("Свод", &table)]).finds(&[], "in D2 of Свод has a comment");
+}
+
+#[test]
+fn ballots_may_be_sorted_by_their_weights() {
+    let rows =
+        [(1, "yes"), (1, "yes"), (2, "yes"), (2, "yes"), (3, "yes"), (3, "yes"), (14, "no"), (14, "no"), (25, "no")];
+    let rows: Vec<_> = rows.iter().map(|(lots, vote)| format!("{vote},{lots}\n")).collect();
+    Election::of(&MOTION, &format!("Vote,Hectares\n{}", rows.concat())).finds(&[], "if they weigh the ballots");
 }

@@ -1,6 +1,8 @@
 //! Keeps lists of members from being counted as further votes.
 
+use crate::words::choices::counts_invalid;
 use saylau_columns::headers::counts_votes;
+use saylau_columns::words::norm;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
 use saylau_statement::compile::visible;
@@ -77,12 +79,14 @@ pub(super) fn lie_beside_totals(ballots: &[(FileSet, Vec<Head>)], unread: &[Head
             .then_some(cells)
     };
     let sheets: Vec<_> = unread.iter().filter(|head| head.dialect.sheet.is_some()).filter_map(totals).collect();
+    let protocols = sheets.iter().filter(|cells| cells.iter().any(|cell| counts_invalid(cell))).count();
+    let has_word = |word: &str| sheets.iter().flatten().any(|cell| norm(cell).split(' ').any(|own| own == word));
     let is_no_choice = |text: &&str| {
         text.is_empty()
             || (choices.kind != DraftKind::Custom
-                && sheets.len() > 1
+                && protocols > 1
                 && is_unknown_name(text)
-                && !sheets.iter().flatten().any(|cell| cell.contains(text)))
+                && !norm(text).split(' ').any(has_word))
     };
     let is_list = |files: &FileSet| {
         (0..files.headers.len()).all(|at| {

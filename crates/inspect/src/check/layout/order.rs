@@ -76,7 +76,7 @@ fn last_pair<'n>(names: &[&'n str]) -> Option<([&'n str; 2], usize)> {
     let is_runoff = |at: &usize| {
         let fewest = votes.get(one).min(votes.get(other));
         let is_evident = votes.values().filter(|own| Some(*own) > fewest).count() < 2
-            && Runoff::new(&Vec::from_iter(votes.values().copied()), &last, *at as u64).is_evident();
+            && Runoff::new(&votes.values().copied().collect::<Vec<_>>(), &last, *at as u64).is_evident();
         *votes.entry(names[*at]).or_default() += 1;
         last[usize::from(names[*at] == one)] -= 1;
         is_evident

@@ -17,12 +17,24 @@ use crate::words::figures::{ONE_VOTE, could_weigh, weight_in, without_common_uni
 use crate::words::votes::heads_motions;
 use crate::words::{Spoilt, consists_of, has, heads_voters, heads_weight, suggested_role};
 
+/// Runs of numbers that skip some are no boxes unless they are this long on average.
+const BALLOTS_PER_BOX: usize = 3;
+
 fn is_headed(header: &str) -> bool {
     heads_weight(header) || has(header, "portion") || has(header, "of-votes")
 }
 
+/// Whether numbers rise as those of flats do, or are close to each other and come in runs as those of boxes do.
+fn are_labels(numbers: &[u64]) -> bool {
+    let values = BTreeSet::from_iter(numbers);
+    let span = values.last().zip(values.first()).map_or(0, |(last, first)| (*last - *first) / ONE_VOTE);
+    let are_close = values.len() < 3 || span < 2 * values.len() as u64;
+    let are_boxes = span < values.len() as u64 || (are_close && BALLOTS_PER_BOX * values.len() <= numbers.len());
+    numbers.is_sorted_by(|one, next| one < next) || (numbers.chunk_by(u64::eq).count() == values.len() && are_boxes)
+}
+
 impl Layout<'_> {
-    /// Warns of such numbers, unless they come in runs as those of boxes do, or rise as those of flats.
+    /// Warns of such numbers, and of those that are headed as votes.
     pub(super) fn check_weights(&self, request: &Request, ledger: &mut Ledger) {
         let law = Law::new(request, false, false);
         let contests = self.rows_of_contests();
@@ -50,9 +62,9 @@ impl Layout<'_> {
             let weights: Vec<u64> = cells.iter().map(|cell| weight_in(cell).unwrap_or(0)).collect();
             let once: Vec<u64> =
                 weights.iter().zip(&contests[0]).filter(|(_, one)| **one > 0).map(|(own, _)| *own).collect();
-            let (runs, values) = (once.chunk_by(u64::eq).count(), BTreeSet::from_iter(&once).len());
-            let is_scattered = runs > values || (2 * values > once.len() && !once.is_sorted());
-            if is_scattered && self.depends_on(&law, &weights, &vec![1; weights.len()]) {
+            if (has(header, "of-votes") && once.iter().any(|own| *own != once[0]))
+                || (!are_labels(&once) && self.depends_on(&law, &weights, &vec![1; weights.len()]))
+            {
                 ledger.remark(if bare.is_some() { with_unit() } else { may_be_weights(&visible(header), at + 1) });
             }
         }
@@ -131,8 +143,8 @@ impl Layout<'_> {
         let shared = (0..self.headers.len()).filter(is_choice).map(|at| vec![at]);
         self.votes.iter().cloned().chain(shared).any(|columns| {
             contests.iter().any(|rows| {
-                let [one, other] =
-                    [one, other].map(|weights| Vec::from_iter(weights.iter().zip(rows).map(|(own, row)| own * row)));
+                let [one, other] = [one, other]
+                    .map(|weights| weights.iter().zip(rows).map(|(own, row)| own * row).collect::<Vec<_>>());
                 self.differs(law, &columns, &one, &other)
             })
         })
@@ -147,7 +159,7 @@ impl Layout<'_> {
                 *own = [sum([own[0], *weights.0]), sum([own[1], *weights.1])];
             }
         }
-        let [one, other] = [0, 1].map(|at| Vec::from_iter(votes.values().map(|own| own[at])));
-        law.differs(&Vec::from_iter(votes.into_keys()), (&one, spoilt[0]), (&other, spoilt[1]))
+        let [one, other] = [0, 1].map(|at| votes.values().map(|own| own[at]).collect::<Vec<_>>());
+        law.differs(&votes.into_keys().collect::<Vec<_>>(), (&one, spoilt[0]), (&other, spoilt[1]))
     }
 }

@@ -6,7 +6,7 @@ use saylau_reading::words::norm;
 use saylau_statement::Basis;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
@@ -17,14 +17,19 @@ use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::state::protocol::lines::{counts_absent, labelled, may_count_people, of_voters, voters_in_parts};
+use crate::state::protocol::lines::{
+    counts_absent, counts_voters, labelled, may_count_people, of_voters, voters_in_parts,
+};
 use crate::words::has;
 use crate::words::wording::{quoted_names, range};
+
+/// A figure that is this many times the voters is that of a larger area.
+const MAX_VOTERS_PER_ARRIVAL: u64 = 5;
 
 /// Doubts voters whose label says that they stayed away, or that lack a further list.
 pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let are_parts = check_lines(taken, request, ledger);
-    if are_parts || !request.has_quorum() || request.hints.voters.is_some() {
+    if !request.has_quorum() || request.hints.voters.is_some() {
         return;
     }
     let mut listed = taken.account_rows.iter().filter(|(_, line)| **line == Account::OnList).map(|(label, _)| label);
@@ -32,20 +37,54 @@ pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Req
         let question = say!("“{}” is not the number of all who may vote. How many are they?", visible(label));
         return ledger.ask(&taken.open.called(), question, [Answer::new([all_voters()], say!("all who may vote"))]);
     }
-    check_further_list(taken, papers, ledger);
+    if !are_parts {
+        check_further_list(taken, papers, ledger);
+    }
+    check_larger(taken, papers, ledger);
 }
 
-/// Doubts voters who stand in several lines without their total, or beside a line with more. Returns whether they stand in
-/// parts.
+/// Doubts the voters if another line or a note has more. It is a question if all of them have voted, and are no more than
+/// half of that.
+fn check_larger(taken: &TableReading, papers: &[Paper], ledger: &mut Ledger) {
+    let (table, roles, notes) = (taken.table, &taken.reading.roles, taken.notes());
+    let [paper] = Paper::of_table(papers, taken).collect::<Vec<_>>()[..] else { return };
+    let Some(used) = paper.places.iter().map(|place| place.on_list).collect::<Option<Vec<_>>>().map(sum) else {
+        return;
+    };
+    let mut lines = match (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) {
+        ([names], [figures]) => of_voters(names, figures),
+        _ => Vec::new(),
+    };
+    lines.extend(notes.iter().filter_map(|note| labelled(note)).filter(|(label, _)| counts_voters(label)));
+    let Some((line, voters)) = lines
+        .into_iter()
+        .find(|(_, voters)| (used.saturating_add(1)..used.saturating_mul(MAX_VOTERS_PER_ARRIVAL)).contains(voters))
+    else {
+        return;
+    };
+    let (option, ballots) =
+        (Argument::new("voters", voters), sum(paper.votes.iter().copied().chain([paper.invalid()])));
+    if papers.len() == 1 && ballots == used && ballots <= voters / 2 {
+        let question =
+            say!("The quorum rests on {used} voters, and “{}” has {voters}. How many may vote?", visible(line));
+        let ways = [voters, used].map(|all| Answer::new([Argument::new("voters", all)], Message::default()));
+        ledger.ask(&taken.open.called(), question, ways);
+    } else {
+        let text =
+            say!("the quorum rests on fewer voters than “{}” has; if these may all vote, add {option}", visible(line));
+        ledger.remark(Remark::new(&text, [option]));
+    }
+}
+
+/// Doubts voters who stand in several lines without their total. Returns whether there are such lines.
 fn check_lines(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> bool {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let ([names], [figures]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) else { return false };
-    let ((parts, has_total), all) = (voters_in_parts(names, figures), of_voters(names, figures));
-    let used = all.iter().find(|(line, _)| taken.account_rows.get(*line) == Some(&Account::OnList));
+    let (parts, has_total) = voters_in_parts(names, figures);
+    let is_used = taken.account_rows.values().any(|line| *line == Account::OnList);
     let is_open = !has_total && request.hints.voters.is_none();
-    let larger = used.and_then(|(_, used)| all.iter().find(|(_, other)| other > used));
-    match (&parts[..], larger) {
-        ([_, ..], _) if is_open && request.has_quorum() => {
+    match &parts[..] {
+        [_, ..] if is_open && request.has_quorum() => {
             let ways = [
                 Answer::new(
                     [Argument::new("voters", sum(parts.iter().map(|(_, own)| *own)))],
@@ -56,15 +95,7 @@ fn check_lines(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> 
             let names = quoted_names(parts.iter().map(|(line, _)| *line));
             ledger.ask(&taken.open.called(), say!("Are the voters the sum of {names}?"), ways);
         }
-        ([_, (other, _), ..], _) if is_open && used.is_some() => ledger.remark(may_be_further_voters(&visible(other))),
-        ([], Some((line, voters))) if is_open && request.has_quorum() => {
-            let option = Argument::new("voters", voters);
-            let text = say!(
-                "the quorum rests on fewer voters than “{}” has; if these may all vote, add {option}",
-                visible(line)
-            );
-            ledger.remark(Remark::new(&text, [option]));
-        }
+        [_, (other, _), ..] if is_open && is_used => ledger.remark(may_be_further_voters(&visible(other))),
         _ => {}
     }
     !parts.is_empty()
@@ -95,7 +126,10 @@ fn check_further_list(taken: &TableReading, papers: &[Paper], ledger: &mut Ledge
 pub(super) fn check_further_column(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
     let (name, Some(listed)) = (&column.name, taken.accounts.get(&Account::OnList)) else { return };
     let is_list = has(name, "supplementary") && (has(name, "voters") || has(name, "lists")) && !has(name, "of-which");
-    if !is_list || column.whole() == 0 || taken.table.at(listed).iter().any(|own| has(&own.name, "in-all")) {
+    if !is_list
+        || column.whole() == 0
+        || taken.table.at(listed).iter().any(|own| has(&own.name, "in-all") && !has(&own.name, "main"))
+    {
         return;
     }
     let option =
@@ -129,7 +163,7 @@ pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &m
     let stated = taken.open.statement.iter().flat_map(|statement| {
         statement.columns(Role::Account(Account::OnList)).into_iter().map(|at| (at, statement.basis(at)))
     });
-    match Vec::from_iter(stated.filter(|(_, basis)| *basis != Some(Basis::Proposed)))[..] {
+    match stated.filter(|(_, basis)| *basis != Some(Basis::Proposed)).collect::<Vec<_>>()[..] {
         [] if !has_line(Account::Present) => {
             let text =
                 say!("there are as many voters as ballots; if they are only those who came, add {}", all_voters());

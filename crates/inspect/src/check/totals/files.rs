@@ -114,6 +114,12 @@ pub(super) fn check(
                 None => {}
             }
             check_zero_formulas(taken, at, ledger);
+            if let Some(cell) = decides.then(|| file.unseen().commented()).flatten() {
+                ledger.remark(sanitized(&say!(
+                    "the figure in {cell} of {} has a comment, which is not read; if that corrects it, write the right figure in the cell",
+                    file.public_name()
+                )));
+            }
         }
     }
 }
@@ -143,7 +149,9 @@ fn check_further_sheets(results: &[TableReading], papers: &[Paper], ledger: &mut
         let head =
             |sheet: &String| Head::open(&file.path, &Wanted { sheet: Some(sheet.clone()), ..file.wanted.clone() });
         let voting = others.filter(|sheet| head(sheet).is_ok_and(|head| head.as_ref().is_some_and(has_votes)));
-        voting.map(|sheet| format!("{}, {sheet}", file.name)).collect::<Vec<_>>()
+        voting
+            .map(|sheet| format!("{}, {sheet}", file.path.file_name().unwrap_or_default().display()))
+            .collect::<Vec<_>>()
     };
     let sheets: Vec<String> =
         files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();

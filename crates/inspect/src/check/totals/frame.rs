@@ -12,16 +12,20 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::protocol::lines;
 use crate::words::choices::{is_head_count, may_be_line, role};
-use crate::words::{has, has_digit, header_role, whole_number};
+use crate::words::{has, has_digit, header_role, is_all, whole_number};
 
 /// More files than this are not kept by hand.
 const MAX_FILES: usize = 200;
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    if !request.is_unreconciled() || taken.open.is_document() || taken.open.files.len() > MAX_FILES {
+    if !request.is_unreconciled() || taken.open.files.len() > MAX_FILES {
         return;
     }
     let (papers, notes): (Vec<&Paper>, _) = (Paper::of_table(papers, taken).collect(), taken.notes());
+    check_stations(&notes, &papers, ledger);
+    if taken.open.is_document() {
+        return;
+    }
     check_unknown(&notes, &papers, request, ledger);
     let is_whole = taken.open.files.len() == 1
         && taken.elsewhere.is_empty()
@@ -36,6 +40,24 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         // The same people vote on all motions, and the largest vote shows best how many they are.
         let largest = papers.iter().max_by_key(|paper| sum(paper.votes.iter().copied().chain([paper.invalid()])));
         check_ballots(&notes, largest.copied().as_slice(), request, ledger);
+    }
+}
+
+/// Warns if a note gives the number of stations, and most but not all of them are there.
+fn check_stations(notes: &[Vec<String>], papers: &[&Paper], ledger: &mut Ledger) {
+    let [paper] = papers else { return };
+    let counts_stations = |(label, _): &(&str, u64)| {
+        has(label, "stations")
+            && (has(label, "in-all") || has(label, "how-many"))
+            && !has(label, "voters")
+            && !has(label, "papers")
+    };
+    let found = paper.places.len() as u64;
+    let mut figures = notes.iter().filter_map(|note| lines::labelled(note)).filter(counts_stations);
+    if let Some((_, stated)) = figures.find(|(_, stated)| (found + 1..2 * found).contains(stated)) {
+        ledger.remark(say!(
+            "a note gives {stated} as the number of stations, and the files have {found}; check that none is missing"
+        ));
     }
 }
 
@@ -71,9 +93,12 @@ fn clauses(notes: &[Vec<String>], wanted: Says) -> impl Iterator<Item = (&str, u
         let (numbers, words): (Vec<&str>, Vec<&str>) = clause.split(' ').partition(|word| has_digit(word));
         let figures: Vec<u64> =
             numbers.iter().map(|one| whole_number(one.trim_end_matches('.'))).collect::<Option<_>>()?;
+        let all: Vec<&str> = clause.split(' ').collect();
+        let is_part_of_all =
+            all.windows(3).any(|own| has_digit(own[0]) && is_all(own[1], "out-of") && has_digit(own[2]));
         let figure = match figures[..] {
             [figure] => figure,
-            [part, all] | [all, part] if part < all && all / 2 < part.saturating_mul(2) => part,
+            [part, all] if part < all && is_part_of_all => part,
             _ => return None,
         };
         (headers::read(&words.join(" ")) == Some(wanted) && has(clause, "of-lines")).then_some((clause, figure))

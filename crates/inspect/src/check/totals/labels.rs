@@ -22,10 +22,13 @@ use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::figures::first_number;
 use crate::words::notes::split_remark;
 use crate::words::votes::names_place;
-use crate::words::{consists_of, has, has_digit, header_role, is_all, place_key};
+use crate::words::{consists_of, has, has_digit, header_role, is_all, place_key, whole_number};
 
 /// More labels unlike the others are no exceptions.
 const MAX_EXCEPTIONS: usize = 2;
+
+/// Two classes or houses may well have the same number of voters, up to so many.
+const MAX_CLASS: u64 = 100;
 
 /// Votes of 1, 2 and 3 are taken for ranks if every other place has this many times more.
 const VOTES_PER_RANK: u64 = 4;
@@ -152,8 +155,11 @@ fn check_amended(paper: &Paper, all: &[(&str, &PlaceResult)], odd: &[(&str, &Pla
 
 /// Warns of a station that stands by itself and in a label such as `352, 353`.
 fn check_joint_labels(all: &[(&str, &PlaceResult)], ledger: &mut Ledger) {
-    let numbers =
-        |label: &str| label.split([',', '+']).map(first_number).collect::<Option<Vec<_>>>().unwrap_or_default();
+    let numbers = |label: &str| {
+        let parts = label.split([',', '+']).enumerate();
+        let all = parts.map(|(at, part)| if at == 0 { first_number(part) } else { whole_number(part) });
+        all.collect::<Option<Vec<_>>>().unwrap_or_default()
+    };
     let all = all.iter().take_while(|_| all.len() <= MAX_TYPED_ROWS).map(|(label, place)| (numbers(label), *place));
     let (joint, single): (Vec<_>, Vec<_>) = all.partition(|(numbers, _)| numbers.len() > 1);
     for (numbers, both) in joint.iter().take_while(|_| joint.len() <= MAX_EXCEPTIONS) {
@@ -178,28 +184,44 @@ fn check_examples(paper: &Paper, ledger: &mut Ledger) {
     }
 }
 
-/// Doubts the only two places, if they have no numbers and may be two counts of the same ballots: by the label of the
-/// second, or by their voters and ballots.
+/// Doubts two counts of the same ballots. They have the same voters and about as many votes, and either one label, which
+/// some other column tells apart, or they are the only places.
 fn check_two_counts(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Request, ledger: &mut Ledger) {
+    let are_alike = |first: &PlaceResult, again: &PlaceResult| {
+        first.on_list == again.on_list
+            && first.figures.len() == again.figures.len()
+            && first.votes().abs_diff(again.votes()) <= first.votes() / SLIP_ONE_IN
+            && paper.votes_in(first) != paper.votes_in(again)
+    };
+    let ballots = |place: &PlaceResult| sum([place.votes(), place.invalid]);
+    let mut seen = FxHashMap::default();
+    for &(label, again) in all.iter().take_while(|_| all.len() <= MAX_TYPED_ROWS).filter(|(label, _)| has_digit(label))
+    {
+        let first: &PlaceResult = seen.entry((label, again.on_list)).or_insert(again);
+        if again.on_list.is_some() && ballots(first) == ballots(again) && are_alike(first, again) {
+            return ledger.remark(copies::both_counted(&first.called(), &again.called()));
+        }
+    }
     let [(one, first), (other, again)] = *all else { return };
-    if [one, other].iter().any(|label| has_digit(label) || names_place(label) || request.hints.explains(label)) {
+    if !are_alike(first, again) || request.hints.explains(other) || again.station().is_empty() {
         return;
     }
-    let turnout = |place: &PlaceResult| Some((place.on_list?, sum([place.votes(), place.invalid])));
+    let are_named = [one, other].iter().any(|label| has_digit(label) || names_place(label));
     let is_later = |label: &str| has(label, "amended") || Word::Late.is_in(label);
-    let are_alike = first.on_list == again.on_list
-        && first.figures.len() == again.figures.len()
-        && first.votes().abs_diff(again.votes()) <= first.votes() / SLIP_ONE_IN;
-    let is_recount = is_later(other) && !is_later(one) && are_alike && !again.station().is_empty();
-    if is_recount && first.on_list.is_some() {
+    let is_recount = is_later(other) && !is_later(one);
+    // Round numbers of voters may be estimates.
+    let is_telling = first
+        .on_list
+        .is_some_and(|voters| (voters > MAX_CLASS && voters % 10 > 0) || (first.taken.table.turned && !are_named));
+    if is_recount && !are_named && first.on_list.is_some() {
         copies::ask(&paper.file(), &[[(paper, first), (paper, again)]], Suspicion::Amended, ledger);
-    } else if is_recount || (first.taken.table.turned && turnout(first).is_some() && turnout(first) == turnout(again)) {
+    } else if (is_recount && !are_named) || (is_telling && ballots(first) == ballots(again)) {
         ledger.remark(copies::both_counted(&first.called(), &again.called()));
     }
 }
 
 /// Doubts a place whose label only adds the word for its level to another's: `Station 101` beside `101`. A town and its
-/// district may be named so, and therefore names need the same voters or nearly the same votes too.
+/// district may be named so, and therefore names need the same voters too, or for a warning nearly the same votes.
 fn check_longer_labels(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Request, ledger: &mut Ledger) {
     if all.len() > MAX_TYPED_ROWS {
         return;
@@ -213,15 +235,14 @@ fn check_longer_labels(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Re
         let shorter = by_label.get(&(bare.clone(), areas(longer)))?;
         let slips =
             sum(paper.votes_in(shorter).iter().zip(paper.votes_in(longer)).map(|(one, other)| one.abs_diff(other)));
-        let is_alike = has_digit(&bare)
-            || (longer.on_list.is_some() && longer.on_list == shorter.on_list)
-            || slips <= longer.votes() / SLIP_ONE_IN;
-        (is_alike && !longer.station().is_empty()).then_some([(paper, *shorter), (paper, *longer)])
+        let is_same = longer.on_list == shorter.on_list && (has_digit(&bare) || longer.on_list.is_some());
+        let pair = [(paper, *shorter), (paper, *longer)];
+        ((is_same || slips <= longer.votes() / SLIP_ONE_IN) && !longer.station().is_empty()).then_some((pair, is_same))
     });
-    let pairs: Vec<_> = pairs.take(MAX_CATEGORIES).collect();
+    let (pairs, are_same): (Vec<_>, Vec<_>) = pairs.take(MAX_CATEGORIES).unzip();
     let decides = |side: usize| paper.depends_on(|place, _| pairs.iter().any(|pair| std::ptr::eq(pair[side].1, place)));
     let Some([(_, shorter), (_, longer)]) = pairs.first() else { return };
-    if decides(0) || decides(1) {
+    if are_same[0] && (decides(0) || decides(1)) {
         copies::ask(&paper.file(), &pairs, Suspicion::Decides, ledger);
     } else {
         ledger.remark(copies::both_counted(&shorter.called(), &longer.called()));

@@ -84,7 +84,6 @@ pub(crate) fn check(
         if request.choices.decides() {
             further_tables::check_side_by_side(taken, ledger);
             owners::check(taken, &request.choices, ledger);
-            weights::check_unused(taken, papers, ledger);
             unused::check(taken, papers, request, ledger);
             merged::check(taken, papers, request, ledger);
             ways::check(taken, ledger);

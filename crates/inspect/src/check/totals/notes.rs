@@ -21,7 +21,7 @@ use crate::state::protocol::lines::may_count_people;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::is_sentence;
 use crate::words::notes::{Ruling, heads_remarks, is_routine};
-use crate::words::{has, has_digit, whole_number};
+use crate::words::{has, has_digit, is_all, whole_number};
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let papers: Vec<&Paper> = Paper::of_table(papers, taken).collect();
@@ -60,14 +60,23 @@ impl Annotated<'_> {
             self.notes.check(&column.name, None, &open.files[0].public_name(), ledger);
         }
         let stations = LazyCell::new(|| self.stations());
-        for (place, line, Row { cells, .. }) in self.lines() {
+        for (place, (file, line), Row { cells, .. }) in self.lines() {
             let filled: Vec<&str> = cells.iter().map(String::as_str).filter(|cell| !cell.is_empty()).collect();
             let is_skipped = request.filters.iter().any(|filter| filled.iter().any(|cell| filter.fits(cell)));
             if is_skipped || filled.iter().skip(1).any(|cell| whole_number(cell).is_some()) || filled.len() > 2 {
                 continue;
             }
             let note = filled.join(" ");
-            if !self.notes.check(&note, None, &place, ledger) && is_sentence(&note) {
+            if self.notes.check(&note, None, &place, ledger) || !is_sentence(&note) {
+                continue;
+            }
+            // In a station's own file, a remark need not name it.
+            let is_remark = note
+                .split_once(':')
+                .is_some_and(|(head, rest)| is_all(head, "remarks") && !is_routine(rest) && !has(rest, "complaint"));
+            if is_remark && stations.is_empty() && self.depends_on_file(file) {
+                self.notes.warn(not_applied(&place), ledger);
+            } else {
                 let is_title = table.lines.first().is_some_and(|first| line < table.place(*first).1);
                 let may_move_quorum = request.has_quorum() && !is_title && may_count_people(&note);
                 self.notes.check_unknown(
@@ -84,19 +93,21 @@ impl Annotated<'_> {
 
     /// The rows that may be titles or footnotes, each with its file and line. A small table may have been gathered or
     /// turned, so all rows of its file are taken.
-    fn lines(&self) -> Vec<(String, u64, Row)> {
+    fn lines(&self) -> Vec<(String, (usize, u64), Row)> {
         let TableReading { open, table, .. } = self.taken;
         if table.rows() > MAX_TYPED_ROWS {
             let notes = table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
             let rows = open.rows(notes.map(|(line, _)| *line).chain(table.lines.last().copied()));
-            return rows.into_iter().map(|(line, row)| (open.line_called(line), table.place(line).1, row)).collect();
+            return rows.into_iter().map(|(line, row)| (open.line_called(line), table.place(line), row)).collect();
         }
         let mut all = Vec::new();
-        for file in &open.files {
+        for (at, file) in open.files.iter().enumerate() {
             let rows = file.rows(&(1..=memchr::memchr_iter(b'\n', &file.beginning).count() as u64 + 1).collect());
-            let name = file.public_name();
+            // The sheets of several workbooks are mostly named alike.
+            let own = file.path.file_name().filter(|_| open.files.len() > 1 && file.sheet().is_some());
+            let name = own.map_or_else(|| file.public_name(), |own| own.to_string_lossy().into_owned());
             let others = rows.into_iter().filter(|(_, row)| !table.head.contains(&row.cells));
-            all.extend(others.map(|(line, row)| (format!("{name}:{line}"), line, row)));
+            all.extend(others.map(|(line, row)| (format!("{name}:{line}"), (at, line), row)));
         }
         all
     }
@@ -115,6 +126,12 @@ impl Annotated<'_> {
                 paper.names[figure.name] == subject || place.station().last() == Some(&subject)
             })
         })
+    }
+
+    /// Whether an outcome is another without the votes of the file with this index.
+    fn depends_on_file(&self, file: usize) -> bool {
+        let is_own = |place: &PlaceResult| std::ptr::eq(place.taken, self.taken) && place.line().0 == file;
+        self.papers.iter().any(|paper| paper.depends_on(|place, _| is_own(place)))
     }
 
     fn check_column(&self, column: &Column, ledger: &mut Ledger) {

@@ -9,13 +9,9 @@ use saylau_tally::message::say;
 
 use super::files::MAX_OFFERED;
 use super::owners::as_read;
-use super::papers::Paper;
-use crate::Role;
-use crate::ask::common::{are_weights, may_be_weights, weighted_voters};
+use crate::ask::common::{are_weights, weighted_voters};
 use crate::ask::error::DraftError;
-use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::check::law::sum;
 use crate::propose::sample::cells::is_answer;
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::DraftChoices;
@@ -23,7 +19,7 @@ use crate::state::OpenTable;
 use crate::state::columns::role_of;
 use crate::state::rows::cells;
 use crate::words::choices::{has_capitals, is_personal_name};
-use crate::words::figures::{ONE_VOTE, could_weigh, weight_in};
+use crate::words::figures::{could_weigh, weight_in};
 use crate::words::votes::{number_of, office};
 use crate::words::wording::range;
 use crate::words::{has, has_digit, heads_weight, is, is_marked, suggested_role};
@@ -135,35 +131,6 @@ pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> O
         _ => return None,
     };
     Some(DraftError::ask(taken.open.called(), question, answers.into_iter().chain([as_read(taken)])))
-}
-
-/// Warns of unused numbers beside ballots, if they are headed as votes or would give another outcome as their weights.
-pub(super) fn check_unused(taken: &TableReading, papers: &[Paper], ledger: &mut Ledger) {
-    if !taken.reading.facts.ballots {
-        return;
-    }
-    for (column, (role, _)) in taken.table.columns.iter().zip(taken.roles().columns) {
-        let decides = |paper: &Paper| {
-            let mut votes = vec![0; paper.names.len()];
-            let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
-            for figure in places.flat_map(|place| &place.figures) {
-                let weight = weight_in(column.text(figure.row)).unwrap_or(0);
-                votes[figure.name] = sum([votes[figure.name], weight.saturating_mul(figure.votes)]);
-            }
-            votes.iter().any(|votes| *votes > 0)
-                && paper.changes_outcome(&votes, paper.invalid().saturating_mul(ONE_VOTE))
-        };
-        if role == Role::Beside
-            && role_of(&taken.open.given, column.at).is_none()
-            && !column.numbering
-            && column.distinct > 1
-            && !matches!(column.header, Some(Header::Ballot | Header::Place))
-            && could_weigh(&column.name, &cells(column))
-            && (has(&column.name, "of-votes") || papers.iter().any(decides))
-        {
-            ledger.remark(may_be_weights(&visible(&column.name), column.at + 1));
-        }
-    }
 }
 
 /// Whether a text may be a candidate's name. Candidates have marks too, under `Elected` or `New Member`.

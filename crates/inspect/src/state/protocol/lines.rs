@@ -115,15 +115,15 @@ pub(crate) fn of_voters<'l>(labels: &'l Column, figures: &Column) -> Vec<(&'l st
 }
 
 /// Those of them that count the electors of each kind of maslikhat, or a main and a supplementary list; and whether
-/// another line has their total.
+/// another line has at least their total.
 pub(crate) fn voters_in_parts<'l>(labels: &'l Column, figures: &Column) -> (Vec<(&'l str, u64)>, bool) {
     let is_part = |(line, _): &(&str, u64)| {
-        ["regional", "municipal", "main", "supplementary"].iter().any(|meaning| has(line, meaning))
-            && !has(line, "in-all")
+        let kinds = if has(line, "maslikhat") { ["regional", "municipal"] } else { ["main", "supplementary"] };
+        has(line, kinds[0]) != has(line, kinds[1])
     };
     let (parts, others): (Vec<_>, Vec<_>) = of_voters(labels, figures).into_iter().partition(is_part);
     let all = parts.iter().map(|(_, voters)| *voters).fold(0, u64::saturating_add);
-    let has_total = others.iter().any(|(line, voters)| *voters == all || has(line, "in-all"));
+    let has_total = others.iter().any(|(_, voters)| *voters >= all);
     if parts.len() > 1 { (parts, has_total) } else { Default::default() }
 }
 

@@ -25,7 +25,7 @@ use crate::words::choices::{
 };
 use crate::words::figures::is_figure;
 use crate::words::header_role;
-use crate::words::{answer, has, is_named};
+use crate::words::{answer, has, is_all, is_named};
 
 /// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
 /// `None` if an option says that the sheet is something else.
@@ -239,7 +239,13 @@ fn heads_numbered_lines(table: &Table, row: usize) -> bool {
 fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
     let mut all: BTreeMap<String, Option<Account>> = BTreeMap::new();
     let are_known = lines.iter().all(|line| words::header_account(line).is_some());
-    let has_invalid = lines.iter().any(|line| counts_invalid(line) && !has(line, "replaced"));
+    let is_replaced = |line: &str| {
+        has(line, "replaced")
+            && is_all(line.split(' ').next().unwrap_or(line), "spoiled")
+            && !has(line, "negation")
+            && !has(line, "omitted")
+    };
+    let has_invalid = lines.iter().any(|line| counts_invalid(line) && !is_replaced(line));
     for line in lines {
         let mut account = match header_role(line) {
             Some(Role::Part(boxes @ Account::InBoxes) | Role::Account(boxes @ Account::InMobileBoxes)) if are_known => {
@@ -248,8 +254,8 @@ fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
             }
             Some(Role::Part(_)) if are_known => return None,
             Some(Role::Part(_) | Role::Account(Account::InMobileBoxes)) if !are_known => None,
-            _ if has(line, "replaced") && !has(line, "negation") && has_invalid => None,
-            _ if lines::counts_voters(line) && has(line, "quorum") => None,
+            _ if is_replaced(line) && has_invalid => None,
+            _ if lines::counts_voters(line) && has(line, "quorum") && has(line, "needed") => None,
             _ if is_no_vote(line) => Some(Account::Blank),
 
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),

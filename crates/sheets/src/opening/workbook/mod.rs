@@ -170,10 +170,14 @@ fn of_xlsx<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Re
     let all = book.sheets_metadata().to_vec();
     let read = move |sheet: &str| {
         let marks = parts.as_mut().and_then(|parts| parts.marks(sheet)).unwrap_or_default();
+        let commented = parts.as_mut().and_then(|parts| parts.commented(sheet)).unwrap_or_default();
         let (mut text, mut cells) =
             (SheetText::new(delimiter, most), book.worksheet_cells_reader(sheet).map_err(failed)?);
         while let Some(cell) = cells.next_cell().map_err(failed)? {
             let (row, column) = cell.get_position();
+            if commented.contains(&(row, column)) {
+                text.unseen.add_comment(row, column, &self::text(cell.get_value()));
+            }
             let footnoted = marks.footnoted.get(&(row, column)).map(Into::into);
             text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
         }

@@ -17,7 +17,7 @@ use crate::opening::Wanted;
 use crate::opening::workbook::cell::{number, truth};
 use crate::opening::workbook::one_of;
 use crate::opening::workbook::text::SheetText;
-use crate::opening::workbook::unseen::with_footnotes;
+use crate::opening::workbook::unseen::{Unseen, with_footnotes};
 
 /// Reads the sheet that is asked for, or the first that is not empty: its name and text.
 pub(super) fn read(
@@ -47,6 +47,7 @@ struct Cell {
     is_error: bool,
     /// Whether it has a formula, and no value.
     lacks_value: bool,
+    has_comment: bool,
     /// Where the raised runs of its text begin and end.
     raised: Vec<(usize, usize)>,
 }
@@ -194,7 +195,7 @@ impl<R: BufRead> Sheets<'_, R> {
                 Event::Start(start) if start.name().as_ref() == "table:table-row" => {
                     let repeated = self.repeated(&start, "table:number-rows-repeated")?;
                     text.hidden.rows.extend(self.is_hidden(&start)?.then_some(row..row.saturating_add(repeated)));
-                    let cells = self.row(|column| text.unseen.add_formula(row, column))?;
+                    let cells = self.row(row, &mut text.unseen)?;
                     // An empty row may be repeated to the end of the sheet.
                     for again in 0..if cells.is_empty() || !meant { 0 } else { repeated } {
                         self.put(&mut text, row.saturating_add(again), &cells)?;
@@ -217,8 +218,8 @@ impl<R: BufRead> Sheets<'_, R> {
         Ok(())
     }
 
-    /// The cells of a row that hold something: column, how often, and what they show. The column of a formula `without_value` is told.
-    fn row(&mut self, mut without_value: impl FnMut(u32)) -> Result<Vec<(u32, u32, String)>, Error> {
+    /// The cells of a row that hold something: column, how often, and what they show.
+    fn row(&mut self, row: u32, unseen: &mut Unseen) -> Result<Vec<(u32, u32, String)>, Error> {
         let mut cells = Vec::new();
         let mut column = 0_u32;
         loop {
@@ -230,9 +231,12 @@ impl<R: BufRead> Sheets<'_, R> {
                     let cell = Cell::of(&start).map_err(|error| broken(self.name, &error.to_string()))?;
                     let cell = self.cell(cell)?;
                     if cell.lacks_value {
-                        without_value(column);
+                        unseen.add_formula(row, column);
                     }
-                    let shown = cell.shown();
+                    let (has_comment, shown) = (cell.has_comment, cell.shown());
+                    if has_comment {
+                        unseen.add_comment(row, column, &shown);
+                    }
                     if !shown.trim().is_empty() {
                         cells.push((column, repeated, shown));
                     }
@@ -253,7 +257,7 @@ impl<R: BufRead> Sheets<'_, R> {
                 Event::Start(start) => {
                     depth += 1;
                     match start.name().as_ref() {
-                        "office:annotation" if remark.is_none() => remark = Some(depth),
+                        "office:annotation" if remark.is_none() => (remark, cell.has_comment) = (Some(depth), true),
                         _ if remark.is_some() => {}
                         "text:p" => {
                             if paragraphs > 0 {

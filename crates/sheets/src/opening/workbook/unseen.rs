@@ -19,6 +19,8 @@ pub struct Unseen {
     pub(super) formulas: Option<(u64, (u32, u32))>,
     /// The row and column of each formula that was never calculated, and is saved as 0.
     pub(super) zeros: Vec<(u32, u32)>,
+    /// That of the first figure with a comment.
+    pub(super) comment: Option<(u32, u32)>,
 }
 
 impl Unseen {
@@ -29,6 +31,16 @@ impl Unseen {
 
     pub(super) fn add_formula(&mut self, row: u32, column: u32) {
         self.formulas.get_or_insert((0, (row, column))).0 += 1;
+    }
+
+    pub(super) fn add_comment(&mut self, row: u32, column: u32, cell: &str) {
+        self.comment = self.comment.or(cell.parse::<u64>().is_ok().then_some((row, column)));
+    }
+
+    /// The first cell, such as `G7`, whose figure has a comment attached.
+    #[doc(hidden)]
+    pub fn commented(&self) -> Option<String> {
+        self.comment.map(|(row, column)| format!("{}{}", letters(column), u64::from(row) + 1))
     }
 
     /// What is said of formulas without a value. A program that only writes workbooks calculates none.

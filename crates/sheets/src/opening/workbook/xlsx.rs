@@ -1,6 +1,6 @@
-//! What the library does not tell of an `.xlsx` sheet: what is hidden, which formulas have no value, and which digits are raised.
+//! What the library does not tell of an `.xlsx` sheet: what is hidden, which cells have comments, which formulas have no value, and which digits are raised.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
 
 use memchr::memmem;
@@ -50,11 +50,24 @@ impl<'c> Parts<'c> {
         Some(Self { book, sheets, targets, shared: shared.as_deref().map(self::shared), is_uncalculated })
     }
 
+    /// The cells of a sheet that have a comment.
+    pub(super) fn commented(&mut self, sheet: &str) -> Option<BTreeSet<(u32, u32)>> {
+        let path = in_book(self.targets.get(self.sheets.get(sheet)?)?);
+        let (folder, name) = path.rsplit_once('/')?;
+        let related = member(&mut self.book, &format!("{folder}/_rels/{name}.rels"))?;
+        let targets = pairs(&related, "Relationship", ("Type", "Target"));
+        let (_, target) = targets.iter().find(|(kind, _)| kind.ends_with("/comments"))?;
+        let comments = member(&mut self.book, &in_book(target.trim_start_matches("../")))?;
+        let position = |cell: String| {
+            let row: u32 = cell.trim_start_matches(char::is_alphabetic).parse().ok()?;
+            row.checked_sub(1).zip(column_of(&cell).checked_sub(1))
+        };
+        Some(pairs(&comments, "comment", ("ref", "ref")).into_keys().filter_map(position).collect())
+    }
+
     /// Those of a sheet.
     pub(super) fn marks(&mut self, sheet: &str) -> Option<Marks> {
-        let target = self.targets.get(self.sheets.get(sheet)?)?;
-        let xml =
-            member(&mut self.book, &target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned))?;
+        let xml = member(&mut self.book, &in_book(self.targets.get(self.sheets.get(sheet)?)?))?;
         // Most sheets have none of all this, and are not taken apart twice.
         let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "f>"].iter().any(|word| has(&xml, word));
         let mut marks = (has_any || self.shared.is_some())
@@ -62,6 +75,11 @@ impl<'c> Parts<'c> {
         marks.zeros.retain(|_| self.is_uncalculated);
         Some(marks)
     }
+}
+
+/// The member that a relationship points to.
+fn in_book(target: &str) -> String {
+    target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned)
 }
 
 fn has(xml: &[u8], word: &str) -> bool {
