@@ -1,6 +1,15 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "{doubt}. Are any votes lost?"
+        "{doubt}. Дауыстар түсіп қалмай ма?"
+        "{doubt}. Не теряются ли голоса?"
+    "If a sheet has further votes, save it as a file of its own."
+        "Парақта қосымша дауыстар болса, оны бөлек файл етіп сақтаңыз."
+        "Если на листе есть ещё голоса, сохраните его отдельным файлом."
+    "only one sheet of each workbook is counted, and not {names}"
+        "әр кітаптың бір ғана парағы саналады, ал мыналар саналмайды: {names}"
+        "из каждой книги считается только один лист, а эти не считаются: {names}"
     "The quorum rests on {used} voters, and “{}” has {voters}. How many may vote?"
         "Кворум {used} сайлаушыға негізделген, ал “{}” жолында {voters}. Қанша адам дауыс бере алады?"
         "Кворум считается от числа {used}, а в строке “{}” стоит {voters}. Сколько человек вправе голосовать?"
@@ -22,9 +31,6 @@ saylau_tally::message::texts! {
     "the quorum rests on fewer voters than “{}” has; if these may all vote, add {option}"
         "кворум “{}” жолындағыдан аз сайлаушыға негізделген; олардың бәрі дауыс бере алса, {option} қосыңыз"
         "кворум считается от меньшего числа избирателей, чем в строке “{}”; если все они вправе голосовать, добавьте {option}"
-    "only one sheet of each workbook is counted, and not {}; if a sheet has further votes, save it as a file of its own"
-        "әр кітаптың бір ғана парағы саналады, ал мыналар саналмайды: {}; парақта қосымша дауыстар болса, оны бөлек файл етіп сақтаңыз"
-        "из каждой книги считается только один лист, а эти не считаются: {}; если на листе есть ещё голоса, сохраните его отдельным файлом"
     "Does “{}” carry the sums of earlier pages forward?"
         "“{}” алдыңғы беттердің қосындысын көшіре ме?"
         "“{}” – это перенос сумм с предыдущих страниц?"

@@ -238,11 +238,13 @@ fn no_sheet_of_a_station_is_left_out_silently() {
     let sheets = [("Участок 23", &*all[0]), ("Участок 24", &all[1]), ("Участок 25", &blank)];
     Election::of_sheets(&PRESIDENT, &sheets).finds(&[], "“Участок 25” is named like a part of this vote");
 
-    let mut two = Election::of_sheets(&PRESIDENT, &[("Стационарная", &all[0]), ("Переносная", &protocol(23, [9, 70]))]);
+    let mut two =
+        Election::of_sheets(&PRESIDENT, &[("Стационарная", &all[0]), ("Переносной ящик", &protocol(23, [9, 70]))]);
     let other = Election::of_sheets(&PRESIDENT, &[("Лист1", &all[1])]);
     std::fs::copy(other.folder.path().join("a.ods"), two.folder.path().join("b.ods")).unwrap();
     two.arguments.push("b.ods".to_owned());
-    two.finds(&[], "and not “a.ods, Переносная”");
+    two.asks(&[], "and not “a.ods, Переносной ящик”");
+    two.finds(&["--expect=ballots=974"], "save it as a file of its own");
 }
 
 #[test]
@@ -269,7 +271,7 @@ fn places_that_may_be_no_further_votes_get_a_warning() {
     Election::of(&PRESIDENT, &growing).finds(&[], "running totals");
     let all = [protocol(0, [300, 200]), protocol(23, [200, 210]), protocol(24, [310, 350])];
     Election::of_sheets(&PRESIDENT, &[("Образец", &all[0]), ("23", &all[1]), ("24", &all[2])])
-        .finds(&[], "--skip sheet=Образец");
+        .asks(&[], "--skip sheet=Образец");
 }
 
 #[test]

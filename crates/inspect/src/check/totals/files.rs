@@ -16,7 +16,7 @@ use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
-use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
+use crate::ask::common::{as_counted, copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
@@ -30,8 +30,9 @@ use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::columns::column_word;
 use crate::state::{MAX_ROWS, OpenTable};
 use crate::words::choices::{counts_invalid, has_capitals, role};
+use crate::words::votes::names_place;
 use crate::words::wording::{quoted_names, sanitized};
-use crate::words::{choice_key, whole_number};
+use crate::words::{choice_key, has, whole_number};
 
 /// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
 const TRUNCATION_FACTOR: u64 = 5;
@@ -97,7 +98,7 @@ pub(super) fn check(
         }
     }
     if decides && request.look.sheet.is_none() {
-        check_further_sheets(results, papers, ledger);
+        check_further_sheets(results, papers, request, ledger);
     }
     for taken in results {
         let table = taken.table;
@@ -124,8 +125,9 @@ pub(super) fn check(
     }
 }
 
-/// Of several workbooks, each gives one sheet. Warns of the others that have figures beside the choices or without a header.
-fn check_further_sheets(results: &[TableReading], papers: &[Paper], ledger: &mut Ledger) {
+/// Of several workbooks, each gives one sheet. Doubts the others that have figures beside the choices or without a header.
+/// It is a question if one is named as a place or a way of voting.
+fn check_further_sheets(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let files: Vec<&File> = results.iter().flat_map(|taken| &taken.open.files).collect();
     if files.iter().all(|file| file.path == files[0].path) {
         return;
@@ -149,17 +151,23 @@ fn check_further_sheets(results: &[TableReading], papers: &[Paper], ledger: &mut
         let head =
             |sheet: &String| Head::open(&file.path, &Wanted { sheet: Some(sheet.clone()), ..file.wanted.clone() });
         let voting = others.filter(|sheet| head(sheet).is_ok_and(|head| head.as_ref().is_some_and(has_votes)));
+        let name = file.path.file_name().unwrap_or_default().display();
         voting
-            .map(|sheet| format!("{}, {sheet}", file.path.file_name().unwrap_or_default().display()))
+            .map(|sheet| (names_place(&sheet) || has(&sheet, "remote"), format!("{name}, {sheet}")))
             .collect::<Vec<_>>()
     };
-    let sheets: Vec<String> =
-        files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();
-    if !sheets.is_empty() {
-        ledger.warn(say!(
-            "only one sheet of each workbook is counted, and not {}; if a sheet has further votes, save it as a file of its own",
-            quoted_names(sheets.iter().map(String::as_str))
-        ));
+    let sheets: Vec<_> = files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();
+    let names = quoted_names(sheets.iter().map(|(_, name)| name.as_str()));
+    let doubt = say!("only one sheet of each workbook is counted, and not {names}");
+    let advice = say!("If a sheet has further votes, save it as a file of its own.");
+    if request.is_unreconciled() && sheets.iter().any(|(is_part, _)| *is_part) {
+        ledger.ask(
+            &results[0].open.called(),
+            say!("{doubt}. Are any votes lost?"),
+            [Answer::advice(advice), as_counted()],
+        );
+    } else if !sheets.is_empty() {
+        ledger.warn(say!("{doubt}. {advice}"));
     }
 }
 

@@ -11,9 +11,9 @@ use saylau_tally::message::say;
 use super::papers::{Paper, PlaceResult, SLIP_ONE_IN};
 use super::places::{has_ballots, skip_option};
 use crate::Role;
-use crate::ask::Remark;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Remark};
 use crate::check::copies::{self, Suspicion};
 use crate::check::law::sum;
 use crate::check::notes::not_applied;
@@ -172,15 +172,21 @@ fn check_joint_labels(all: &[(&str, &PlaceResult)], ledger: &mut Ledger) {
     }
 }
 
-/// Warns of a counted sheet that is named as a model for the others.
+/// Doubts a counted sheet that is named as a model for the others.
 fn check_examples(paper: &Paper, ledger: &mut Ledger) {
     let sheets =
         paper.places.iter().filter_map(|place| place.taken.open.files[0].sheet().filter(|_| place.votes() > 0));
     let sheets: BTreeSet<&str> = sheets.collect();
     for sheet in sheets.iter().filter(|sheet| sheets.len() > 1 && (is_all(sheet, "example") || is_all(sheet, "test"))) {
-        let options = leave_out("sheet", sheet).arguments;
-        let (label, option) = (visible(sheet), &options[0]);
-        ledger.remark(Remark::new(&say!("“{label}” is counted as a station; {option} leaves it out"), options.clone()));
+        let skip = leave_out("sheet", sheet);
+        let (label, option) = (visible(sheet), &skip.arguments[0]);
+        let is_own = |place: &PlaceResult| place.taken.open.files[0].sheet() == Some(sheet);
+        let doubt = say!("“{label}” is counted as a station; {option} leaves it out");
+        if paper.law.request.is_unreconciled() && paper.depends_on(|place, _| is_own(place)) {
+            ledger.doubt(&paper.file(), doubt, true, [skip]);
+        } else {
+            ledger.remark(Remark::new(&doubt, skip.arguments));
+        }
     }
 }
 
@@ -195,12 +201,17 @@ fn check_two_counts(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Reque
     };
     let ballots = |place: &PlaceResult| sum([place.votes(), place.invalid]);
     let mut seen = FxHashMap::default();
-    for &(label, again) in all.iter().take_while(|_| all.len() <= MAX_TYPED_ROWS).filter(|(label, _)| has_digit(label))
-    {
-        let first: &PlaceResult = seen.entry((label, again.on_list)).or_insert(again);
-        if again.on_list.is_some() && ballots(first) == ballots(again) && are_alike(first, again) {
-            return ledger.remark(copies::both_counted(&first.called(), &again.called()));
-        }
+    let numbered = all.iter().take_while(|_| all.len() <= MAX_TYPED_ROWS).filter(|(label, _)| has_digit(label));
+    let pairs = numbered.filter_map(|&(label, again)| {
+        let first: &PlaceResult = seen.entry((label, again.on_list?)).or_insert(again);
+        (ballots(first) == ballots(again) && are_alike(first, again)).then_some([first, again])
+    });
+    if let pairs @ [[first, again], ..] = &pairs.collect::<Vec<_>>()[..] {
+        let decides =
+            |side: usize| paper.depends_on(|place, _| pairs.iter().any(|pair| std::ptr::eq(pair[side], place)));
+        let decides = request.is_unreconciled() && (decides(0) || decides(1));
+        let (doubt, advice) = (copies::both_counted(&first.called(), &again.called()), say!("Correct the file."));
+        return ledger.doubt(&paper.file(), doubt, decides, [Answer::advice(advice)]);
     }
     let [(one, first), (other, again)] = *all else { return };
     if !are_alike(first, again) || request.hints.explains(other) || again.station().is_empty() {
