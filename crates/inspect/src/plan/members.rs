@@ -1,6 +1,5 @@
 //! Keeps lists of members from being counted as further votes.
 
-use crate::words::choices::counts_invalid;
 use saylau_columns::headers::counts_votes;
 use saylau_columns::words::norm;
 use saylau_sheets::input::InputPath;
@@ -20,6 +19,7 @@ use crate::open::members::MemberList;
 use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
+use crate::words::choices::counts_invalid;
 use crate::words::{is_unknown_name, repeated, whole_number};
 
 /// What kind of list all these files or sheets are, unless `--column` says that they have votes.

@@ -1,6 +1,5 @@
 //! Checks the voters that a quorum rests on.
 
-use crate::state::columns::column_word;
 use saylau_reading::column::{Column, Columns};
 use saylau_reading::words::norm;
 use saylau_statement::Basis;
@@ -17,6 +16,7 @@ use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
+use crate::state::columns::column_word;
 use crate::state::protocol::lines::{
     counts_absent, counts_voters, labelled, may_count_people, of_voters, voters_in_parts,
 };

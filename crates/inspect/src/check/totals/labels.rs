@@ -177,7 +177,12 @@ fn check_examples(paper: &Paper, ledger: &mut Ledger) {
     let sheets =
         paper.places.iter().filter_map(|place| place.taken.open.files[0].sheet().filter(|_| place.votes() > 0));
     let sheets: BTreeSet<&str> = sheets.collect();
-    for sheet in sheets.iter().filter(|sheet| sheets.len() > 1 && (is_all(sheet, "example") || is_all(sheet, "test"))) {
+    // Among names, it may be that of a village.
+    let has_numbers = sheets.iter().any(|sheet| has_digit(sheet));
+    for sheet in sheets
+        .iter()
+        .filter(|sheet| has_numbers && sheets.len() > 1 && (is_all(sheet, "example") || is_all(sheet, "test")))
+    {
         let skip = leave_out("sheet", sheet);
         let (label, option) = (visible(sheet), &skip.arguments[0]);
         let is_own = |place: &PlaceResult| place.taken.open.files[0].sheet() == Some(sheet);

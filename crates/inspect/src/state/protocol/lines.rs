@@ -99,6 +99,7 @@ pub(crate) fn may_count_people(cell: &str) -> bool {
         && (is_added || ["voters", "present", "members", "unit"].iter().any(|meaning| has(cell, meaning)))
 }
 
+/// Whether a line counts voters, other than the absent ones or those who voted in one way.
 pub(crate) fn counts_voters(line: &str) -> bool {
     account_named_by(line, header_account(line).or(Some(words::Account::Part))) == Some(Account::OnList)
         && !(counts_absent(line) || has(line, "of-which") || has(line, "way"))
