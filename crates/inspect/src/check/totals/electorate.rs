@@ -37,16 +37,17 @@ pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Req
         let question = say!("“{}” is not the number of all who may vote. How many are they?", visible(label));
         return ledger.ask(&taken.open.called(), question, [Answer::new([all_voters()], say!("all who may vote"))]);
     }
+    let notes = taken.notes();
     if !are_parts {
-        check_further_list(taken, papers, ledger);
+        check_further_list(taken, &notes, papers, ledger);
     }
-    check_larger(taken, papers, ledger);
+    check_larger(taken, &notes, papers, ledger);
 }
 
 /// Doubts the voters if another line or a note has more. It is a question if all of them have voted, and are no more than
 /// half of that.
-fn check_larger(taken: &TableReading, papers: &[Paper], ledger: &mut Ledger) {
-    let (table, roles, notes) = (taken.table, &taken.reading.roles, taken.notes());
+fn check_larger(taken: &TableReading, notes: &[Vec<String>], papers: &[Paper], ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
     let [paper] = Paper::of_table(papers, taken).collect::<Vec<_>>()[..] else { return };
     let Some(used) = paper.places.iter().map(|place| place.on_list).collect::<Option<Vec<_>>>().map(sum) else {
         return;
@@ -62,8 +63,7 @@ fn check_larger(taken: &TableReading, papers: &[Paper], ledger: &mut Ledger) {
     else {
         return;
     };
-    let (option, ballots) =
-        (Argument::new("voters", voters), sum(paper.votes.iter().copied().chain([paper.invalid()])));
+    let (option, ballots) = (Argument::new("voters", voters), paper.ballots());
     if papers.len() == 1 && ballots == used && ballots <= voters / 2 {
         let question =
             say!("The quorum rests on {used} voters, and “{}” has {voters}. How many may vote?", visible(line));
@@ -102,8 +102,8 @@ fn check_lines(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> 
 }
 
 /// Warns of a line or a sentence about a supplementary list, unless its figure is the one that the quorum rests on.
-fn check_further_list(taken: &TableReading, papers: &[Paper], ledger: &mut Ledger) {
-    let (table, roles, notes) = (taken.table, &taken.reading.roles, taken.notes());
+fn check_further_list(taken: &TableReading, notes: &[Vec<String>], papers: &[Paper], ledger: &mut Ledger) {
+    let (table, roles) = (taken.table, &taken.reading.roles);
     let places = || Paper::of_table(papers, taken).flat_map(|paper| &paper.places);
     let is_unused = |figure: u64| figure > 0 && places().all(|place| place.on_list != Some(figure));
     let (names, votes) = (table.at(&roles.choices).pop().filter(|_| !taken.is_wide()), table.at(&roles.votes));
@@ -155,7 +155,7 @@ pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &m
     let Some(&&PlaceResult { taken, .. }) = places.peek() else { return };
     if !matches!(request.choices.kind, DraftKind::Senate | DraftKind::Referendum)
         || request.hints.voters.is_some()
-        || !places.all(|place| place.on_list == Some(sum([place.votes(), place.invalid])))
+        || !places.all(|place| place.on_list == Some(place.ballots()))
     {
         return;
     }

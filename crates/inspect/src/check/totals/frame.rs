@@ -38,7 +38,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         check_ballots(&notes, &papers, request, ledger);
     } else if request.choices.answers() {
         // The same people vote on all motions, and the largest vote shows best how many they are.
-        let largest = papers.iter().max_by_key(|paper| sum(paper.votes.iter().copied().chain([paper.invalid()])));
+        let largest = papers.iter().max_by_key(|paper| paper.ballots());
         check_ballots(&notes, largest.copied().as_slice(), request, ledger);
     }
 }

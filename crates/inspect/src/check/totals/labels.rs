@@ -204,17 +204,14 @@ fn check_two_counts(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Reque
             && first.votes().abs_diff(again.votes()) <= first.votes() / SLIP_ONE_IN
             && paper.votes_in(first) != paper.votes_in(again)
     };
-    let ballots = |place: &PlaceResult| sum([place.votes(), place.invalid]);
     let mut seen = FxHashMap::default();
     let numbered = all.iter().take_while(|_| all.len() <= MAX_TYPED_ROWS).filter(|(label, _)| has_digit(label));
     let pairs = numbered.filter_map(|&(label, again)| {
         let first: &PlaceResult = seen.entry((label, again.on_list?)).or_insert(again);
-        (ballots(first) == ballots(again) && are_alike(first, again)).then_some([first, again])
+        (first.ballots() == again.ballots() && are_alike(first, again)).then_some([first, again])
     });
     if let pairs @ [[first, again], ..] = &pairs.collect::<Vec<_>>()[..] {
-        let decides =
-            |side: usize| paper.depends_on(|place, _| pairs.iter().any(|pair| std::ptr::eq(pair[side], place)));
-        let decides = request.is_unreconciled() && (decides(0) || decides(1));
+        let decides = request.is_unreconciled() && paper.depends_on_either(pairs.iter().copied());
         let (doubt, advice) = (copies::both_counted(&first.called(), &again.called()), say!("Correct the file."));
         return ledger.doubt(&paper.file(), doubt, decides, [Answer::advice(advice)]);
     }
@@ -231,7 +228,7 @@ fn check_two_counts(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Reque
         .is_some_and(|voters| (voters > MAX_CLASS && voters % 10 > 0) || (first.taken.table.turned && !are_named));
     if is_recount && !are_named && first.on_list.is_some() {
         copies::ask(&paper.file(), &[[(paper, first), (paper, again)]], Suspicion::Amended, ledger);
-    } else if (is_recount && !are_named) || (is_telling && ballots(first) == ballots(again)) {
+    } else if (is_recount && !are_named) || (is_telling && first.ballots() == again.ballots()) {
         ledger.remark(copies::both_counted(&first.called(), &again.called()));
     }
 }
@@ -256,9 +253,8 @@ fn check_longer_labels(paper: &Paper, all: &[(&str, &PlaceResult)], request: &Re
         ((is_same || slips <= longer.votes() / SLIP_ONE_IN) && !longer.station().is_empty()).then_some((pair, is_same))
     });
     let (pairs, are_same): (Vec<_>, Vec<_>) = pairs.take(MAX_CATEGORIES).unzip();
-    let decides = |side: usize| paper.depends_on(|place, _| pairs.iter().any(|pair| std::ptr::eq(pair[side].1, place)));
     let Some([(_, shorter), (_, longer)]) = pairs.first() else { return };
-    if are_same[0] && (decides(0) || decides(1)) {
+    if are_same[0] && paper.depends_on_either(pairs.iter().map(|pair| pair.map(|(_, place)| place))) {
         copies::ask(&paper.file(), &pairs, Suspicion::Decides, ledger);
     } else {
         ledger.remark(copies::both_counted(&shorter.called(), &longer.called()));

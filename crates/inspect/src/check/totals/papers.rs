@@ -1,6 +1,6 @@
 //! Collects the figures of each ballot paper by place, to test whether a loose end would change the outcome.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 use saylau_reading::facts::Fact;
@@ -164,6 +164,11 @@ impl<'p> Paper<'p> {
         sum(self.places.iter().map(|place| place.invalid))
     }
 
+    /// The votes and the invalid ballots together.
+    pub(super) fn ballots(&self) -> u64 {
+        sum(self.votes.iter().copied().chain([self.invalid()]))
+    }
+
     /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only
     /// sums are wanted.
     pub(crate) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
@@ -196,6 +201,13 @@ impl<'p> Paper<'p> {
     /// Whether a further `name` with these `votes` would change the outcome.
     pub(super) fn depends_on_rival(&self, name: &str, votes: u64) -> bool {
         self.law.differs_with_rival(&self.names, (&self.votes, self.invalid()), (name, votes))
+    }
+
+    /// Whether the outcome would change without the first place of each pair, or without the second.
+    pub(super) fn depends_on_either<'a>(&self, pairs: impl Iterator<Item = [&'a PlaceResult<'a>; 2]>) -> bool {
+        let (firsts, seconds): (BTreeSet<_>, BTreeSet<_>) =
+            pairs.map(|[first, again]| (std::ptr::from_ref(first), std::ptr::from_ref(again))).unzip();
+        [seconds, firsts].iter().any(|dropped| self.depends_on(|place, _| dropped.contains(&std::ptr::from_ref(place))))
     }
 
     /// Whether the outcome would change without the figures that `is_meant` selects. False if no votes would remain.
@@ -231,6 +243,11 @@ impl<'p> PlaceResult<'p> {
 
     pub(super) fn votes(&self) -> u64 {
         sum(self.figures.iter().map(|figure| figure.votes))
+    }
+
+    /// The votes and the invalid ballots together.
+    pub(super) fn ballots(&self) -> u64 {
+        sum([self.votes(), self.invalid])
     }
 
     /// The non-empty cells that name the place's station.

@@ -77,8 +77,7 @@ pub(super) fn has_ballots(place: &PlaceResult) -> bool {
     let figure = |account| row_sum(taken.table, taken.accounts.get(&account)?, *row);
     // Unless invalid ballots are stated, the engine takes whatever the votes leave for them.
     let leaves_no_room = |ballots: u64| {
-        figure(Account::Invalid).is_some()
-            || ballots.saturating_sub(sum([place.votes(), place.invalid])) < MIN_EXPECTED_VOTES
+        figure(Account::Invalid).is_some() || ballots.saturating_sub(place.ballots()) < MIN_EXPECTED_VOTES
     };
     figure(Account::Valid).is_some()
         || figure(Account::InBoxes).is_some_and(leaves_no_room)
@@ -117,9 +116,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         // A corrected protocol has other votes than the first, in a file of another name.
         let corrected: &PlaceResult = match (is_file.then(|| station_in_title(place.taken, place.row)), place.on_list) {
             (Some(Some(title)), _) => by_title.entry(title).or_insert(place),
-            (Some(None), Some(voters)) => {
-                by_turnout.entry((voters, sum([place.votes(), place.invalid]))).or_insert(place)
-            }
+            (Some(None), Some(voters)) => by_turnout.entry((voters, place.ballots())).or_insert(place),
             _ => place,
         };
         let first = match () {
@@ -134,8 +131,6 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         pairs.extend((!std::ptr::eq(first, place) && !is_own).then_some((first, place)));
     }
     let Some((first, again)) = pairs.first() else { return };
-    let (firsts, seconds): (BTreeSet<_>, BTreeSet<_>) =
-        pairs.iter().map(|(first, again)| (std::ptr::from_ref(*first), std::ptr::from_ref(*again))).unzip();
     // `103` and `0103` in a stated column are one station, whatever depends on it. So are two protocols with the same
     // station and the same voters, and a single station and its total.
     let number = |place: &PlaceResult| place.station().into_iter().map(place_key).collect::<Vec<_>>();
@@ -150,9 +145,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
                 && first.station() != again.station()
                 && number(first) == number(again))
     };
-    let decides = [seconds, firsts]
-        .iter()
-        .any(|dropped| paper.depends_on(|place, _| dropped.contains(&std::ptr::from_ref(place))));
+    let decides = paper.depends_on_either(pairs.iter().map(|&(first, again)| [first, again]));
     if !decides && !pairs.iter().any(is_repeated) {
         if are_titled_alike(first, again) {
             ledger.remark(copies::both_counted(&first.called(), &again.called()));
