@@ -46,6 +46,7 @@ mod roll_calls;
 mod rounds;
 mod rulings;
 mod sections;
+mod several_workbooks;
 mod sheets;
 mod side_questions;
 mod sides;

@@ -189,8 +189,7 @@ pub fn ask_about_numbers(loaded: &Loaded) -> Result<(), Error> {
 
 /// Ballots cannot show a quorum.
 pub(crate) fn has_voters_for_its_quorum(given: &Given, plan: &Plan) -> Result<(), Error> {
-    let has_quorum = given.settings.quorum.is_some()
-        || matches!(given.settings.choices.kind, DraftKind::Senate | DraftKind::Referendum);
+    let has_quorum = given.settings.quorum.is_some() || given.settings.choices.kind.has_quorum();
     let mut constituencies =
         plan.count.iter().flat_map(|loaded| &loaded.election.contests).flat_map(|contest| &contest.constituencies);
     let has_voters = given.hints.voters.is_some() || constituencies.any(|one| one.entitled.is_some());

@@ -32,9 +32,13 @@ fn an_odd_row_gets_a_warning_if_it_decides_or_is_no_vote() {
 }
 
 #[test]
-fn running_totals_get_a_warning() {
+fn running_totals_are_not_added_up() {
     let table = "Time,Ash,Elm,Oak\n21:00,90,31,7\n22:00,150,112,13\n23:00,171,220,22\n";
-    Election::of(&PRESIDENT, table).finds(&["--candidates=Ash,Elm,Oak"], "running totals");
+    let kind = [PRESIDENT[0], PRESIDENT[1], "--candidates=Ash,Elm,Oak"];
+    let votes = Election::of(&kind, table).answered("running totals", &["--only", "Time=23:00"]);
+    assert_eq!(votes, "Ash 171, Elm 220, Oak 22");
+    let days = table.replace("21:00", "08.01.1999").replace("22:00", "09.01.1999").replace("23:00", "10.01.1999");
+    Election::of(&kind, &days).finds(&[], "running totals");
 }
 
 #[test]
@@ -108,7 +112,7 @@ fn named_places_are_checked_like_numbered_ones() {
 #[test]
 fn running_totals_need_no_station() {
     let table = "Share,Ash,Elm,Oak\n30%,90,31,7\n70%,150,112,13\n100%,171,220,22\n";
-    Election::of(&PRESIDENT, table).finds(&["--candidates=Ash,Elm,Oak"], "running totals");
+    Election::of(&PRESIDENT, table).asks(&["--candidates=Ash,Elm,Oak"], "running totals");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! What clerks leave in their working files: corrections, carried sums, helper rows and lists.
 
-use super::{CLUB, Election, LISTS, MAJORITY, PRESIDENT, SENATE};
+use super::{CLUB, DEPUTIES, Election, LISTS, MAJORITY, PRESIDENT, SENATE};
 
 const MOTION: [&str; 2] = ["--rule=question", "--date=2025-05-01"];
 const HEADER: &str = "Участок,Избирателей,Недействительных,Анна Ясенева,Борис Вязов\n";
@@ -28,6 +28,8 @@ fn a_runoff_is_noticed_by_the_order_of_the_ballots_and_in_a_small_file() {
         Election::of(&MAJORITY, &table(&both)).finds(&[], "if they are the runoff");
         both.reverse();
     }
+    let long = [first.repeat(3000), ["Elm", "Ash", "Elm"].repeat(39_000)].concat();
+    Election::of(&MAJORITY, &table(&long)).finds(&[], "117000 ballots in a row");
     let piles = [first, vec!["Ash"; 20], vec!["Elm"; 19]].concat();
     assert_eq!(Election::of(&MAJORITY, &table(&piles)).votes(&[]), "Ash 35, Elm 34, Oak 10");
     let files =
@@ -237,14 +239,6 @@ fn no_sheet_of_a_station_is_left_out_silently() {
     let blank = all[2].replace("бюллетеней,2", "бюллетеней,");
     let sheets = [("Участок 23", &*all[0]), ("Участок 24", &all[1]), ("Участок 25", &blank)];
     Election::of_sheets(&PRESIDENT, &sheets).finds(&[], "“Участок 25” is named like a part of this vote");
-
-    let mut two =
-        Election::of_sheets(&PRESIDENT, &[("Стационарная", &all[0]), ("Переносной ящик", &protocol(23, [9, 70]))]);
-    let other = Election::of_sheets(&PRESIDENT, &[("Лист1", &all[1])]);
-    std::fs::copy(other.folder.path().join("a.ods"), two.folder.path().join("b.ods")).unwrap();
-    two.arguments.push("b.ods".to_owned());
-    two.asks(&[], "and not “a.ods, Переносной ящик”");
-    two.finds(&["--expect=ballots=974"], "save it as a file of its own");
 }
 
 #[test]
@@ -268,24 +262,88 @@ fn places_that_may_be_no_further_votes_get_a_warning() {
     }
     let growing =
         "Нарастающим итогом\n".to_owned() + header + "1,1000,310,290,61\n2,2100,670,620,133\n3,3000,940,921,188\n";
-    Election::of(&PRESIDENT, &growing).finds(&[], "running totals");
+    let votes = Election::of(&PRESIDENT, &growing).answered("running totals", &["--only", "Участок=3"]);
+    assert_eq!(votes, "Анна Ясенева 940, Борис Вязов 921, Вера Дубова 188");
     let all = [protocol(0, [300, 200]), protocol(23, [200, 210]), protocol(24, [310, 350])];
     Election::of_sheets(&PRESIDENT, &[("Образец", &all[0]), ("23", &all[1]), ("24", &all[2])])
         .asks(&[], "--skip sheet=Образец");
 }
 
 #[test]
-fn ballots_that_are_numbered_as_a_test_get_a_warning() {
+fn a_place_that_says_it_is_no_further_votes_decides_nothing_unasked() {
+    let first = format!("{HEADER}351,1000,2,310,290\n352,1100,3,350,330\n");
+    let sums = |[one, other]: [u64; 2]| format!("Анна Ясенева {one}, Борис Вязов {other}");
+    for label in ["Для справки", "353 (аннулирован)"] {
+        let election = Election::of(&CLUB, &format!("{first}354,700,1,200,201\n{label},2000,4,500,610\n"));
+        assert_eq!(election.answered("Does it count?", &["--skip", &format!("Участок={label}")]), sums([860, 821]));
+        assert_eq!(election.certify(&[&format!("--same={label}={label}")]).votes, sums([1360, 1431]));
+    }
+    let joint = Election::of(&CLUB, &format!("{first}\"353, 354\",1800,5,570,600\n354,900,1,270,320\n"));
+    assert_eq!(joint.answered("once more", &["--skip", "Участок=354"]), sums([1230, 1220]));
+}
+
+#[test]
+fn the_lead_of_a_candidate_is_no_rival() {
+    let table = "Station,Ann Ash,Bo Elm,Cy Oak,Lead\n1,281,494,27,213\n2,340,452,30,112\n3,379,284,21,95\n";
+    let votes = Election::of(&PRESIDENT, table).answered("“Lead” is unlike", &["--column", "none=Lead"]);
+    assert_eq!(votes, "Ann Ash 1000, Bo Elm 1230, Cy Oak 78");
+}
+
+#[test]
+fn a_sheet_with_a_question_of_its_own_is_not_left_out() {
+    let [north, east] = ["1,900,4,287,311\n2,800,9,320,297\n", "5,700,2,200,210\n6,750,1,230,220\n"];
+    let south = HEADER.replace('\n', ",Примечание\n")
+        + "ТЕСТ,1000,0,10,10,образец\n3,950,5,401,250,\n4,990,3,380,340,\nИтого,1940,8,781,590,\n";
+    let sheets = [("Юг", &*south), ("Север", &(HEADER.to_owned() + north)), ("Восток", &(HEADER.to_owned() + east))];
+    let votes = Election::of_sheets(&PRESIDENT, &sheets).answered("“Итого” says", &["--skip", "Участок=ТЕСТ"]);
+    assert_eq!(votes, "Анна Ясенева 1818, Борис Вязов 1628");
+}
+
+#[test]
+fn the_same_people_are_not_elected_once_in_each_part() {
+    let table = |voters: u64, [one, other]: [u64; 2]| {
+        format!(
+            "Показатель,Число\nЧисло выборщиков,{voters}\nНедействительных,1\nАнна Ясенева,{one}\nБорис Вязов,{other}\n"
+        )
+    };
+    let sheets = [("Шынарлы", &*table(22, [12, 5])), ("Ортасай", &table(26, [8, 14]))];
+    let votes =
+        Election::of_sheets(&SENATE, &sheets).answered("have the same candidates", &["--column", "station=file"]);
+    assert_eq!(votes, "Анна Ясенева 20, Борис Вязов 19");
+    let north = "Кандидат,УИК 1,УИК 2\nАнна Ясенева,264,245\nБорис Вязов,386,411\nВера Дубова,160,173\n";
+    let south = "Кандидат,УИК 3,УИК 4,УИК 5\nАнна Ясенева,262,426,155\nБорис Вязов,69,118,53\n";
+    let election = Election::of_files(&DEPUTIES, &[("Север.csv", north), ("Юг.csv", south)]);
+    let votes = election.answered("have the same candidates", &["--column", "station=file"]);
+    assert_eq!(votes, "Анна Ясенева 1352, Борис Вязов 1037, Вера Дубова 333");
+}
+
+#[test]
+fn districts_under_one_title_do_not_each_decide_unasked() {
+    let sheet = |title: &str, rows: &str| format!("{title}\nУчасток,За,Против\n{rows}");
+    let sheets = |titles: [&str; 2]| {
+        let [north, south] =
+            [sheet(titles[0], "212,118,277\n213,110,98\n"), sheet(titles[1], "214,410,365\n215,228,152\n")];
+        Election::of_sheets(&MOTION, &[("Аксай", &north), ("Бирлик", &south)])
+    };
+    let votes = sheets(["Об объединении округов"; 2]).answered("parts of one vote", &["--column", "station=file"]);
+    assert_eq!(votes, "За 866, Против 892");
+    sheets(["О водопроводе", "О дороге"]).finds(&[], "a result of its own");
+}
+
+#[test]
+fn ballots_that_are_numbered_as_a_test_are_a_question() {
     let rows: Vec<_> = (1..=20).map(|number| format!("{number},{}\n", ["За", "Против", "За"][number % 3])).collect();
     let table = format!("№ бюллетеня,Отметка\nтест-1,Против\nтест-2,Против\n{}", rows.concat());
-    Election::of(&MOTION, &table).finds(&[], "if it is a test");
+    Election::of(&MOTION, &table).asks(&[], "Is the ballot “тест-1” a test?");
+    Election::of(&MOTION, &table).finds(&["--expect=ballots=22"], "if it is a test");
 }
 
 #[test]
 fn a_figure_is_held_against_its_words_in_the_next_column() {
     let table = "Показатель,Цифрами,Прописью\nЧисло избирателей,1721,одна тысяча семьсот двадцать один\nНедействительные,10,десять\n\
         Анна Ясенева,543,пятьсот тридцать четыре\nБорис Вязов,536,пятьсот тридцать шесть\n";
-    Election::of(&CLUB, table).finds(&[], "543 is counted");
+    Election::of(&CLUB, table).asks(&[], "543 is counted");
+    Election::of(&CLUB, &table.replace("тридцать четыре", "сорок четыре")).finds(&[], "543 is counted");
 }
 
 #[test]
@@ -308,6 +366,8 @@ fn a_quorum_rests_on_all_electors_among_other_lines() {
     let later = table("Число выборщиков на начало заседания,190\nЧисло выборщиков на конец заседания,210");
     Election::of(&SENATE, &later).finds(&[], "add --voters 210");
     Election::of(&SENATE, &later.replace("190", "103")).asks(&[], "--voters 210");
+    let listed = table("Зарегистрировано выборщиков на заседании,110\nВыборщиков по списку,210");
+    Election::of(&SENATE, &listed).asks(&[], "--voters 210");
     let whole = table("Число выборщиков для определения кворума,200");
     assert_eq!(Election::of(&SENATE, &whole).votes(&[]), "Анна Ясенева 65, Борис Вязов 33");
 }

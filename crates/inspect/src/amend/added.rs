@@ -173,13 +173,18 @@ impl<'r> Renaming<'r> {
         }
     }
 
-    /// Makes the file's folder its station, unless it names its own, and lets its ballot numbers begin anew.
+    /// Makes the file's folder its station or a part of its sheets' names, unless it names its own, and lets its ballot numbers begin anew.
     fn place(&self, source: &mut Table) {
         let folder = || Value::from(InlineTable::from_iter([("file", "folder")]));
         let Some(columns) = source.entry("columns").or_insert(value(InlineTable::new())).as_table_like_mut() else {
             return;
         };
-        if !self.file.names_stations() || !columns.contains_key("station") {
+        if self.file.has_only_sheets()
+            && let Some(station) = columns.get_mut("station").and_then(Item::as_value_mut)
+        {
+            let own = station.as_array().map_or_else(|| vec![station.clone()], |all| all.iter().cloned().collect());
+            *station = Value::Array([folder()].into_iter().chain(own).collect());
+        } else if !self.file.names_stations() || !columns.contains_key("station") {
             columns.insert("station", value(folder()));
         }
         if self.contests.iter().any(|(old, new)| old.constituencies[0].id != new.constituencies[0].id) {

@@ -11,6 +11,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use tempfile::TempDir;
 
+use crate::check::totals::workbooks::FurtherSheets;
 use crate::compile::originals::Originals;
 use crate::compile::{Draft, in_memory_input};
 use crate::explain::Shown;
@@ -55,6 +56,7 @@ pub struct Plan {
     pub(crate) originals: Option<Originals>,
     /// The names and contents of the copied tables that belong to other parts of the election.
     pub(crate) copies: Vec<(String, String)>,
+    pub(crate) further_sheets: Option<FurtherSheets>,
     /// The temporary folder with copies of piped input; deleted when the plan is dropped.
     pub(crate) piped: Option<TempDir>,
 }
@@ -73,6 +75,7 @@ impl Plan {
             coded: Vec::new(),
             weight_decimals: None,
             listed: None,
+            further_sheets: None,
             is_closed: None,
             lacks_second_date: false,
             are_tables: false,

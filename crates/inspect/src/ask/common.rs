@@ -123,6 +123,11 @@ pub(crate) fn add_constituencies() -> Answer {
     Answer::advice(say!("Otherwise add a column of constituencies to the files."))
 }
 
+/// The advice for sheets that are not read beside other files.
+pub(crate) fn save_sheets() -> Answer {
+    Answer::advice(say!("If a sheet has further votes, save it as a file of its own."))
+}
+
 /// The advice for files that are different votes.
 pub(crate) fn count_apart() -> Answer {
     Answer::advice(say!("If not, count each by itself."))

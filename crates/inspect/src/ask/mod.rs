@@ -133,7 +133,9 @@ pub struct Question {
 
 impl Question {
     pub(crate) fn new(about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
-        Self { about, text, answers: answers.into_iter().collect(), details: Vec::new(), whole: None }
+        let mut answers: Vec<Answer> = answers.into_iter().collect();
+        answers.dedup();
+        Self { about, text, answers, details: Vec::new(), whole: None }
     }
 
     pub(crate) fn with_details(self, details: Vec<Message>) -> Self {

@@ -11,7 +11,6 @@ pub(crate) mod names;
 mod notes;
 mod options;
 mod rivals;
-pub(crate) mod runoff;
 pub(crate) mod same_choices;
 pub(crate) mod strays;
 pub(crate) mod totals;

@@ -88,7 +88,7 @@ pub(crate) fn expected_votes(results: &[TableReading], together: bool) -> Vec<Ve
 
 /// The non-zero vote totals of an engine count, sorted and without names: per constituency if `apart`, else per
 /// contest.
-fn counted_votes(loaded: &Loaded, apart: bool) -> Vec<Vec<u64>> {
+pub(crate) fn counted_votes(loaded: &Loaded, apart: bool) -> Vec<Vec<u64>> {
     let mut all: BTreeMap<(&Id, Option<&Id>), BTreeMap<&Id, u64>> = BTreeMap::new();
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
         let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
@@ -105,7 +105,7 @@ fn counted_votes(loaded: &Loaded, apart: bool) -> Vec<Vec<u64>> {
     sorted(all.into_values().map(|options| options.into_values().collect()))
 }
 
-fn sorted(contests: impl Iterator<Item = Vec<u64>>) -> Vec<Vec<u64>> {
+pub(crate) fn sorted(contests: impl Iterator<Item = Vec<u64>>) -> Vec<Vec<u64>> {
     let sorted = contests.map(|mut votes| {
         votes.retain(|votes| *votes > 0);
         votes.sort_unstable();

@@ -11,6 +11,7 @@ mod headless;
 pub(crate) mod heads;
 mod lines;
 pub(crate) mod lists;
+pub(crate) mod long;
 pub(crate) mod members;
 pub(crate) mod register;
 pub(crate) mod results;

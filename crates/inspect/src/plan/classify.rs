@@ -88,11 +88,15 @@ pub(super) fn classify_sheets<'t>(
     if models.is_empty() {
         models.extend(&opened.tables);
     }
+    let forms: Vec<_> = all.iter().map(|(_, checked)| checked.verdict.first().and_then(sheets::form_of)).collect();
     for (at, (open, checked)) in all.into_iter().enumerate() {
         // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
         let is_like =
             |other: &OpenTable| choices.decides() && !std::ptr::eq(open, other) && sheets::are_alike(open, other);
-        let has_twin = || models.iter().copied().any(is_like);
+        let shares_form = || {
+            choices.decides() && forms[at].is_some() && forms.iter().filter(|other| **other == forms[at]).count() > 1
+        };
+        let has_twin = || shares_form() || models.iter().copied().any(is_like);
         let is_meant = || at == 0 || is_like(&opened.tables[0]) || has_twin();
         let has_reading = checked.verdict.first().is_some();
         if choices.reading.is_some() && !open.is_cut_out() && !(has_reading && is_meant()) {

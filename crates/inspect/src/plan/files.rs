@@ -89,7 +89,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     if described.ballots.iter().all(|(files, _)| files.is_second)
         || means_tables
         || (!asking.are_marks
-            && choices.columns.is_empty()
+            && choices.told().all(|told| told.names_sheets())
             && members::lie_beside_totals(&described.ballots, &described.unread, choices))
         || (!insists
             && has_books

@@ -88,12 +88,18 @@ pub(super) fn lie_beside_totals(ballots: &[(FileSet, Vec<Head>)], unread: &[Head
                 && is_unknown_name(text)
                 && !norm(text).split(' ').any(has_word))
     };
-    let is_list = |files: &FileSet| {
-        (0..files.headers.len()).all(|at| {
-            let cells = || files.rows.iter().map(|row| row[at].as_str());
-            let is_one_figure = cells().all(|cell| cell == files.rows[0][at] && whole_number(cell).is_some());
+    let is_list = |rows: &[Vec<String>]| {
+        (0..rows.first().map_or(0, Vec::len)).all(|at| {
+            let cells = || rows.iter().map(|row| row[at].as_str());
+            let is_one_figure = cells().all(|cell| cell == rows[0][at] && whole_number(cell).is_some());
             is_one_figure || repeated(cells()).iter().all(is_no_choice)
         })
     };
-    !sheets.is_empty() && ballots.iter().all(|(files, _)| files.voters.weight.is_none() && is_list(files))
+    // Every workbook may have the same instructions.
+    let are_lists = |(files, heads): &(FileSet, Vec<Head>)| {
+        let are_sheets = heads.iter().all(|head| head.dialect.sheet.is_some());
+        let is_own_list = |head: &Head| head.sample().is_ok_and(|(rows, _)| is_list(&rows));
+        files.voters.weight.is_none() && (is_list(&files.rows) || (are_sheets && heads.iter().all(is_own_list)))
+    };
+    !sheets.is_empty() && ballots.iter().all(are_lists)
 }

@@ -10,7 +10,7 @@ use super::classify::has_minutes;
 use super::parts::unlike;
 use crate::amend::is_blocked;
 use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, leave_out, may_be_summary};
+use crate::ask::common::{add_up, are_parts, count_apart, leave_out, may_be_summary, save_sheets};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Question, Remark};
@@ -20,12 +20,16 @@ use crate::propose::totals::sheets::is_summary;
 use crate::request::columns::HEADER;
 use crate::request::{Purpose, Request};
 use crate::words::padded;
+use crate::words::wording::quoted_names;
 
 /// Adds to a question the answer for unlike files, and to one about the reading those for a summary and for uneven rows.
 pub(super) fn for_question(error: TallyError, request: &Request) -> TallyError {
     let error = match error {
         TallyError::File(error) if error.kind() == ErrorKind::ColumnMissing => {
             return about_layouts(request).unwrap_or(TallyError::File(error));
+        }
+        TallyError::File(error) if request.choices.decides() && request.look.sheet.is_none() => {
+            return about_sheets(&error, request).unwrap_or(TallyError::File(error));
         }
         TallyError::Draft(error @ DraftError::Asked(_)) => error,
         other => return other,
@@ -71,6 +75,19 @@ fn make_even(head: &Head) -> Answer {
         "The rows of {} differ in length. If no cell is lost, save it from a spreadsheet, which makes them even.",
         visible(&head.name())
     ))
+}
+
+/// The question about the sheets of one of several workbooks, if that `error` could not choose between them.
+fn about_sheets(error: &Error, request: &Request) -> Option<TallyError> {
+    let (names @ [_, _, ..], [_, _, ..]) = (error.sheets_meant(), &files::expand(request.paths).ok()?[..]) else {
+        return None;
+    };
+    let together = (!request.choices.told().any(|told| told.names_files())).then(add_up);
+    let ways = together.into_iter().chain([save_sheets(), count_apart()]);
+    Some(
+        DraftError::ask(error.file().to_owned(), are_parts(&quoted_names(names.iter().map(String::as_str))), ways)
+            .into(),
+    )
 }
 
 /// The question about files that can only be read each alone.

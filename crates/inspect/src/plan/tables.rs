@@ -420,6 +420,7 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
         }
     }
     check::totals::check(&sorted.results, &papers, together, &sorted.unread(), request, &mut ledger);
+    let further_sheets = check::totals::workbooks::check(&sorted.results, &papers, request, &mut ledger);
     // They hold every figure, and the count needs the room.
     drop(papers);
     if sorted.warning.is_none() || request.choices.kind != DraftKind::Custom {
@@ -457,7 +458,7 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     plan.reading.lines.extend(skipped);
     offer_several_votes(&plan, &request.choices, &mut ledger);
     plan.reading.add_loose_ends(&ledger);
-    Ok(Plan { listed, ..plan })
+    Ok(Plan { listed, further_sheets, ..plan })
 }
 
 /// Names the option that may reconcile the votes with the ballots, where several seats are filled.

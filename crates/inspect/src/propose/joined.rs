@@ -15,8 +15,8 @@ use crate::words::choices::bare_name;
 use crate::words::forms::is_transliterated;
 use crate::words::near::{is_short_for, may_be_same_name};
 use crate::words::titles::Title;
-use crate::words::votes::{is_way_of_voting, number_of, office};
-use crate::words::{answer, header_role, words_of_name};
+use crate::words::votes::{is_unnamed, is_way_of_voting, names_box, number_of, office};
+use crate::words::{answer, has_digit, header_role, words_of_name};
 
 /// What the engine calls the station of ballots that name none.
 const ONE_STATION: &str = "all";
@@ -54,6 +54,11 @@ pub(crate) fn file_name(path: &InputPath) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
+/// The name of a station without its areas.
+fn own_name(station: &Id) -> &str {
+    station.as_str().rsplit('/').next().unwrap_or_default()
+}
+
 impl FileCount {
     pub(crate) fn name(&self) -> String {
         file_name(&self.path)
@@ -64,12 +69,23 @@ impl FileCount {
         let stem = self.path.file_stem().unwrap_or_default();
         self.loaded.counts.iter().any(|count| match &count.stations[..] {
             [only] => {
-                ![&Id::nation(), &count.contest, &only.constituency].contains(&&only.station)
+                ![&count.contest, &only.constituency].contains(&&only.station)
                     && stem != only.station.as_str()
-                    && only.station.as_str() != ONE_STATION
+                    && ![Id::nation().as_str(), ONE_STATION].contains(&own_name(&only.station))
             }
-            all => !all.is_empty(),
+            all => !all.is_empty() && !self.has_only_sheets(),
         })
+    }
+
+    /// Whether its stations are sheets with names that any workbook may have: `Sheet1`, or `Hall` and `Postal`.
+    pub(crate) fn has_only_sheets(&self) -> bool {
+        let stations = self.loaded.counts.iter().flat_map(|count| &count.stations);
+        let names: BTreeSet<&str> = stations.map(|one| own_name(&one.station)).collect();
+        let is_sheet = |name: &&str| self.clues.labels.iter().any(|sheet| sheet.trim() == *name);
+        names.len() > 1
+            && names.iter().all(is_sheet)
+            && (names.iter().all(|name| is_unnamed(name))
+                || (names.iter().any(|name| names_box(name)) && !names.iter().any(|name| has_digit(name))))
     }
 }
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod ballots;
 pub(crate) mod joined;
+pub(crate) mod runoff;
 pub(crate) mod sample;
 pub(crate) mod totals;
 pub(crate) mod typed_lists;

@@ -46,6 +46,12 @@ impl DraftKind {
         Self::Custom,
     ];
 
+    /// Whether the law sets a quorum for it.
+    #[doc(hidden)]
+    pub fn has_quorum(self) -> bool {
+        matches!(self, Self::Senate | Self::Referendum)
+    }
+
     /// The kind's name on the command line and, except for the whole Majilis, in `election.toml`.
     pub fn name(self) -> &'static str {
         match self {

@@ -101,7 +101,7 @@ impl<'a> Request<'a> {
     }
 
     pub(crate) fn has_quorum(&self) -> bool {
-        matches!(self.choices.kind, DraftKind::Senate | DraftKind::Referendum) || self.quorum.is_some()
+        self.choices.kind.has_quorum() || self.quorum.is_some()
     }
 
     /// Whether blank ballots may count towards a majority or a quorum.

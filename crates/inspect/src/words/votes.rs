@@ -185,7 +185,12 @@ pub(crate) fn has_office(text: &str) -> bool {
 
 /// Whether a sheet still has a name such as `Sheet2`.
 pub(crate) fn is_unnamed(sheet: &str) -> bool {
-    is_all(sheet.trim_end_matches(char::is_numeric), "page")
+    is_all(sheet.trim_end_matches(char::is_numeric).trim_end(), "page")
+}
+
+/// Whether a sheet is named as one box or way of voting, which any place may have: `Mobile box`, `Postal`.
+pub(crate) fn names_box(sheet: &str) -> bool {
+    !has_digit(sheet) && (is_way(sheet) || ["way", "remote", "in-person"].iter().any(|meaning| has(sheet, meaning)))
 }
 
 /// Whether tables are named like `In person` and `Postal`. Beside any other name, `Proxies` may be a motion.

@@ -8,13 +8,12 @@ use crate::ask::common::{are_weights, may_be_weights};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::propose::ballots::BallotSet;
-use crate::propose::ballots::table::Column;
 use crate::propose::sample::grids::may_have_thousands_separator;
 use crate::words;
-use crate::words::figures::{ONE_VOTE, weight_in};
+use crate::words::figures::weight_in;
 
 impl LooseEnds<'_> {
-    /// Warns if column `at`, with these `values`, looks like weights, or `is_unused` and would decide the vote as weights.
+    /// Warns if column `at`, with these `values`, looks like weights, or `is_unused` and headed as the size of a bundle.
     pub(super) fn check_numbers(
         &self,
         table: usize,
@@ -27,26 +26,9 @@ impl LooseEnds<'_> {
         let column = &read.table.columns[at];
         if column.hint.is_none() && !read.is_export() && read.looks_weighted(at, values) {
             ledger.warn(may_be_weights(&column.display_name(), at + 1));
-        } else if is_unused && (words::is_all(&column.header, "bundle-size") || self.decides_as_weights(table, column))
-        {
+        } else if is_unused && words::is_all(&column.header, "bundle-size") {
             ledger.remark(may_be_weights(&column.display_name(), at + 1));
         }
-    }
-
-    /// Whether the unexplained numbers beside named voters would give another outcome as their weights.
-    fn decides_as_weights(&self, table: usize, column: &Column) -> bool {
-        let voters = &self.all[table].files.voters;
-        let has_role = column.hint.is_some() && !words::has(&column.header, "district-or-area");
-        if has_role || !column.varies() || voters.columns.is_empty() || voters.weight.is_some() {
-            return false;
-        }
-        let weights: Option<Vec<u64>> = column.values.iter().map(|value| weight_in(value)).collect();
-        weights.filter(|_| self.asking.choices.decides()).is_some_and(|weights| {
-            self.differs_with(&|own, group| {
-                let weight = if own == table { weights[column.code(group)] } else { ONE_VOTE };
-                self.all[own].table.votes[group].saturating_mul(weight)
-            })
-        })
     }
 
     /// Doubts weights that are only headed as an area or a share: owners may have one vote each all the same. It is a

@@ -281,6 +281,7 @@ impl Parts<'_> {
         let is_sum =
             file.are_totals && from_all == 0 && self.files.len() > 2 && !file.is_remote() && !has_digit(&file.label);
         let may_sum_up = file.are_totals && (is_equal || is_near || is_nameless || is_summary(&file.label));
+        let has_numbers = file.listed().len() > 1 && file.listed().iter().all(|(station, _)| has_digit(station));
         let (name, is_open) = (visible(&file.name()), is_sum || !file.is_named_as_place());
         if is_open && (may_sum_up || is_listed) {
             ledger.ask(
@@ -290,7 +291,9 @@ impl Parts<'_> {
             );
         } else if is_equal || is_listed {
             ledger.remark(say!("“{name}” has the same votes as other files, and is added to them"));
-        } else if is_near || (file.are_totals && is_open && self.files.len() > 2 && from_all < votes / 2) {
+        } else if is_near
+            || (file.are_totals && is_open && !has_numbers && self.files.len() > 2 && from_all < votes / 2)
+        {
             ledger.remark(may_be_summary(&file.name()));
         }
     }

@@ -13,12 +13,14 @@ use std::collections::BTreeSet;
 
 use saylau_cvr::ballot::folded;
 use saylau_cvr::describe::FileContest;
+use saylau_sheets::opening::Wanted;
 use saylau_statement::compile::ColumnSource;
 
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::open;
 use crate::open::heads::Head;
+use crate::open::long::LongFile;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Election, Part};
 use crate::propose::sample::questions::UNTITLED;
@@ -41,6 +43,8 @@ pub(crate) struct Layout<'l> {
     file: String,
     headers: &'l [String],
     rows: Cow<'l, [Vec<String>]>,
+    /// Their only file, if it has more rows.
+    long: Option<LongFile<'l>>,
     /// The number of files that the rows come from.
     files: usize,
     /// The columns of each vote.
@@ -51,6 +55,7 @@ pub(crate) struct Layout<'l> {
     settled: BTreeSet<usize>,
     /// That of the weights, and whether an option names it.
     weight: Option<(usize, bool)>,
+    names_voters: bool,
     /// The columns that a reader took for votes, and that are left out for having no yes or no.
     not_motions: Vec<usize>,
 }
@@ -94,11 +99,20 @@ impl<'l> Layout<'l> {
             .flat_map(|survey| &survey.not_motions)
             .filter_map(|contest| files.headers.iter().position(|header| is_titled(contest, header)))
             .collect();
+        let long = match (&files.paths[..], &files.dialects[..]) {
+            ([path], [dialect]) if !files.is_whole => {
+                let wanted = Wanted { sheet: dialect.sheet.clone(), ..open::wanted("", &request.look).ok()? };
+                Some(LongFile { path, dialect, wanted })
+            }
+            _ => None,
+        };
         Some(Self {
             not_motions,
             file: files.display_name.clone(),
             headers: &files.headers,
             rows,
+            long,
+            names_voters: !files.voters.columns.is_empty(),
             files: sampled,
             votes,
             contests: election.contests.len(),
@@ -114,6 +128,8 @@ impl<'l> Layout<'l> {
             file: open.called(),
             headers: &open.headers,
             rows: (0..table.rows()).step_by(1 + table.rows() / MAX_ROWS).map(row).collect(),
+            long: None,
+            names_voters: false,
             files: open.files.len(),
             votes: vec![reading.roles.choices.clone()],
             contests: reading.contests.len(),
@@ -150,7 +166,7 @@ impl<'l> Layout<'l> {
             self.check_descriptions(ledger);
         }
         self.check_order(request, ledger);
-        self.check_tests(ledger);
+        self.check_tests(request, ledger);
         self.check_uncounted(choices, ledger);
         self.check_uncounted_marks(ledger);
         self.check_same_names(ledger);

@@ -1,14 +1,17 @@
 //! Looks for ballots of another occasion: a runoff that only their order sets apart, or a test before the poll.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
+use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::Layout;
 use crate::Role;
+use crate::ask::Answer;
+use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
-use crate::check::runoff::Runoff;
+use crate::propose::runoff::Runoff;
 use crate::request::Request;
 use crate::words::choices::role;
 use crate::words::{Spoilt, has_digit, is_named, suggested_role};
@@ -17,13 +20,18 @@ use crate::words::{Spoilt, has_digit, is_named, suggested_role};
 const BALLOTS_PER_RUN: usize = 6;
 
 impl Layout<'_> {
-    /// Warns of ballots that are numbered like `test-1`, where the others are not.
-    pub(super) fn check_tests(&self, ledger: &mut Ledger) {
+    /// Doubts ballots that are numbered like `test-1`, where the others are not.
+    pub(super) fn check_tests(&self, request: &Request, ledger: &mut Ledger) {
         let is_number = |at: &usize| matches!(suggested_role(&self.headers[*at]), Some(Role::Ballot | Role::RowNumber));
         for at in (0..self.headers.len()).filter(is_number) {
             let is_test = |cell: &&str| has_digit(cell) && is_named(cell, "test");
-            if let Some(cell) = self.cells(at).find(is_test).filter(|_| !self.cells(at).all(|cell| is_test(&cell))) {
-                ledger.remark(say!("the ballot “{}” is counted; if it is a test, take such rows out", visible(cell)));
+            let (tests, others): (Vec<_>, Vec<_>) = self.rows.iter().map(|row| row[at].as_str()).partition(is_test);
+            let Some(cell) = tests.first().filter(|_| !others.is_empty()).map(|cell| visible(cell)) else { continue };
+            if request.is_unreconciled() {
+                let advice = Answer::advice(say!("If so, take such rows out."));
+                ledger.ask(&self.file, say!("Is the ballot “{cell}” a test?"), [advice, as_counted()]);
+            } else {
+                ledger.remark(say!("the ballot “{}” is counted; if it is a test, take such rows out", cell));
             }
         }
     }
@@ -44,40 +52,99 @@ impl Layout<'_> {
             return;
         }
         for columns in &self.votes {
-            let mut names: Vec<&str> = self.rows.iter().flat_map(|row| self.choices(columns, row)).collect();
-            names.retain(|name| Spoilt::from_cell(name).is_none() && role(name).is_none());
-            let pair = last_pair(&names).or_else(|| {
-                names.reverse();
-                last_pair(&names)
+            let mut order = self.order(columns, &self.rows);
+            // All rows are worth reading only if one end of them has two names, in no order.
+            if let Some(file) = &self.long
+                && let Some(end) = file.last_rows().map(|rows| self.order(columns, &rows))
+                && [&order, &end].iter().any(|own| own.has_two_names())
+                && order.names.keys().chain(end.names.keys()).collect::<BTreeSet<_>>().len() > 2
+            {
+                order = Order::default();
+                file.for_each_row(|row| self.extend(&mut order, columns, row));
+            }
+            let pair = last_pair(&order.ballots).or_else(|| {
+                order.ballots.reverse();
+                last_pair(&order.ballots)
             });
-            if let Some(([one, other], ballots)) = pair {
+            if let Some((pair, ballots)) = pair {
+                let [one, other] = pair.map(|own| order.name(own));
                 ledger.remark(say!(
                     "{ballots} ballots in a row are only for “{}” and “{}”; if they are the runoff, move them to a file of their own and name it with --second-round",
-                    visible(one),
-                    visible(other)
+                    one,
+                    other
                 ));
             }
         }
     }
+
+    fn order(&self, columns: &[usize], rows: &[Vec<String>]) -> Order {
+        let mut order = Order::default();
+        rows.iter().for_each(|row| self.extend(&mut order, columns, row));
+        order
+    }
+
+    fn extend(&self, order: &mut Order, columns: &[usize], row: &[String]) {
+        if columns.iter().all(|at| *at < row.len()) {
+            self.choices(columns, row).for_each(|cell| order.push(cell));
+        }
+    }
+}
+
+/// The candidates of ballots, one after another.
+#[derive(Default)]
+struct Order {
+    /// The number of each name.
+    names: FxHashMap<String, usize>,
+    /// The cells that are no names.
+    others: FxHashSet<String>,
+    ballots: Vec<usize>,
+}
+
+impl Order {
+    fn push(&mut self, cell: &str) {
+        match self.names.get(cell) {
+            Some(name) => self.ballots.push(*name),
+            None if self.others.contains(cell) => {}
+            None if Spoilt::from_cell(cell).is_some() || role(cell).is_some() => {
+                _ = self.others.insert(cell.to_owned())
+            }
+            None => {
+                self.ballots.push(self.names.len());
+                self.names.insert(cell.to_owned(), self.names.len());
+            }
+        }
+    }
+
+    fn name(&self, number: usize) -> String {
+        self.names.iter().find(|(_, own)| **own == number).map(|(name, _)| visible(name)).unwrap_or_default()
+    }
+
+    fn has_two_names(&self) -> bool {
+        self.names.len() == 2 && !are_sorted(&self.ballots)
+    }
+}
+
+fn are_sorted(ballots: &[usize]) -> bool {
+    BALLOTS_PER_RUN * ballots.chunk_by(usize::eq).count() <= ballots.len()
 }
 
 /// The two names that the ballots end with, and how many these are, if they look like the runoff of those before them.
-fn last_pair<'n>(names: &[&'n str]) -> Option<([&'n str; 2], usize)> {
+fn last_pair(names: &[usize]) -> Option<([usize; 2], usize)> {
     let one = *names.last()?;
     let other = *names.iter().rfind(|name| **name != one)?;
     let start = names.iter().rposition(|name| ![one, other].contains(name))? + 1;
-    let (mut votes, mut last) = (BTreeMap::<&str, u64>::new(), [0_u64; 2]);
-    names[..start].iter().for_each(|name| *votes.entry(name).or_default() += 1);
-    names[start..].iter().for_each(|name| last[usize::from(*name == one)] += 1);
-    if BALLOTS_PER_RUN * names[start..].chunk_by(<&str>::eq).count() <= names.len() - start {
+    if are_sorted(&names[start..]) {
         return None;
     }
+    let (mut votes, mut last) = (vec![0_u64; names.iter().max()? + 1], [0_u64; 2]);
+    names[..start].iter().for_each(|name| votes[*name] += 1);
+    names[start..].iter().for_each(|name| last[usize::from(*name == one)] += 1);
     // The first round may itself end with some ballots for the two.
     let is_runoff = |at: &usize| {
-        let fewest = votes.get(one).min(votes.get(other));
-        let is_evident = votes.values().filter(|own| Some(*own) > fewest).count() < 2
-            && Runoff::new(&votes.values().copied().collect::<Vec<_>>(), &last, *at as u64).is_evident();
-        *votes.entry(names[*at]).or_default() += 1;
+        let fewest = votes[one].min(votes[other]);
+        let is_evident = votes.iter().filter(|own| **own > fewest).count() < 2
+            && Runoff::new(&votes, &last, *at as u64).is_evident();
+        votes[names[*at]] += 1;
         last[usize::from(names[*at] == one)] -= 1;
         is_evident
     };

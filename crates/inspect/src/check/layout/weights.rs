@@ -56,14 +56,19 @@ impl Layout<'_> {
                 ledger.remark(with_unit());
                 continue;
             }
-            if !is_open || self.is_counted(at) || !could_weigh(header, &cells) {
+            // Where the voters have names, they need no numbers.
+            let is_spare = self.names_voters
+                && (suggested_role(header).is_none() || has(header, "district-or-area"))
+                && cells.iter().all(|cell| weight_in(cell).is_some());
+            if self.is_counted(at) || !(is_spare || (is_open && could_weigh(header, &cells))) {
                 continue;
             }
             let weights: Vec<u64> = cells.iter().map(|cell| weight_in(cell).unwrap_or(0)).collect();
             let once: Vec<u64> =
                 weights.iter().zip(&contests[0]).filter(|(_, one)| **one > 0).map(|(own, _)| *own).collect();
             if (has(header, "of-votes") && once.iter().any(|own| *own != once[0]))
-                || (!are_labels(&once) && self.depends_on(&law, &weights, &vec![1; weights.len()]))
+                || ((is_spare || !are_labels(&once))
+                    && self.depends_on(&law, &contests, &weights, &vec![1; weights.len()]))
             {
                 ledger.remark(if bare.is_some() { with_unit() } else { may_be_weights(&visible(header), at + 1) });
             }
@@ -73,7 +78,7 @@ impl Layout<'_> {
     /// Warns if the owners of one flat or lot each have its weight in column `own`, and an outcome depends on that.
     pub(super) fn check_shared_weights(&self, own: usize, request: &Request, ledger: &mut Ledger) {
         let weights: Vec<u64> = self.cells(own).map(|cell| weight_in(cell).unwrap_or(0)).collect();
-        let contests = self.rows_of_contests();
+        let (law, contests) = (Law::new(request, false, false), self.rows_of_contests());
         let contest = |row: usize| contests.iter().position(|rows| rows[row] > 0);
         for at in
             (0..self.headers.len()).filter(|at| *at != own && consists_of(&self.headers[*at], "property", &["serial"]))
@@ -82,7 +87,7 @@ impl Layout<'_> {
             let once = self.cells(at).zip(&weights).enumerate().map(|(row, (cell, weight))| {
                 if cell.is_empty() || seen.insert((contest(row), cell, weight)) { *weight } else { 0 }
             });
-            if self.depends_on(&Law::new(request, false, false), &weights, &once.collect::<Vec<_>>()) {
+            if self.depends_on(&law, &contests, &weights, &once.collect::<Vec<_>>()) {
                 ledger.remark(say!(
                     "some ballots have the same “{}” and the same weight, and the outcome depends on it; if that is the weight of the whole, give each owner only their part",
                     visible(&self.headers[at])
@@ -135,9 +140,8 @@ impl Layout<'_> {
         self.values(at).into_iter().flatten().map(rows).collect()
     }
 
-    /// Whether the `law` gives any vote another outcome if the rows have `one` weight or the `other`.
-    fn depends_on(&self, law: &Law, one: &[u64], other: &[u64]) -> bool {
-        let contests = self.rows_of_contests();
+    /// Whether the `law` gives any vote of these `contests` another outcome if the rows have `one` weight or the `other`.
+    fn depends_on(&self, law: &Law, contests: &[Vec<u64>], one: &[u64], other: &[u64]) -> bool {
         // No header names a vote that has rows of its own.
         let is_choice = |at: &usize| contests.len() > 1 && suggested_role(&self.headers[*at]) == Some(Role::Choice);
         let shared = (0..self.headers.len()).filter(is_choice).map(|at| vec![at]);

@@ -15,7 +15,6 @@ use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::request::choices::DraftKind;
 use crate::state::columns::column_word;
 use crate::state::protocol::lines::{
     counts_absent, counts_voters, labelled, may_count_people, of_voters, voters_in_parts,
@@ -44,8 +43,8 @@ pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Req
     check_larger(taken, &notes, papers, ledger);
 }
 
-/// Doubts the voters if another line or a note has more. It is a question if all of them have voted, and are no more than
-/// half of that.
+/// Doubts the voters if another line or a note has more. It is a question if the ballots are no more than half of that, and
+/// either all have voted or the line speaks of the list.
 fn check_larger(taken: &TableReading, notes: &[Vec<String>], papers: &[Paper], ledger: &mut Ledger) {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let [paper] = Paper::of_table(papers, taken).collect::<Vec<_>>()[..] else { return };
@@ -64,7 +63,7 @@ fn check_larger(taken: &TableReading, notes: &[Vec<String>], papers: &[Paper], l
         return;
     };
     let (option, ballots) = (Argument::new("voters", voters), paper.ballots());
-    if papers.len() == 1 && ballots == used && ballots <= voters / 2 {
+    if papers.len() == 1 && (ballots == used || (has(line, "lists") && ballots > used / 2)) && ballots <= voters / 2 {
         let question =
             say!("The quorum rests on {used} voters, and “{}” has {voters}. How many may vote?", visible(line));
         let ways = [voters, used].map(|all| Answer::new([Argument::new("voters", all)], Message::default()));
@@ -153,7 +152,7 @@ pub(super) fn check_further_column(taken: &TableReading, column: &Column, ledger
 pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let mut places = papers.iter().flat_map(|paper| &paper.places).peekable();
     let Some(&&PlaceResult { taken, .. }) = places.peek() else { return };
-    if !matches!(request.choices.kind, DraftKind::Senate | DraftKind::Referendum)
+    if !request.choices.kind.has_quorum()
         || request.hints.voters.is_some()
         || !places.all(|place| place.on_list == Some(place.ballots()))
     {

@@ -1,38 +1,34 @@
 //! Checks for files and sheets that are not counted, are empty or seem truncated, and for more contests than the law
 //! allows.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use rayon::prelude::*;
-use saylau_columns::headers::counts_votes;
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::words::{Account, Header, Word};
 use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::Wanted;
 use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
-use super::papers::Paper;
-use crate::ask::common::{as_counted, copy_invalid, count_only, is_the_runoff, leave_out};
+use super::papers::{Paper, PlaceResult};
+use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
 use crate::check::uncounted::{Tally, Uncounted};
-use crate::open::heads::Head;
-use crate::open::{self, File};
+use crate::open::File;
+use crate::propose::runoff::ByPlace;
 use crate::propose::totals::reading::{self, TableReading};
 use crate::propose::totals::sheets::is_summary;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::columns::column_word;
 use crate::state::{MAX_ROWS, OpenTable};
-use crate::words::choices::{counts_invalid, has_capitals, role};
-use crate::words::votes::names_place;
-use crate::words::wording::{quoted_names, sanitized};
-use crate::words::{choice_key, has, whole_number};
+use crate::words::choices::{has_capitals, role};
+use crate::words::whole_number;
+use crate::words::wording::sanitized;
 
 /// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
 const TRUNCATION_FACTOR: u64 = 5;
@@ -97,9 +93,6 @@ pub(super) fn check(
             check_votes(open, results, papers, ledger);
         }
     }
-    if decides && request.look.sheet.is_none() {
-        check_further_sheets(results, papers, request, ledger);
-    }
     for taken in results {
         let table = taken.table;
         if results.len() > 1 && decides {
@@ -122,52 +115,6 @@ pub(super) fn check(
                 )));
             }
         }
-    }
-}
-
-/// Of several workbooks, each gives one sheet. Doubts the others that have figures beside the choices or without a header.
-/// It is a question if one is named as a place or a way of voting.
-fn check_further_sheets(results: &[TableReading], papers: &[Paper], request: &Request, ledger: &mut Ledger) {
-    let files: Vec<&File> = results.iter().flat_map(|taken| &taken.open.files).collect();
-    if files.iter().all(|file| file.path == files[0].path) {
-        return;
-    }
-    let names: BTreeSet<String> = papers.iter().flat_map(|paper| &paper.names).map(|name| choice_key(name)).collect();
-    let has_votes = |head: &Head| {
-        let rows = head.sample_of(|_| true).map(|(rows, _)| rows).unwrap_or_default();
-        let cells = || rows.iter().flatten().chain(&head.headers);
-        let has_names = |cells: &mut dyn Iterator<Item = &String>| {
-            cells.filter(|cell| names.contains(&choice_key(cell))).count() > 1
-        };
-        let is_next_page = !head.headers.iter().any(|header| header.contains(char::is_alphabetic))
-            && results.iter().any(|taken| taken.is_wide() && taken.open.headers.len().abs_diff(head.headers.len()) < 2);
-        let is_protocol = || has_names(&mut cells()) && cells().any(|cell| counts_votes(cell) || counts_invalid(cell));
-        cells().any(|cell| whole_number(cell) > Some(0))
-            && (is_next_page || has_names(&mut head.headers.iter()) || is_protocol())
-    };
-    let further = |file: &&File| {
-        let others =
-            open::sheets(&file.path, &file.wanted).into_iter().filter(|sheet| Some(&**sheet) != file.worksheet());
-        let head =
-            |sheet: &String| Head::open(&file.path, &Wanted { sheet: Some(sheet.clone()), ..file.wanted.clone() });
-        let voting = others.filter(|sheet| head(sheet).is_ok_and(|head| head.as_ref().is_some_and(has_votes)));
-        let name = file.path.file_name().unwrap_or_default().display();
-        voting
-            .map(|sheet| (names_place(&sheet) || has(&sheet, "remote"), format!("{name}, {sheet}")))
-            .collect::<Vec<_>>()
-    };
-    let sheets: Vec<_> = files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();
-    let names = quoted_names(sheets.iter().map(|(_, name)| name.as_str()));
-    let doubt = say!("only one sheet of each workbook is counted, and not {names}");
-    let advice = say!("If a sheet has further votes, save it as a file of its own.");
-    if request.is_unreconciled() && sheets.iter().any(|(is_part, _)| *is_part) {
-        ledger.ask(
-            &results[0].open.called(),
-            say!("{doubt}. Are any votes lost?"),
-            [Answer::advice(advice), as_counted()],
-        );
-    } else if !sheets.is_empty() {
-        ledger.warn(say!("{doubt}. {advice}"));
     }
 }
 
@@ -381,27 +328,22 @@ pub(super) fn check_single_contest(
 
 /// Asks whether one of two files is a runoff: it has just two of the other's candidates, for the same places. Otherwise
 /// both rounds would be added up. Returns whether it asked.
-pub(super) fn ask_about_runoff(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) -> bool {
-    let mut files: BTreeMap<&InputPath, (BTreeSet<usize>, BTreeSet<Vec<&str>>)> = BTreeMap::new();
-    for place in
-        paper.places.iter().filter(|_| choices.kind == DraftKind::President || choices.kind.in_constituencies())
-    {
-        let (names, stations) = files.entry(&place.taken.open.files[place.line().0].path).or_default();
-        names.extend(place.figures.iter().map(|figure| figure.name).filter(|name| role(paper.names[*name]).is_none()));
-        stations.insert(place.station());
-    }
-    let [one, other] = &Vec::from_iter(files)[..] else { return false };
-    let ((path, (pair, again)), (_, (names, stations))) = if one.1.0.len() == 2 { (one, other) } else { (other, one) };
-    let is_likely = pair.len() == 2 && names.len() > 2 && pair.is_subset(names) && !again.is_disjoint(stations);
-    if is_likely {
-        ledger.ask(
-            &path.display().to_string(),
-            say!("It has only two of the candidates of the other file. Is it the second round?"),
-            [
-                is_the_runoff(&path.display().to_string()),
-                Answer::advice(say!("If not, give it a row for each candidate, with 0 for those without votes.")),
-            ],
-        );
-    }
-    is_likely
+pub(super) fn ask_about_runoff<'p>(paper: &Paper<'p>, choices: &DraftChoices, ledger: &mut Ledger) -> bool {
+    let may_follow = choices.kind == DraftKind::President || choices.kind.in_constituencies();
+    let path = |place: &PlaceResult<'p>| &place.taken.open.files[place.line().0].path;
+    let paths: BTreeSet<&InputPath> = paper.places.iter().filter(|_| may_follow).map(path).collect();
+    let is_runoff = |second: &&&InputPath| {
+        let figures = paper.places.iter().flat_map(|place| place.figures.iter().map(move |figure| (place, figure)));
+        let named = figures.filter(|(_, figure)| role(paper.names[figure.name]).is_none());
+        let votes = named.map(|(place, own)| (path(place) == **second, place.station(), own.name, own.votes));
+        votes.collect::<ByPlace<_>>().is_listed()
+    };
+    let Some(second) = paths.iter().filter(|_| paths.len() == 2).find(is_runoff) else { return false };
+    let (second, zeros) = (
+        &second.display().to_string(),
+        say!("If not, give it a row for each candidate, with 0 for those without votes."),
+    );
+    let question = say!("It has only two of the candidates of the other file. Is it the second round?");
+    ledger.ask(second, question, [is_the_runoff(second), Answer::advice(zeros)]);
+    true
 }

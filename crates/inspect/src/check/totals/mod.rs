@@ -24,6 +24,7 @@ pub(crate) mod percentages;
 pub(crate) mod places;
 mod repeats;
 pub(crate) mod rows;
+mod second_counts;
 mod separators;
 pub(crate) mod sheets;
 mod slips;
@@ -33,6 +34,7 @@ mod unused;
 mod ways;
 pub(crate) mod weights;
 pub(crate) mod wholes;
+pub(crate) mod workbooks;
 
 use saylau_tally::message::say;
 

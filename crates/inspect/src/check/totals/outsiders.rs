@@ -17,6 +17,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::names::Names;
+use crate::check::same_choices::pairs;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
@@ -107,7 +108,7 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
         !is_reconciled
             && (stands_apart(paper, at)
                 || lacks_total(paper, at)
-                || (is_open && is_sum(paper, at))
+                || (is_open && (is_sum(paper, at) || is_lead(paper, at)))
                 || (is_open && has(paper.names[at], "members") && may_be_voters(paper, at, request))
                 || (is_first_and_least && (request.choices.kind != DraftKind::Custom || is_odd_end(at))))
     };
@@ -293,6 +294,16 @@ fn is_sum(paper: &Paper, name: usize) -> bool {
     [0, 1].into_iter().any(|spoilt| {
         paper.places.iter().all(|place| own(place) == sum([place.votes() - own(place), spoilt * place.invalid]))
     })
+}
+
+/// Whether a name has the difference between two others in each of at least three places.
+fn is_lead(paper: &Paper, name: usize) -> bool {
+    let is_difference = |place: &PlaceResult| {
+        let mut others = paper.votes_in(place);
+        let own = others.remove(name);
+        pairs(&others).any(|[one, other]| one.abs_diff(*other) == own)
+    };
+    paper.places.len() > 2 && paper.places.iter().all(is_difference)
 }
 
 fn votes_of(place: &PlaceResult, name: usize) -> u64 {

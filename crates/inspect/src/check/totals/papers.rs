@@ -18,6 +18,12 @@ pub(super) const SLIP_ONE_IN: u64 = 20;
 /// A place gets room for so many figures at once, if its paper has as many names.
 const USUAL_NAMES: usize = 12;
 
+/// Whether two counts of several names differ, and by no more than a slip or two.
+pub(super) fn differ_by_slips(votes: &[u64], others: &[u64]) -> bool {
+    let slips = sum(votes.iter().zip(others).map(|(own, other)| own.abs_diff(*other)));
+    votes.len() > 1 && (1..=sum(votes.iter().copied()) / SLIP_ONE_IN).contains(&slips)
+}
+
 /// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.
 pub(crate) struct Paper<'p> {
     pub title: String,

@@ -1,8 +1,7 @@
-//! Checks the places of one ballot paper for duplicate stations and a candidate's missing row.
+//! Checks the places of one ballot paper for figures that are no votes, and for a candidate's missing row.
 
 use std::collections::BTreeSet;
 
-use rustc_hash::FxHashMap;
 use saylau_columns::numbering::Numbering;
 use saylau_reading::column::Columns;
 use saylau_reading::grid::Class;
@@ -16,24 +15,16 @@ use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
-use crate::check::copies::{self, Report, Suspicion};
+use crate::check::copies::Report;
 use crate::check::law::sum;
 use crate::propose::totals::accounts::row_sum;
 use crate::propose::totals::reading::TableReading;
-use crate::propose::totals::stations::station_in_title;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
-use crate::state::MAX_TYPED_ROWS;
 use crate::state::columns::{column_word, role_of};
+use crate::words::has;
 use crate::words::wording::{joined, sanitized};
-use crate::words::{has, has_digit, place_key};
-
-/// Two stations hardly have identical figures by chance if at least two of the figures are this large.
-const MIN_DISTINCTIVE_VOTES: u64 = 50;
-
-/// The higher threshold that replaces [`MIN_DISTINCTIVE_VOTES`] among many stations with only two figures each.
-const MIN_DISTINCTIVE_VOTES_OF_TWO: u64 = 300;
 
 /// A missing row is reported only if the candidate would be expected to have this many votes there. Programs that group
 /// ballots write no row for zero votes.
@@ -43,20 +34,15 @@ const MIN_EXPECTED_VOTES: u64 = 20;
 const PLACES_PER_MISSING_ROW: usize = 10;
 
 /// The most stations for which a question suggests options.
-const MAX_OFFERED: usize = 12;
+pub(super) const MAX_OFFERED: usize = 12;
 
 /// The most stations that a message names.
 const MAX_NAMED: usize = 5;
-/// Among more places than this, two may well have the same pair of figures by chance.
-const FEW_PLACES: usize = 10;
 
-/// Checks the places of `paper` for duplicates and missing rows.
 pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     // A plain sum takes the rows as they are, and the engine reports identical protocols itself.
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
-        check_duplicates(paper, request, ledger);
-        check_same_votes(paper, ledger);
-        check_shared_stations(paper, ledger);
+        super::second_counts::check(paper, ledger);
         super::repeats::check(paper, ledger);
         super::labels::check(paper, request, ledger);
         if !ask_about_attributes(paper, request, ledger) {
@@ -89,93 +75,6 @@ pub(super) fn has_ballots(place: &PlaceResult) -> bool {
             .take(1)
             .flat_map(|contest| &contest.accounts)
             .any(|(account, _)| is_sum(*account))
-}
-
-/// Asks about places that may be duplicates, having identical figures or trivially different names, if the outcome
-/// depends on them.
-fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let (mut by_figures, mut by_name) = (FxHashMap::default(), FxHashMap::default());
-    let (mut by_title, mut by_turnout) = (FxHashMap::default(), FxHashMap::default());
-    by_figures.reserve(paper.places.len());
-    by_name.reserve(paper.places.len());
-    let mut pairs: Vec<(&PlaceResult, &PlaceResult)> = Vec::new();
-    for place in &paper.places {
-        let mut figures: Vec<(usize, u64)> = place.figures.iter().map(|figure| (figure.name, figure.votes)).collect();
-        figures.sort_unstable();
-        let telling = if figures.len() < 3 && paper.places.len() > FEW_PLACES {
-            MIN_DISTINCTIVE_VOTES_OF_TWO
-        } else {
-            MIN_DISTINCTIVE_VOTES
-        };
-        let is_telling = figures.iter().filter(|(_, votes)| *votes >= telling).count() > 1;
-        let station = place.station();
-        let name: Vec<String> = station.iter().map(|cell| place_key(cell)).collect();
-        let same_name: &PlaceResult = by_name.entry(name).or_insert(place);
-        let same_figures: &PlaceResult = by_figures.entry((figures, place.invalid, place.on_list)).or_insert(place);
-        let is_file = station.is_empty() && place.figures.len() > 1 && place.votes() >= MIN_DISTINCTIVE_VOTES;
-        // A corrected protocol has other votes than the first, in a file of another name.
-        let corrected: &PlaceResult = match (is_file.then(|| station_in_title(place.taken, place.row)), place.on_list) {
-            (Some(Some(title)), _) => by_title.entry(title).or_insert(place),
-            (Some(None), Some(voters)) => by_turnout.entry((voters, place.ballots())).or_insert(place),
-            _ => place,
-        };
-        let first = match () {
-            () if !std::ptr::eq(corrected, place) => corrected,
-            () if same_name.station() != station => same_name,
-            () if is_telling || is_file || (!station.is_empty() && std::ptr::eq(same_name, same_figures)) => {
-                same_figures
-            }
-            () => continue,
-        };
-        let is_own = station.last().is_some_and(|cell| request.hints.explains(cell));
-        pairs.extend((!std::ptr::eq(first, place) && !is_own).then_some((first, place)));
-    }
-    let Some((first, again)) = pairs.first() else { return };
-    // `103` and `0103` in a stated column are one station, whatever depends on it. So are two protocols with the same
-    // station and the same voters, and a single station and its total.
-    let number = |place: &PlaceResult| place.station().into_iter().map(place_key).collect::<Vec<_>>();
-    let is_numbered = |place: &PlaceResult| place.station().pop().is_some_and(has_digit);
-    let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
-        (paper.places.len() == 2 && is_numbered(first) != is_numbered(again) && first.votes() == again.votes())
-            || (again.on_list.is_some() && again.on_list == first.on_list && are_titled_alike(first, again))
-            || (again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
-                && [first, again]
-                    .iter()
-                    .all(|place| place.station().pop().is_some_and(|own| own.parse::<u64>().is_ok()))
-                && first.station() != again.station()
-                && number(first) == number(again))
-    };
-    let decides = paper.depends_on_either(pairs.iter().map(|&(first, again)| [first, again]));
-    if !decides && !pairs.iter().any(is_repeated) {
-        if are_titled_alike(first, again) {
-            ledger.remark(copies::both_counted(&first.called(), &again.called()));
-        }
-        return;
-    }
-    let offered: Vec<_> =
-        pairs.iter().take(MAX_OFFERED).map(|&(first, again)| [(paper, first), (paper, again)]).collect();
-    let why = if decides { Suspicion::Decides } else { Suspicion::SameStation };
-    copies::ask(&again.taken.open.called(), &offered, why, ledger);
-}
-
-/// Warns of a station that has the votes of another beside voters of its own, as a copied form does.
-fn check_same_votes(paper: &Paper, ledger: &mut Ledger) {
-    let mut by_votes = FxHashMap::default();
-    for place in paper.places.iter().take_while(|_| paper.places.len() <= MAX_TYPED_ROWS) {
-        let votes = paper.votes_in(place);
-        let is_telling = votes.iter().filter(|votes| **votes > 0).count() > 2
-            && votes.iter().filter(|votes| **votes >= MIN_DISTINCTIVE_VOTES).count() > 1;
-        let first: &PlaceResult = by_votes.entry(votes).or_insert(place);
-        if is_telling && first.on_list != place.on_list {
-            return ledger.remark(copies::both_counted(&first.called(), &place.called()));
-        }
-    }
-}
-
-/// Whether the titles of two protocols name one station.
-fn are_titled_alike(first: &PlaceResult, again: &PlaceResult) -> bool {
-    let title = |place: &PlaceResult| station_in_title(place.taken, place.row);
-    again.station().is_empty() && title(again).is_some_and(|own| title(first) == Some(own))
 }
 
 impl Report for (&Paper<'_>, &PlaceResult<'_>) {
@@ -246,23 +145,17 @@ fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -
     has_asked
 }
 
-/// Warns of a station that two tables may both report. They may name it by different columns, so that the count takes
-/// it for two.
-fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
-    if paper.places.iter().all(|place| std::ptr::eq(place.taken, paper.places[0].taken)) {
-        return;
-    }
-    let mut shared =
-        copies::of_shared_stations(paper.places.iter().filter(|place| !place.taken.lists_motions()), |place| {
-            (std::ptr::from_ref(place.taken), place.station().into_iter().map(place_key).collect())
-        });
-    if let Some([first, again]) = shared.next() {
-        ledger.warn(copies::both_counted(&first.called(), &again.called()));
-    }
-}
-
 /// The `--skip` option that excludes `place` and no other place, if there is one.
 pub(super) fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<Argument> {
+    place_option(paper, place, RowFilter::skip)
+}
+
+/// The option of such a `filter` that names `place` and no other place, if there is one.
+pub(super) fn place_option(
+    paper: &Paper,
+    place: &PlaceResult,
+    filter: fn(&str, &str) -> RowFilter,
+) -> Option<Argument> {
     let PlaceResult { taken, row, .. } = place;
     let is_own = |at: &&usize| {
         let column = &taken.table.columns[**at];
@@ -282,7 +175,7 @@ pub(super) fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<Argument
             && !paper.places.iter().any(elsewhere)
     };
     let at = *taken.station.iter().rfind(is_own)?;
-    Some(RowFilter::skip(&column_word(taken.open, at), taken.table.columns[at].text(*row)).option())
+    Some(filter(&column_word(taken.open, at), taken.table.columns[at].text(*row)).option())
 }
 
 /// Reports a candidate who has a row in nearly every place but lacks one somewhere. A file truncated at a line end

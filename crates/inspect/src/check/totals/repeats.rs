@@ -1,15 +1,13 @@
-//! Checks that the files, and the rows of one name, that are added up are no second count and no summary.
+//! Checks that no file which is added up is a summary, and that the rows of one name are no second count.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Kind};
 use saylau_tally::message::say;
 
-use super::papers::{Figure, Paper, PlaceResult};
+use super::papers::{Figure, Paper, PlaceResult, differ_by_slips};
 use crate::ask::common::may_be_summary;
 use crate::ask::ledger::Ledger;
-use crate::check::copies::both_counted;
-use crate::check::law::sum;
 use crate::propose::totals::sheets::is_summary;
 use crate::propose::totals::stations::station_in_title;
 use crate::words::choices::role;
@@ -17,36 +15,30 @@ use crate::words::votes::names_place;
 use crate::words::wording::sanitized;
 use crate::words::{is_all, repeated};
 
-/// Two counts of the same ballots differ by at most one vote in so many.
-const VOTES_PER_SLIP: u64 = 40;
-
-/// Among more files, two stations may be that close by chance.
-const MAX_COUNTS: usize = 4;
-
 /// A file that is one place.
-struct Protocol<'p> {
+pub(super) struct Protocol<'p> {
     name: &'p str,
-    votes: Vec<u64>,
-    is_station: bool,
+    pub votes: Vec<u64>,
+    pub is_station: bool,
 }
 
 impl<'p> Protocol<'p> {
+    /// One for each place, if all are files.
+    pub(super) fn all(paper: &Paper<'p>) -> Option<Vec<Self>> {
+        let files: Option<Vec<_>> = paper.places.iter().map(|place| Self::of(place, paper)).collect();
+        files.filter(|all| repeated(all.iter().map(|own| own.name)).is_empty())
+    }
+
     fn of(place: &PlaceResult<'p>, paper: &Paper) -> Option<Self> {
         let file = Some(&place.taken.open.files[place.line().0]).filter(|_| place.station().is_empty())?;
         let name = file.path.file_stem()?.to_str()?;
         let is_station = names_place(name) || (!is_summary(name) && station_in_title(place.taken, place.row).is_some());
         Some(Self { name, votes: paper.votes_in(place), is_station })
     }
-
-    /// Whether its votes differ from `other` ones, and by no more than a slip. Equal ones have their own checks.
-    fn is_nearly(&self, other: impl Iterator<Item = u64>) -> bool {
-        let slips = sum(self.votes.iter().zip(other).map(|(own, other)| own.abs_diff(other)));
-        self.votes.len() > 1 && (1..=sum(self.votes.iter().copied()) / VOTES_PER_SLIP).contains(&slips)
-    }
 }
 
 pub(super) fn check(paper: &Paper, ledger: &mut Ledger) {
-    check_files(paper, ledger);
+    check_summaries(paper, ledger);
     check_rows(paper, ledger);
 }
 
@@ -95,23 +87,13 @@ fn has_repeated_name(PlaceResult { figures, .. }: &PlaceResult) -> bool {
         && figures.iter().map(|figure| figure.name).collect::<BTreeSet<_>>().len() < figures.len()
 }
 
-fn check_files(paper: &Paper, ledger: &mut Ledger) {
-    let files: Option<Vec<_>> = paper.places.iter().map(|place| Protocol::of(place, paper)).collect();
-    let Some(files) = files.filter(|all| repeated(all.iter().map(|own| own.name)).is_empty()) else { return };
+fn check_summaries(paper: &Paper, ledger: &mut Ledger) {
+    let Some(files) = Protocol::all(paper).filter(|files| files.len() > 2) else { return };
     let has_one_summary = files.iter().filter(|own| is_summary(own.name)).count() == 1;
-    for (at, own) in files.iter().enumerate().filter(|(_, own)| !own.is_station) {
-        let rest = paper.votes.iter().zip(&own.votes).map(|(all, own)| all - own);
-        if files.len() > 2 && (own.is_nearly(rest) || (has_one_summary && is_summary(own.name))) {
+    for own in files.iter().filter(|own| !own.is_station) {
+        let rest: Vec<u64> = paper.votes.iter().zip(&own.votes).map(|(all, own)| all - own).collect();
+        if differ_by_slips(&own.votes, &rest) || (has_one_summary && is_summary(own.name)) {
             ledger.remark(may_be_summary(own.name));
-        }
-        let others = files
-            .iter()
-            .enumerate()
-            .take_while(|_| files.len() <= MAX_COUNTS)
-            .filter(|(other, file)| *other < at || file.is_station);
-        for (_, other) in others.filter(|(_, other)| own.is_nearly(other.votes.iter().copied())) {
-            let [first, again] = [other, own].map(|file| format!("“{}”", file.name));
-            ledger.remark(both_counted(&first, &again));
         }
     }
 }

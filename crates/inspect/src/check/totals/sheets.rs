@@ -21,6 +21,7 @@ use crate::propose::totals::sheets::{self, may_be_parts, papers};
 use crate::propose::totals::stations::Copied;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use crate::words::figures::first_number;
 use crate::words::rounds::round_named;
 use crate::words::votes::{are_in_person_and_remote, is_remote_voting, is_unnamed, may_name_vote, names_place};
 use crate::words::wording::quoted_names;
@@ -49,14 +50,16 @@ pub(crate) fn check(results: &[TableReading], Request { choices, .. }: &Request,
     }
 }
 
-/// Asks about the files of stations that each get a result because some lack a candidate.
+/// Asks about the files of places that each get a result because some lack a candidate.
 pub(crate) fn check_files(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
-    if choices.kind == DraftKind::Custom
+    if choices.kind.in_constituencies() && !sheets::are_sheets(results) && !choices.has_sheet_for_each_vote() {
+        check_constituencies(results, choices, ledger);
+    } else if choices.kind == DraftKind::Custom
         && choices.decides()
         && !sheets::are_sheets(results)
         && sheets::fit_one_paper(results)
         && results.iter().all(|taken| taken.contests().count() == 1)
-        && sheets::are_numbered_boxes(results)
+        && (sheets::are_numbered_boxes(results) || share_title_and_numbering(results))
     {
         let labels: Vec<String> = results.iter().map(label).collect();
         let ways = [
@@ -66,6 +69,22 @@ pub(crate) fn check_files(results: &[TableReading], choices: &DraftChoices, ledg
         let question = are_parts(&quoted_names(labels.iter().map(String::as_str)));
         ledger.ask(&results[0].open.called(), question, ways.map(Answer::advice));
     }
+}
+
+/// Whether tables begin with the same title, and each has stations with numbers of its own.
+fn share_title_and_numbering(results: &[TableReading]) -> bool {
+    let title = |taken: &TableReading| Remarks::from_table(taken).above.into_iter().next();
+    let numbers = |taken: &TableReading| {
+        let stations = &taken.table.columns[*taken.station.last()?];
+        let all = taken.reading.facts.list.iter().filter_map(|fact| first_number(stations.text(fact.row as usize)));
+        Some(all.collect::<BTreeSet<_>>()).filter(|all| !all.is_empty())
+    };
+    let (first, mut seen) = (title(&results[0]), BTreeSet::new());
+    first.is_some()
+        && results.iter().all(|taken| title(taken) == first && !sheets::may_be_occasion(&label(taken)))
+        && results
+            .iter()
+            .all(|taken| numbers(taken).is_some_and(|all| all.into_iter().all(|number| seen.insert(number))))
 }
 
 /// The title and the choices of a sheet's first contest; `None` if its name may say what else it is about.
@@ -168,9 +187,9 @@ fn total(taken: &TableReading, account: Account) -> Option<u64> {
     stations.map(|(_, count)| count.account(account)).collect::<Option<Vec<_>>>().map(sum)
 }
 
-/// Asks about sheets that each elect, though the same people stand on them.
+/// Asks about sheets or files that each elect, though the same people stand on them.
 fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
-    let sets = sheets::by_candidates(results);
+    let (sets, what) = (sheets::by_candidates(results), if sheets::are_sheets(results) { "sheet" } else { "file" });
     for set in sets.iter().filter(|set| set.len() > 1) {
         let (first, labels): (_, Vec<_>) = (&results[set[0]], set.iter().map(|at| label(&results[*at])).collect());
         let names = quoted_names(labels.iter().map(String::as_str));
@@ -180,17 +199,17 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
         let has_station = set.iter().any(|at| sheets::is_station(&results[*at]));
         let are_named = labels.iter().all(|label| is_named(label, "constituency") && !has_digit(label));
         let areas: BTreeSet<_> = set.iter().filter_map(|at| sheets::constituency(&results[*at])).collect();
-        let skips = labels.iter().map(|label| leave_out("sheet", label));
+        let skips = labels.iter().map(|label| leave_out(what, label));
         if let Some(runoff) = labels.iter().find(|label| round_named(label) == Some(true)).filter(|_| shared.len() > 1)
         {
             let question = say!("Is “{}” the second round?", visible(runoff));
-            ledger.ask(&first.open.called(), question, [with_runoff(), leave_out("sheet", runoff), each_sheet_alone()]);
+            ledger.ask(&first.open.called(), question, [with_runoff(), leave_out(what, runoff), each_sheet_alone()]);
         } else if (!has_station && shared.len() < 2)
             || name_different_votes(&labels, choices)
             || (areas.len() == set.len() && shared.len() < 2)
         {
             // Namesakes, or the same parties, may stand in several constituencies.
-        } else if choices.kind != DraftKind::Senate && (has_station || (are_people && !are_named)) {
+        } else if has_station || (are_people && !are_named) {
             let question = say!("{names} have the same candidates. Are they places of one constituency?");
             ledger.ask(&first.open.called(), question, [add_up(), each_sheet_alone()].into_iter().chain(skips));
         } else {
@@ -235,7 +254,7 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
     // The question of a referendum has one result, wherever it is put.
     let are_regions =
         choices.kind == DraftKind::Referendum && !sheets.iter().any(|sheet| sheets::may_be_occasion(sheet));
-    if are_ways || are_stations || are_regions {
+    if are_ways || are_stations || are_regions || (contests == 0 && share_title_and_numbering(results)) {
         let question = are_parts(&quoted_names(sheets.iter().map(String::as_str)));
         ledger.ask(&results[0].open.called(), question, ways_to_count(results, choices));
     } else if !may_be_apart

@@ -25,6 +25,9 @@ use crate::words::rounds::round_named;
 use crate::words::wording::sanitized;
 use crate::words::{answer, has, has_digit, is_all};
 
+/// A number in words is looked for this far from the figure beside it.
+const MAX_SLIP: u64 = 10_000;
+
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let is_typed = table.rows() <= MAX_TYPED_ROWS;
@@ -43,7 +46,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if let [votes] = table.at(&roles.votes)[..] {
             check_corrections(taken, column, papers, ledger);
             if is_typed && column.kind == Kind::Text {
-                check_words(taken, [votes, column], ledger);
+                check_words(taken, [votes, column], papers, ledger);
             }
             let decides = || {
                 is_typed
@@ -107,14 +110,23 @@ fn check_other_count(
     }
 }
 
-/// Warns of a figure that is not what the `words` beside it say, where most others are.
-fn check_words(TableReading { open, table, .. }: &TableReading, [figures, words]: [&Column; 2], ledger: &mut Ledger) {
+/// Doubts a figure that is not what the `words` beside it say, where most others are. It is a question if they are
+/// another number, which would change the outcome.
+fn check_words(taken: &TableReading, [figures, words]: [&Column; 2], papers: &[Paper], ledger: &mut Ledger) {
+    let TableReading { open, table, .. } = taken;
     let rows = (0..table.rows()).filter(|row| words.cells[*row] > 0 && figures.number(*row) > 0);
     let (same, others): (Vec<_>, Vec<_>) = rows.partition(|row| spells(words.text(*row), figures.number(*row)));
-    if let Some(&row) = others.first().filter(|_| same.len() > others.len()) {
-        let (place, figure, words) = (open.line_called(table.lines[row]), figures.number(row), words.text(row));
-        ledger.remark(sanitized(&say!("in {place}, {figure} is counted, and the words beside it say “{words}”")));
-    }
+    let Some(&row) = others.first().filter(|_| same.len() > others.len()) else { return };
+    let (place, figure, words) = (open.line_called(table.lines[row]), figures.number(row), words.text(row));
+    let doubt = sanitized(&say!("in {place}, {figure} is counted, and the words beside it say “{words}”"));
+    let said = (figure.saturating_sub(MAX_SLIP)..figure.saturating_add(MAX_SLIP)).find(|said| spells(words, *said));
+    let decides = |said: u64| {
+        papers.iter().any(|paper| {
+            paper.law.request.is_unreconciled()
+                && paper.differs_with(taken, |own| if own.row == row { said } else { own.votes })
+        })
+    };
+    ledger.doubt(&open.called(), doubt, said.is_some_and(decides), [Answer::advice(say!("Correct the file."))]);
 }
 
 /// Warns of figures that are headed as a correction of each row's votes, or as the invalid ones among them.

@@ -17,9 +17,10 @@ fn cell(row: &[String], at: usize) -> &str {
 }
 
 pub(super) fn read(head: &Head, plan: &Plan, filters: &[RowFilter]) -> Result<Clues, Error> {
+    // The columns of a workbook stand once for each sheet.
     let columns = |roles: &[Role]| -> Vec<usize> {
         let own = plan.reading.columns.iter().filter(|column| column.role.is_some_and(|role| roles.contains(&role)));
-        own.map(|column| column.position - 1).collect()
+        own.map(|column| column.position - 1).collect::<BTreeSet<_>>().into_iter().collect()
     };
     let all = head.sample()?.0;
     let (mut rows, choices) = (all.iter().collect::<Vec<_>>(), columns(&[Role::Choice, Role::Option]));

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ingest::Loaded;
 use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::{Wanted, is_workbook};
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
@@ -13,15 +14,17 @@ use super::{Part, PartReader, clues};
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
-use crate::ask::common::{add_up, each_sheet_alone, leave_out, name_as_place};
+use crate::ask::common::{add_up, added_up, as_counted, each_sheet_alone, leave_out, name_as_place, save_sheets};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::joined::Parts;
+use crate::check::totals::workbooks::FurtherSheets;
 use crate::count::is_countable;
+use crate::count::totals::{counted_votes, sorted};
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
-use crate::open::wanted;
+use crate::open::{sheets, wanted};
 use crate::plan::blocks::copies::distinct;
 use crate::plan::files::files_by_round;
 use crate::plan::members;
@@ -35,7 +38,7 @@ use crate::words::answer;
 const MAX_FILES: usize = 100;
 const MAX_BYTES: u64 = 1 << 20;
 
-/// The files of a request, if there are several with different headers or answers and an outcome is wanted.
+/// The files of a request, if there are several with different headers, answers or sheets, and an outcome is wanted.
 fn heads(request: &Request) -> Option<Vec<Head>> {
     let [(paths, _), _] = files_by_round(request).ok().filter(|_| request.choices.decides())?;
     if !(2..=MAX_FILES).contains(&paths.len()) || paths.iter().map(InputPath::length).sum::<Option<u64>>()? > MAX_BYTES
@@ -43,14 +46,27 @@ fn heads(request: &Request) -> Option<Vec<Head>> {
         return None;
     }
     let wanted = wanted("", &request.look).ok()?;
-    let mut heads: Vec<Head> = paths.iter().map(|path| Head::open(path, &wanted).ok()?).collect::<Option<_>>()?;
+    let head = |path| match Head::open(path, &wanted) {
+        Err(error) if wanted.sheet.is_none() => {
+            Head::open(path, &Wanted { sheet: Some(error.sheets_meant().first()?.clone()), ..wanted.clone() }).ok()?
+        }
+        head => head.ok()?,
+    };
+    let mut heads: Vec<Head> = paths.iter().map(head).collect::<Option<_>>()?;
     for head in &mut heads {
         head.find_strays(1, Stated { hints: request.hints, listed: &BTreeSet::new() });
     }
     let has_column = heads.iter().flat_map(|head| &head.headers).any(|header| header == "file");
-    let are_unlike = heads.iter().any(|head| head.headers != heads[0].headers)
+    let are_unlike = heads.iter().any(|head| head.headers != heads[0].headers || has_sheets(head, request))
         || (request.choices.answers() && differ_in_yes(&heads));
     (!has_column && are_unlike).then_some(heads)
+}
+
+/// Whether a file is a workbook with several sheets, of which none is named. Beside other files, only one would be read.
+fn has_sheets(head: &Head, request: &Request) -> bool {
+    request.look.sheet.is_none()
+        && is_workbook(head.text.read_as.as_ref())
+        && wanted("", &request.look).is_ok_and(|wanted| !sheets(&head.path, &wanted).is_empty())
 }
 
 /// Whether two files have different words for yes.
@@ -66,6 +82,10 @@ fn differ_in_yes(heads: &[Head]) -> bool {
 
 /// Plans the files of a request each alone, unless reading them `together` has done what the user says.
 pub(super) fn plan(request: &Request, together: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
+    let mut together = together;
+    if let Some(further) = together.as_mut().ok().and_then(|plan| plan.further_sheets.take()) {
+        return with_further_sheets(together?, &further, request);
+    }
     let asks = |option| matches!(&together, Err(TallyError::Draft(error)) if error.offers(option));
     let is_told = request.choices.told().any(|told| told.names_sheets()) && !asks("keep");
     let Some(heads) = is_told.then(|| heads(request)).flatten() else {
@@ -101,12 +121,51 @@ pub(super) fn plan(request: &Request, together: Result<Plan, TallyError>) -> Res
         parts.check(&mut ledger);
         ledger.ensure_settled()?;
     }
-    let parts = Parts { files: &alone.files, contests: &contests, request };
-    let mut election = Election::of_parts(&parts, alone.plans, ledger)?;
-    for note in alone.left_out.into_iter().chain(alone.summary) {
-        election.assume(note)?;
+    alone.joined(&contests, ledger, request)
+}
+
+/// Plans workbooks each alone, where `together` they have lost `further` sheets. Unless the user says that they are parts
+/// of one vote, their names have to, and each workbook has to give one result. Otherwise it is a question.
+fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Request) -> Result<Plan, TallyError> {
+    let is_told = request.choices.has_sheet_for_each_station();
+    let is_confirmed = !request.is_unreconciled() && together.count.as_ref().is_ok_and(|loaded| !is_blocked(loaded));
+    if is_confirmed {
+        return Ok(together);
     }
-    election.finished()
+    let alone =
+        (is_told || further.are_places).then(|| heads(request)).flatten().map(|heads| Alone::read(&heads, request));
+    let alone = if is_told { alone.transpose()? } else { alone.and_then(Result::ok) };
+    if let Some(mut alone) = alone.flatten() {
+        let (contests, mut ledger) = alone.contests(request);
+        Parts { files: &alone.files, contests: &contests, request }.check(&mut ledger);
+        // The first sheet of each may be the sum of its others.
+        if together.count.as_ref().is_ok_and(|loaded| have_same_votes(loaded, &contests)) {
+            return Ok(together);
+        }
+        if is_told || (contests.len() == 1 && ledger.ensure_settled().is_ok()) {
+            ledger.ensure_settled()?;
+            if !further.are_places {
+                ledger.remark(added_up(&further.names));
+            }
+            return alone.joined(&contests, ledger, request);
+        }
+    }
+    let doubt = say!("only one sheet of each workbook is counted, and not {names}", names = further.names);
+    let all = (!request.choices.told().any(|told| told.names_files())).then(add_up);
+    let ways = all.into_iter().chain([save_sheets()]).chain(request.is_unreconciled().then(as_counted));
+    Err(DraftError::ask(further.file.clone(), say!("{doubt}. Are any votes lost?"), ways).into())
+}
+
+/// Whether a count has just the votes of these `contests`, under whatever names.
+fn have_same_votes(loaded: &Loaded, contests: &[JoinedContest]) -> bool {
+    let of_contest = |contest: &JoinedContest| {
+        let mut votes = BTreeMap::<usize, u64>::new();
+        for (option, more) in contest.parts.iter().flat_map(|part| &part.votes) {
+            votes.entry(*option).and_modify(|sum| *sum = sum.saturating_add(*more)).or_insert(*more);
+        }
+        votes.into_values().collect()
+    };
+    counted_votes(loaded, false) == sorted(contests.iter().map(of_contest))
 }
 
 /// Warns if a `plan` adds up ballots that share voters. The engine compares only voters who are named in the same way.
@@ -221,6 +280,14 @@ impl Alone {
         (contests, ledger)
     }
 
+    fn joined(self, contests: &[JoinedContest], ledger: Ledger, request: &Request) -> Result<Plan, TallyError> {
+        let mut election = Election::of_parts(&Parts { files: &self.files, contests, request }, self.plans, ledger)?;
+        for note in self.left_out.into_iter().chain(self.summary) {
+            election.assume(note)?;
+        }
+        election.finished()
+    }
+
     /// The election counts its voters in one unit, so the weights have to be alike.
     fn may_stand_apart(&self, request: &Request) -> bool {
         matches!(request.choices.kind, DraftKind::Custom | DraftKind::Referendum)
@@ -264,7 +331,11 @@ fn plan_each(heads: &[&Head], request: &Request) -> Result<Vec<Plan>, TallyError
         let columns = told.map(|told| told.text.to_owned()).collect();
         DraftChoices { columns, reading: request.choices.reading.filter(|_| positions), ..request.choices.clone() }
     };
-    let part = |head: &Head| Part { paths: vec![head.path.clone()], ..Part::default() };
+    let part = |head: &Head| {
+        let are_places = request.choices.has_sheet_for_each_station() && has_sheets(head, request);
+        let columns = add_up().arguments.into_iter().filter(|_| are_places).map(|option| option.value).collect();
+        Part { paths: vec![head.path.clone()], columns, ..Part::default() }
+    };
     let reader = || PartReader { request, is_split: true, parts: 0, unmet: BTreeMap::new() };
     let bare = &Hints { same: Vec::new(), keep: None, ..request.hints.clone() };
     let trial = |head, positions, hints: &Hints| reader().read(&part(head), &with(positions), hints).ok();

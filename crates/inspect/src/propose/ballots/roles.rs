@@ -16,6 +16,7 @@ use super::table::{Column, NEARLY_ALL, Table};
 use super::{labels, marks};
 use crate::Role;
 use crate::ask::{Answer, Argument};
+use crate::propose::runoff::ByPlace;
 use crate::propose::sample::cells::may_be_title;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
@@ -434,7 +435,7 @@ impl Roles {
             let fits = |at: &usize| {
                 Some((
                     *at,
-                    rounds(&table.columns[*at]).filter(|second| is_runoff(&self.votes_by_round(table, *at, second)))?,
+                    rounds(&table.columns[*at]).filter(|second| self.votes_by_round(table, *at, second).fits())?,
                 ))
             };
             let open = || free.iter().filter(is_open);
@@ -448,41 +449,30 @@ impl Roles {
     /// Which of two files may be the runoff of the other.
     pub(crate) fn runoff_file(&self, table: &Table) -> Option<usize> {
         let at = Some(table.file()).filter(|at| table.columns[*at].values.len() == 2)?;
-        (0..2).find(|own| is_runoff(&self.votes_by_round(table, at, &[*own == 0, *own == 1])))
+        (0..2).find(|own| self.votes_by_round(table, at, &[*own == 0, *own == 1]).fits())
     }
 
-    /// Which of the two labels in column `at` is that of a runoff by its ballots alone: its two names stand under the other
-    /// too, and it has at least half as many ballots.
+    /// Which of the two labels in column `at` is that of a runoff by its ballots alone.
     pub(crate) fn evident_runoff(&self, table: &Table, at: usize) -> Option<usize> {
         let labels = Some(&table.columns[at].values).filter(|labels| labels.len() == 2)?;
-        (0..2).filter(|own| !names_place(&labels[*own])).find(|own| {
-            let rounds @ [first, again] = &self.votes_by_round(table, at, &[*own == 0, *own == 1]);
-            let follows = |(place, votes): (_, &BTreeMap<usize, u64>)| {
-                first.get(place).is_some_and(|first| {
-                    votes.keys().all(|name| first.contains_key(name))
-                        && 2 * votes.values().sum::<u64>() >= first.values().sum()
-                })
-            };
-            2 * again.iter().filter(|place| follows(*place)).count() > again.len() && is_runoff(rounds)
-        })
+        let is_evident = |own: &usize| self.votes_by_round(table, at, &[*own == 0, *own == 1]).is_evident();
+        (0..2).filter(|own| !names_place(&labels[*own])).find(is_evident)
     }
 
     /// The votes of the ballots that column `at` puts in the first round, and of those that it puts in the `second`.
-    fn votes_by_round(&self, table: &Table, at: usize, second: &[bool]) -> [RoundVotes; 2] {
-        let mut rounds = [BTreeMap::new(), BTreeMap::new()];
-        let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return rounds };
+    fn votes_by_round(&self, table: &Table, at: usize, second: &[bool]) -> ByPlace<Option<usize>> {
+        let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return ByPlace::from_iter([]) };
         // The rounds may have passed for two stations.
         let is_numbered = table.columns[at].values.iter().all(|value| words::whole_number(value).is_some());
         let are_stations = !self.station.contains(&at) || at == table.file() || is_numbered;
         let is_area = |own: &usize| *own != at && table.columns[*own].hint == Some(Role::Constituency);
         let places = self.stations.filter(|_| are_stations).or_else(|| (0..table.file()).find(is_area));
         let is_name = choice.names();
-        for group in table.groups().filter(|group| is_name[choice.code(*group)]) {
-            let round = &mut rounds[usize::from(second[table.columns[at].code(group)])];
-            let votes = round.entry(places.map(|at| table.columns[at].code(group))).or_default();
-            *votes.entry(choice.code(group)).or_default() += table.ballots[group];
-        }
-        rounds
+        let votes = |group| {
+            let place = places.map(|at| table.columns[at].code(group));
+            (second[table.columns[at].code(group)], place, choice.code(group), table.ballots[group])
+        };
+        table.groups().filter(|group| is_name[choice.code(*group)]).map(votes).collect()
     }
 
     /// Finds the column that says which ballot paper or question each row belongs to.
@@ -686,18 +676,6 @@ fn has_choice_values(column: &Column, asking: &BallotContext) -> bool {
 fn are_answers(column: &Column) -> bool {
     column.values.len() < ANSWER_VALUES_LIMIT
         && column.mostly(|code, value| words::answer(value).is_some() || column.spoilt[code].is_some())
-}
-
-/// The ballots of each name by station, or else by constituency.
-type RoundVotes = BTreeMap<Option<usize>, BTreeMap<usize, u64>>;
-
-/// Whether the second round looks like a runoff: at most two names per place, where the first has more.
-fn is_runoff([first, again]: &[RoundVotes; 2]) -> bool {
-    let [before, after] = [first, again].map(|places| places.values().map(BTreeMap::len).max());
-    again.values().flat_map(BTreeMap::values).sum::<u64>() >= MANY
-        && after == Some(2)
-        && before > Some(2)
-        && again.keys().all(|place| first.contains_key(place))
 }
 
 /// For each value of `column`, whether it means the second round; `None` unless the values are rounds or two dates.

@@ -46,7 +46,8 @@ impl<'t> TableReading<'t> {
     /// places.
     pub(crate) fn complete(&mut self, others: &[&'t OpenTable]) {
         let facts = &self.reading.facts;
-        if !self.accounts.is_empty() || !self.account_rows.is_empty() || facts.ballots {
+        // The valid ballots only repeat the votes.
+        if facts.ballots || self.accounts.keys().chain(self.account_rows.values()).any(|line| *line != Account::Valid) {
             return;
         }
         let is_one_place = facts.places.count() < 2 && facts.contests.len() < 2;

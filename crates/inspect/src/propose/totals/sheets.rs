@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::{self, Account, Word, begins_total, ends_in_total, key, norm};
+use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::disjoint::DisjointSets;
 use saylau_statement::{Role, Vote, says_total};
@@ -82,6 +83,14 @@ pub(crate) fn are_alike(one: &OpenTable, other: &OpenTable) -> bool {
     (own.eq(theirs)
         && (columns.iter().filter(is_name).count() > 1 || columns.iter().zip(&other.table.columns).any(share_labels)))
         || frame(one).is_some_and(|own| frame(other) == Some(own))
+}
+
+/// The choices and the lines of a `reading`, if it has several places or some lines. Sheets with the same ones are alike,
+/// whatever their headers. A bare list of the candidates may have any figures beside them.
+pub(crate) fn form_of(Reading { contests, facts, .. }: &Reading) -> Option<(BTreeSet<String>, BTreeSet<Account>)> {
+    let names: BTreeSet<_> = contests.iter().flat_map(|own| &own.options).map(|(_, name, _)| key(name)).collect();
+    let lines: BTreeSet<_> = contests.iter().flat_map(|own| &own.accounts).map(|(line, _)| *line).collect();
+    (names.len() > 1 && !facts.ballots && (facts.places.count() > 1 || !lines.is_empty())).then_some((names, lines))
 }
 
 pub(crate) fn are_sheets(results: &[TableReading]) -> bool {

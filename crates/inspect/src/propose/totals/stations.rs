@@ -124,9 +124,6 @@ fn station_counts(
                 firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
             accounts[*account as usize] = figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?)));
         }
-        for (account, figure) in taken.elsewhere.of(facts[0]).into_iter().flatten() {
-            accounts[*account as usize] = Some(*figure);
-        }
         for fact in facts {
             let sum = match (at.get(&fact.choice), lines[fact.choice as usize]) {
                 (Some(at), _) => &mut votes[*at],
@@ -134,6 +131,9 @@ fn station_counts(
                 (None, None) => continue,
             };
             *sum = sum.saturating_add(fact.figure);
+        }
+        for (account, figure) in taken.elsewhere.of(facts[0]).into_iter().flatten() {
+            accounts[*account as usize].get_or_insert(*figure);
         }
         Count::of_station(
             votes,

@@ -19,7 +19,7 @@ use std::io::{Cursor, Read};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, PoisonError};
 
-use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsb, XlsbError, Xlsx, XlsxError};
+use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsx, XlsxError};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{ToMessage, say};
 
@@ -137,7 +137,7 @@ fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Re
     taken.is_checked = true;
     let (all, mut read) = match format {
         Format::Xlsx => of_xlsx(name, &content, wanted.delimiter, most)?,
-        Format::Xlsb => of_xlsb(name, &content, wanted.delimiter, most)?,
+        Format::Xlsb => xlsb::read(name, &content, wanted.delimiter, most)?,
         Format::Xls => xls::read(name, &content, wanted.delimiter, most)?,
         Format::Ods => {
             let (sheet, text) = ods::read(name, Cursor::new(&content), wanted, most)?;
@@ -183,22 +183,6 @@ fn of_xlsx<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Re
         }
         marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
         (text.hidden, text.unseen.zeros) = (marks.hidden, marks.zeros);
-        Ok(text)
-    };
-    Ok((all, Box::new(read)))
-}
-
-fn of_xlsb<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
-    let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
-    let mut book = Xlsb::new(Cursor::new(content)).map_err(failed)?;
-    let all = book.sheets_metadata().to_vec();
-    let read = move |sheet: &str| {
-        let (mut text, mut cells) =
-            (SheetText::new(delimiter, most), book.worksheet_cells_reader(sheet).map_err(failed)?);
-        while let Some(cell) = cells.next_cell().map_err(failed)? {
-            let (row, column) = cell.get_position();
-            text.put(name, row, column, &self::text(cell.get_value()))?;
-        }
         Ok(text)
     };
     Ok((all, Box::new(read)))

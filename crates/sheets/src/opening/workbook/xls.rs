@@ -3,6 +3,7 @@
 //! The library copies a shared text for every cell that shows it, and it writes out formulas, of which a few bytes can keep it busy for hours. So a
 //! file of a few kilobytes could stop the program. Here it is refused first, and formulas are taken out: only what they gave is counted.
 
+use std::collections::BTreeSet;
 use std::io::Cursor;
 
 use calamine::{Reader, Xls, XlsOptions};
@@ -45,29 +46,35 @@ pub(super) fn read<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u6
         let range = book.worksheet_range(sheet).map_err(failed)?;
         let mut text = SheetText::new(delimiter, most);
         let (top, left) = range.start().unwrap_or_default();
+        let number = names.iter().position(|other| other == sheet);
+        let (hidden, commented) = number.and_then(|number| unseen(&stream.as_ref()?.bytes, number)).unwrap_or_default();
         for (row, column, cell) in range.used_cells() {
             let at = |from: u32, more: usize| from.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
-            text.put(name, at(top, row), at(left, column), &text_of_owned(cell))?;
+            let (place @ (row, column), cell) = ((at(top, row), at(left, column)), text_of_owned(cell));
+            if commented.contains(&place) {
+                text.unseen.add_comment(row, column, &cell);
+            }
+            text.put(name, row, column, &cell)?;
         }
-        let number = names.iter().position(|other| other == sheet);
-        text.hidden = number.and_then(|number| hidden(&stream.as_ref()?.bytes, number)).unwrap_or_default();
+        text.hidden = hidden;
         Ok(text)
     };
     Ok((all, Box::new(read)))
 }
 
-/// The hidden rows and columns of the sheet with this number.
-fn hidden(stream: &[u8], number: usize) -> Option<Hidden> {
-    let mut hidden = Hidden::default();
+/// The hidden rows and columns of the sheet with this number, and its cells that have a comment.
+fn unseen(stream: &[u8], number: usize) -> Option<(Hidden, BTreeSet<(u32, u32)>)> {
+    let (mut hidden, mut commented) = (Hidden::default(), BTreeSet::new());
     for (sort, data, _) in cells(stream, *places(stream).ok()?.get(number)?).map_while(Result::ok) {
         let field = |offset| two(data, offset).map_or(0, u32::from);
         match sort {
             ROW if field(12) & 0x20 > 0 => hidden.rows.push(field(0)..field(0) + 1),
             COLUMNS if field(8) & 1 > 0 => hidden.columns.push(field(0)..field(2) + 1),
+            COMMENT => _ = commented.insert((field(0), field(2))),
             _ => {}
         }
     }
-    Some(hidden)
+    Some((hidden, commented))
 }
 
 /// Says of every formula that it is empty.
@@ -119,6 +126,7 @@ pub(super) const FINISH: u16 = 0x000A;
 const SHEET: u16 = 0x0085;
 const ROW: u16 = 0x0208;
 const COLUMNS: u16 = 0x007D;
+const COMMENT: u16 = 0x001C;
 const SHARED_LABEL: u16 = 0x00FD;
 const FORMULA: u16 = 0x0006;
 /// Where a formula says how long it is.
@@ -252,11 +260,15 @@ mod tests {
     }
 
     #[test]
-    fn hidden_rows_and_columns_are_found() {
+    fn hidden_rows_and_columns_and_comments_are_found() {
         let row = |row: u8, flags: u8| [row, 0, 0, 0, 3, 0, 0xFF, 0, 0, 0, 0, 0, flags, 1, 0x0F, 0];
         let columns = [2, 0, 3, 0, 0, 9, 0x0F, 0, 1, 0, 0, 0];
-        let stream = stream(1, &[(COLUMNS, &columns), (ROW, &row(3, 0)), (ROW, &row(4, 0x20))]);
-        let Hidden { rows, columns } = hidden(&stream, 0).unwrap();
+        let stream = stream(
+            1,
+            &[(COLUMNS, &columns), (ROW, &row(3, 0)), (ROW, &row(4, 0x20)), (COMMENT, &[6, 0, 2, 0, 0, 0, 1, 0])],
+        );
+        let (Hidden { rows, columns }, commented) = unseen(&stream, 0).unwrap();
+        assert_eq!(commented, [(6, 2)].into());
         assert_eq!([rows, columns].concat(), [4..5, 2..4]);
     }
 

@@ -3,18 +3,27 @@
 //! The library writes out the formula of every name that the workbook gives to cells, and for each of its signs moves all that stands
 //! behind it. Excel allows a formula 16 kilobytes; one of megabytes, which packs into a few kilobytes, would keep it busy for days.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
 
+use calamine::{Reader, Xlsb, XlsbError};
 use saylau_tally::message::say;
 use zip::ZipArchive;
 
+use super::compound::{four, size};
+use super::text::{Hidden, SheetText};
+use super::xlsx::Parts;
+use super::{Format, Library, broken, cell};
 use crate::error::Error;
-use crate::opening::workbook::{Format, broken};
 
 /// How many bytes may be moved for all formulas together: some seconds of work.
 const MOST_MOVED: u64 = 1 << 36;
-/// The record of a name.
+
+const ROW: u16 = 0x0000;
 const NAME: u16 = 0x0027;
+const COLUMNS: u16 = 0x003C;
+const SHEET: u16 = 0x009C;
+const COMMENT: u16 = 0x027B;
 
 /// Refuses a workbook whose names would keep the library busy for long.
 pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
@@ -35,15 +44,69 @@ pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
 }
 
 /// How many bytes the formulas of all names move.
-fn moved(mut records: &[u8]) -> u64 {
-    let mut moved = 0_u64;
-    while let Some((sort, length)) = head(&mut records) {
-        if sort == NAME {
-            moved = moved.saturating_add(length.saturating_mul(length));
+fn moved(member: &[u8]) -> u64 {
+    records(member, NAME).map(|name| name.len() as u64).fold(0, |moved, length| moved.saturating_add(length * length))
+}
+
+/// Reads a workbook that was looked through.
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
+    let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
+    let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::of_binary(content, sheets));
+    let all = book.sheets_metadata().to_vec();
+    let read = move |sheet: &str| {
+        let commented = parts.as_mut().and_then(|parts| Some(commented(&parts.comments(sheet)?))).unwrap_or_default();
+        let (mut text, mut cells) =
+            (SheetText::new(delimiter, most), book.worksheet_cells_reader(sheet).map_err(failed)?);
+        while let Some(cell) = cells.next_cell().map_err(failed)? {
+            let (place @ (row, column), cell) = (cell.get_position(), cell::text(cell.get_value()));
+            if commented.contains(&place) {
+                text.unseen.add_comment(row, column, &cell);
+            }
+            text.put(name, row, column, &cell)?;
         }
-        records = usize::try_from(length).ok().and_then(|length| records.get(length..)).unwrap_or_default();
-    }
-    moved
+        text.hidden = parts.as_mut().and_then(|parts| Some(hidden(&parts.cells(sheet)?))).unwrap_or_default();
+        Ok(text)
+    };
+    Ok((all, Box::new(read)))
+}
+
+/// The relationship of each sheet, by its name.
+fn sheets(workbook: &[u8]) -> BTreeMap<String, String> {
+    let sheet = |record: &[u8]| {
+        let (relationship, rest) = wide_text(record.get(8..)?)?;
+        Some((wide_text(rest)?.0, relationship))
+    };
+    records(workbook, SHEET).filter_map(sheet).collect()
+}
+
+/// The text that these bytes begin with, and the bytes after it.
+fn wide_text(bytes: &[u8]) -> Option<(String, &[u8])> {
+    let (text, rest) = bytes.get(4..)?.split_at_checked(size(four(bytes, 0).ok()?).checked_mul(2)?)?;
+    Some((encoding_rs::UTF_16LE.decode_without_bom_handling(text).0.into_owned(), rest))
+}
+
+fn hidden(cells: &[u8]) -> Hidden {
+    let range = |record: &[u8], last| Some(four(record, 0).ok()?..four(record, last).ok()?.checked_add(1)?);
+    let all = |sort, (at, flag): (usize, u8), last| {
+        let hidden = records(cells, sort).filter(|record| record.get(at).is_some_and(|flags| flags & flag > 0));
+        hidden.filter_map(|record| range(record, last)).collect()
+    };
+    Hidden { rows: all(ROW, (11, 0x10), 0), columns: all(COLUMNS, (16, 1), 4) }
+}
+
+fn commented(comments: &[u8]) -> BTreeSet<(u32, u32)> {
+    records(comments, COMMENT).filter_map(|record| four(record, 4).ok().zip(four(record, 12).ok())).collect()
+}
+
+/// The records of one `sort` in a member of the archive.
+fn records(mut member: &[u8], sort: u16) -> impl Iterator<Item = &[u8]> {
+    let all = std::iter::from_fn(move || {
+        let (sort, length) = head(&mut member)?;
+        let record;
+        (record, member) = member.split_at_checked(usize::try_from(length).ok()?)?;
+        Some((sort, record))
+    });
+    all.filter_map(move |(own, record)| (own == sort).then_some(record))
 }
 
 /// What sort the next record is, and how long.
@@ -74,6 +137,22 @@ mod tests {
     use zip::write::SimpleFileOptions;
 
     use super::*;
+
+    /// A record that is shorter than 128 bytes.
+    fn record(sort: &[u8], fields: &[u32]) -> Vec<u8> {
+        let bytes: Vec<u8> = fields.iter().flat_map(|field| field.to_le_bytes()).collect();
+        [sort, &[u8::try_from(bytes.len()).unwrap()], &bytes].concat()
+    }
+
+    #[test]
+    fn hidden_rows_and_columns_and_comments_are_found() {
+        let rows = [record(&[0], &[3, 0, 0x012C]), record(&[0], &[4, 0, 0x1000_012C])];
+        let Hidden { rows, columns } = hidden(&[record(&[0x3C], &[2, 3, 9, 0, 1]), rows.concat()].concat());
+        assert_eq!([rows, columns].concat(), [4..5, 2..4]);
+        assert_eq!(commented(&record(&[0xFB, 0x04], &[0, 6, 6, 2, 2])), [(6, 2)].into());
+        let sheet = record(&[0x9C, 0x01], &[0, 1, 2, 0x0031_0072, 2, 0x0042_0041]);
+        assert_eq!(sheets(&sheet), [("AB".to_owned(), "r1".to_owned())].into());
+    }
 
     #[test]
     fn a_name_with_an_endless_formula_is_refused_and_usual_ones_are_not() {

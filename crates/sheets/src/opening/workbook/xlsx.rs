@@ -50,14 +50,32 @@ impl<'c> Parts<'c> {
         Some(Self { book, sheets, targets, shared: shared.as_deref().map(self::shared), is_uncalculated })
     }
 
-    /// The cells of a sheet that have a comment.
-    pub(super) fn commented(&mut self, sheet: &str) -> Option<BTreeSet<(u32, u32)>> {
+    /// Those of an `.xlsb` workbook, which has the same members in bytes. `sheets` reads the relationship of each.
+    pub(super) fn of_binary(content: &'c [u8], sheets: fn(&[u8]) -> BTreeMap<String, String>) -> Option<Self> {
+        let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
+        let sheets = sheets(&member(&mut book, "xl/workbook.bin")?);
+        let targets = pairs(&member(&mut book, "xl/_rels/workbook.bin.rels")?, "Relationship", ("Id", "Target"));
+        Some(Self { book, sheets, targets, shared: None, is_uncalculated: false })
+    }
+
+    /// The member with the cells of a sheet.
+    pub(super) fn cells(&mut self, sheet: &str) -> Option<Vec<u8>> {
+        member(&mut self.book, &in_book(self.targets.get(self.sheets.get(sheet)?)?))
+    }
+
+    /// The member with its comments.
+    pub(super) fn comments(&mut self, sheet: &str) -> Option<Vec<u8>> {
         let path = in_book(self.targets.get(self.sheets.get(sheet)?)?);
         let (folder, name) = path.rsplit_once('/')?;
         let related = member(&mut self.book, &format!("{folder}/_rels/{name}.rels"))?;
         let targets = pairs(&related, "Relationship", ("Type", "Target"));
         let (_, target) = targets.iter().find(|(kind, _)| kind.ends_with("/comments"))?;
-        let comments = member(&mut self.book, &in_book(target.trim_start_matches("../")))?;
+        member(&mut self.book, &in_book(target.trim_start_matches("../")))
+    }
+
+    /// The cells of a sheet that have a comment.
+    pub(super) fn commented(&mut self, sheet: &str) -> Option<BTreeSet<(u32, u32)>> {
+        let comments = self.comments(sheet)?;
         let position = |cell: String| {
             let row: u32 = cell.trim_start_matches(char::is_alphabetic).parse().ok()?;
             row.checked_sub(1).zip(column_of(&cell).checked_sub(1))
@@ -67,7 +85,7 @@ impl<'c> Parts<'c> {
 
     /// Those of a sheet.
     pub(super) fn marks(&mut self, sheet: &str) -> Option<Marks> {
-        let xml = member(&mut self.book, &in_book(self.targets.get(self.sheets.get(sheet)?)?))?;
+        let xml = self.cells(sheet)?;
         // Most sheets have none of all this, and are not taken apart twice.
         let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "f>"].iter().any(|word| has(&xml, word));
         let mut marks = (has_any || self.shared.is_some())
