@@ -331,6 +331,29 @@ fn districts_under_one_title_do_not_each_decide_unasked() {
 }
 
 #[test]
+fn the_total_of_a_continued_table_includes_its_earlier_pages() {
+    let first = format!("{HEADER}1,900,4,287,311\n2,800,9,320,297\n");
+    let last = |votes: u64| format!("{HEADER}3,950,5,401,250\n4,990,3,340,380\nИтого,3640,21,{votes},1238\n");
+    let pages = |votes| Election::of_sheets(&PRESIDENT, &[("Лист1", &first), ("Лист2", &last(votes))]);
+    assert_eq!(pages(1348).votes(&[]), "Анна Ясенева 1348, Борис Вязов 1238");
+    pages(1384).asks(&[], "“Итого” says");
+    let blocks = "Кандидат,УИК 1,УИК 2\nАнна Ясенева,287,320\nБорис Вязов,311,297\nНедействительных,4,9\nПродолжение\n\
+        Кандидат,УИК 3,УИК 4,Итого\nАнна Ясенева,401,340,1348\nБорис Вязов,250,380,1238\nНедействительных,5,3,21\n";
+    let votes = Election::of(&PRESIDENT, blocks).answered("parts of one vote", &["--column", "station=file"]);
+    assert_eq!(votes, "Анна Ясенева 1348, Борис Вязов 1238");
+}
+
+#[test]
+fn an_earlier_version_of_a_district_can_be_left_out() {
+    let rows = ["1,900,4,287,311\n2,800,9,320,297\n", "3,950,5,401,250\n4,990,3,140,380\n5,700,1,250,250\n"];
+    let [north, south] = rows.map(|rows| format!("{HEADER}{rows}"));
+    let early = format!("{HEADER}3,950,5,401,250\n");
+    let sheets = [("Север", &*north), ("Юг", &south), ("Юг вечер", &early)];
+    let votes = Election::of_sheets(&PRESIDENT, &sheets).answered("once more", &["--skip", "sheet=Юг вечер"]);
+    assert_eq!(votes, "Анна Ясенева 1398, Борис Вязов 1488");
+}
+
+#[test]
 fn ballots_that_are_numbered_as_a_test_are_a_question() {
     let rows: Vec<_> = (1..=20).map(|number| format!("{number},{}\n", ["За", "Против", "За"][number % 3])).collect();
     let table = format!("№ бюллетеня,Отметка\nтест-1,Против\nтест-2,Против\n{}", rows.concat());

@@ -153,6 +153,11 @@ impl Ledger {
         all_at_once(self.about_names().chain(self.questions.iter().take(MAX_QUESTIONS).cloned()))
     }
 
+    /// Whether it has no question and no warning.
+    pub(crate) fn is_silent(&self) -> bool {
+        self.ensure_settled().is_ok() && self.warnings.is_empty()
+    }
+
     /// All that `--strict` does not allow, each with the options that state it, if there are any.
     pub(crate) fn unsettled(&self) -> &[Answer] {
         &self.guesses

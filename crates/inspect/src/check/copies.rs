@@ -12,8 +12,13 @@ pub(crate) trait Report {
     /// Its name in messages.
     fn called(&self) -> String;
 
-    /// The answer that leaves out its file or sheet, if it is all that this holds.
-    fn without_file(&self) -> Option<Answer>;
+    /// The answer that leaves out its file or sheet, whatever else this holds.
+    fn without_source(&self) -> Option<Answer>;
+
+    /// The same, if it is all that this holds.
+    fn without_file(&self) -> Option<Answer> {
+        self.without_source()
+    }
 
     /// The option that leaves out its rows and no others.
     fn without_rows(&self) -> Option<Argument>;
@@ -42,22 +47,27 @@ pub(crate) fn ask(file: &str, pairs: &[[impl Report; 2]], why: Suspicion, ledger
         Suspicion::SameStation | Suspicion::Amended => say!("{} may be {} once more. Is it?", again, first),
         Suspicion::Decides => say!("{} may be {} once more, and the outcome depends on it. Is it?", again, first),
     };
-    let seconds = || pairs.iter().map(|[_, again]| again);
-    // Either of two files may be the corrected one.
+    // Either of the two may be the corrected one, unless a name says which.
     let mut answers: Vec<Answer> = pair.iter().filter_map(Report::without_file).collect();
-    if answers.is_empty() && matches!(why, Suspicion::Amended) {
-        let skips: Option<Vec<_>> = pairs.iter().map(|[first, _]| first.without_rows()).collect();
-        answers.push(skips.map_or_else(
-            || Answer::advice(say!("Correct the file.")),
-            |skips| Answer::new(skips, say!("leave these rows out")),
-        ));
-    } else if answers.is_empty() {
-        answers.push(match seconds().map(Report::without_rows).collect::<Option<Vec<_>>>() {
-            Some(skips) => Answer::new(skips, say!("leave these rows out")),
-            None => Answer::advice(say!("If so, take the second out of its file, or count without that file.")),
-        });
+    let without = |side: usize| {
+        let skips = pairs.iter().map(|pair| pair[side].without_rows()).collect::<Option<Vec<_>>>()?;
+        Some(Answer::new(skips, say!("leave these rows out")))
+    };
+    if answers.is_empty() {
+        answers.extend(
+            if matches!(why, Suspicion::Amended) { &[0][..] } else { &[1, 0] }.iter().copied().filter_map(without),
+        );
     }
-    let own: Vec<Argument> = seconds().filter_map(Report::as_its_own).collect();
+    if answers.is_empty() {
+        let sources = pair.each_ref().map(Report::without_source);
+        let whole = |own: &Answer| Answer::new(own.arguments.clone(), say!("leave it out, with all of its stations"));
+        answers.extend(sources.iter().flatten().filter(|_| sources[0] != sources[1]).map(whole));
+        answers.push(Answer::advice(match why {
+            Suspicion::Amended => say!("Correct the file."),
+            _ => say!("If so, take the second out of its file, or count without that file."),
+        }));
+    }
+    let own: Vec<Argument> = pairs.iter().map(|[_, again]| again).filter_map(Report::as_its_own).collect();
     answers.push(if own.is_empty() {
         Answer::advice(say!("If not, give each file a column that names its station."))
     } else {

@@ -32,7 +32,7 @@ pub(super) const SNIFF_BYTES: usize = 64 << 10;
 const SAMPLE_BYTES: usize = 1 << 20;
 
 /// The number of rows searched for the header.
-pub(super) const HEADER_SEARCH_ROWS: usize = 40;
+pub(crate) const HEADER_SEARCH_ROWS: usize = 40;
 
 /// Sampled cells are cut to this many characters; a longer one is a comment.
 const LONGEST_CELL: usize = 4000;

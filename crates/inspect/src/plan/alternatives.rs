@@ -12,7 +12,7 @@ use saylau_tally::count::Account::OnList;
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::{count_only, weighted_voters};
+use crate::ask::common::{count_only, leave_out, weighted_voters};
 use crate::ask::{Answer, Argument};
 use crate::check::totals::weights::WeightedVoters;
 use crate::check::totals::wholes::unnumbered_total;
@@ -82,6 +82,12 @@ pub(super) fn for_false_total(open: &OpenTable, offered: &[(usize, Reading)]) ->
         Some(Answer::new([option], say!("leave it out")))
     };
     rows.take(MAX_OFFERED).filter_map(skip).chain([Answer::advice(say!("Correct the file."))]).collect()
+}
+
+/// The answers that leave out one of a table's files, if they are few.
+pub(super) fn without_each_file(OpenTable { table, files, .. }: &OpenTable) -> Vec<Answer> {
+    let names = table.file_column().filter(|_| files.len() <= MAX_OFFERED);
+    names.into_iter().flat_map(|names| &names.texts[1..]).map(|name| leave_out("file", name)).collect()
 }
 
 /// The answers that count one of the `others` sheets with figures or recurring choices in place of the first.

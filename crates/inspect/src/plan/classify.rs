@@ -20,7 +20,7 @@ use crate::open::register::Register;
 use crate::open::wanted;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
-use crate::propose::totals::{self, has_votes, sheets};
+use crate::propose::totals::{self, continued, has_votes, sheets};
 use crate::request::Request;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::HEADER;
@@ -78,17 +78,23 @@ pub(super) fn classify_sheets<'t>(
     choices: &DraftChoices,
 ) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
     let (mut sorted, mut unclear, mut asked) = (ClassifiedTables::default(), Vec::new(), 0);
-    let all: Vec<_> = sorted
+    let mut all: Vec<_> = sorted
         .without_member_lists(opened, choices)
         .into_iter()
         .map(|open| (open, totals::read(open, choices)))
         .collect();
+    if choices.reading.is_none() {
+        continued::settle_totals(&mut all);
+    }
     let clear = all.iter().filter(|(_, checked)| matches!(checked.verdict, Verdict::Read(_))).map(|(open, _)| *open);
     let mut models: Vec<&OpenTable> = clear.collect();
     if models.is_empty() {
         models.extend(&opened.tables);
     }
-    let forms: Vec<_> = all.iter().map(|(_, checked)| checked.verdict.first().and_then(sheets::form_of)).collect();
+    let forms: Vec<_> = all
+        .iter()
+        .map(|(_, own)| own.verdict.first().filter(|_| own.check != "form").and_then(sheets::form_of))
+        .collect();
     for (at, (open, checked)) in all.into_iter().enumerate() {
         // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
         let is_like =

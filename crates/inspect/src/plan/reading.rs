@@ -283,6 +283,9 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
     answers.extend(alternatives::for_false_total(open, &offered));
     answers.extend(alternatives::beside(open, &offered, choices));
     answers.extend(skip_duplicates_advice(open));
+    if check == IN_SEVERAL_FILES {
+        answers.extend(alternatives::without_each_file(open));
+    }
     if check == IN_SEVERAL_FILES && choices.kind == DraftKind::Custom && choices.decides() {
         answers.push(Answer::new(each_sheet_alone().arguments, say!("each of these is a vote of its own")));
     }

@@ -124,7 +124,11 @@ pub(super) fn for_objections(plan: &mut Plan, request: &Request) -> Result<(), T
     }
     let lacks_file = || files::expand(request.paths).is_ok_and(|given| plan.draft.files.len() < given.len());
     if is_blocked(loaded) || (request.filters.is_empty() && lacks_file()) {
-        let options = unlike::answers(request).unwrap_or_default();
+        let mut options = unlike::answers(request).unwrap_or_default();
+        let is_one = matches!(&loaded.election.contests[..], [only] if only.constituencies.len() == 1);
+        if is_one && plan.are_tables && !lacks_file() && !is_stopped_by(Code::CheckDiffers) {
+            options.retain(|option| option.arguments != add_up().arguments);
+        }
         if options.is_empty() && is_stopped_by(Code::CheckDiffers) {
             ledger.tell(say!("If the totals are further votes, count the ballots alone, type their sums into a second such table, and give both tables."));
         }

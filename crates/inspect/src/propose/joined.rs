@@ -12,6 +12,7 @@ use super::sample::questions::UNTITLED;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::words::choices::bare_name;
+use crate::words::figures::first_number;
 use crate::words::forms::is_transliterated;
 use crate::words::near::{is_short_for, may_be_same_name};
 use crate::words::titles::Title;
@@ -42,6 +43,8 @@ pub(crate) struct Clues {
     pub numbers: [BTreeSet<String>; 2],
     /// Its titles, headers and cells, as `words_of_name` has them.
     pub texts: BTreeSet<String>,
+    /// The number of the station in the title of each sheet that has one.
+    pub stations: BTreeMap<String, u64>,
     /// The lines above its header.
     pub titles: Vec<String>,
     /// Its sheet, its folder, and the header and the value of each column that has only one: `Round 2`.
@@ -57,6 +60,19 @@ pub(crate) fn file_name(path: &InputPath) -> String {
 /// The name of a station without its areas.
 fn own_name(station: &Id) -> &str {
     station.as_str().rsplit('/').next().unwrap_or_default()
+}
+
+/// Whether each station of these `files` has a number that no other has: in its name, or else in the title of its sheet.
+pub(crate) fn have_own_numbers(files: &[FileCount]) -> bool {
+    let mut seen = BTreeSet::new();
+    files.iter().all(|file| {
+        let mut names = file.loaded.counts.iter().flat_map(|count| &count.stations).map(|one| own_name(&one.station));
+        names.all(|name| {
+            let own =
+                file.clues.stations.get(name).copied().or_else(|| first_number(name).filter(|_| !is_unnamed(name)));
+            own.is_some_and(|number| seen.insert(number))
+        })
+    })
 }
 
 impl FileCount {

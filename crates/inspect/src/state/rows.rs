@@ -16,6 +16,7 @@ use super::{MAX_ROWS, OpenTable};
 use crate::Role;
 use crate::ask::Argument;
 use crate::ask::error::{DraftError, refused};
+use crate::open::{File, sheets};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, leaves_out};
@@ -337,7 +338,17 @@ impl<'s> RowOptions<'s> {
     /// Fails if an option matched nothing in these tables, or if a filter was given for a table too long for memory.
     pub(crate) fn ensure_matched(self, tables: &[&OpenTable]) -> Result<(), DraftError> {
         let is_met = |option: &Argument| tables.iter().any(|open| open.applied.met.contains(option));
-        let is_obeyed = |filter: &RowFilter| self.sheet.is_some_and(|sheet| filter.skips_other_sheet(sheet));
+        let files = || tables.iter().flat_map(|open| &open.files);
+        // Beside other files, a workbook is read by one sheet.
+        let is_unread = |filter: &RowFilter| {
+            !files().filter_map(File::sheet).any(|sheet| filter.skips_sheet(sheet))
+                && files()
+                    .filter(|file| file.worksheet().is_some())
+                    .flat_map(|file| sheets(&file.path, &file.wanted))
+                    .any(|sheet| filter.skips_sheet(&sheet))
+        };
+        let is_obeyed =
+            |filter: &RowFilter| self.sheet.is_some_and(|sheet| filter.skips_other_sheet(sheet)) || is_unread(filter);
         if let Some(filter) = self.filters.iter().find(|filter| !is_met(&filter.option()) && !is_obeyed(filter)) {
             return Err(filter.unmet(tables.iter().find_map(|open| open.applied.unmet.get(&filter.option()))));
         }

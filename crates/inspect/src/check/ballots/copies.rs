@@ -108,7 +108,7 @@ impl Report for BallotFile<'_> {
         visible(self.files.dialects[self.at].sheet.as_deref().unwrap_or(&file))
     }
 
-    fn without_file(&self) -> Option<Answer> {
+    fn without_source(&self) -> Option<Answer> {
         self.files.without(self.at)
     }
 

@@ -143,7 +143,8 @@ impl Parts<'_> {
 
     fn stations(&self, file: &FileCount) -> BTreeSet<String> {
         let own = self.place(file).filter(|_| !file.names_stations() || file.is_named_as_place());
-        file.listed().iter().filter_map(|(name, _)| place_in(name)).chain(own).collect()
+        let titled = file.clues.stations.values().filter(|_| file.has_only_sheets()).map(u64::to_string);
+        file.listed().iter().filter_map(|(name, _)| place_in(name)).chain(own).chain(titled).collect()
     }
 
     /// A place that both files have. `Hall (1)` and `Hall old` may be versions of `Hall`.

@@ -11,10 +11,14 @@ use crate::Role;
 use crate::ask::Answer;
 use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
+use crate::check::law::Law;
 use crate::propose::runoff::Runoff;
 use crate::request::Request;
+use crate::request::filters::{RowFilter, filter_option};
+use crate::state::MAX_CATEGORIES;
 use crate::words::choices::role;
 use crate::words::{Spoilt, has_digit, is_named, suggested_role};
+use saylau_statement::Vote;
 
 /// Ballots that were sorted into piles change their name less often than once in so many.
 const BALLOTS_PER_RUN: usize = 6;
@@ -24,12 +28,27 @@ impl Layout<'_> {
     pub(super) fn check_tests(&self, request: &Request, ledger: &mut Ledger) {
         let is_number = |at: &usize| matches!(suggested_role(&self.headers[*at]), Some(Role::Ballot | Role::RowNumber));
         for at in (0..self.headers.len()).filter(is_number) {
-            let is_test = |cell: &&str| has_digit(cell) && is_named(cell, "test");
-            let (tests, others): (Vec<_>, Vec<_>) = self.rows.iter().map(|row| row[at].as_str()).partition(is_test);
-            let Some(cell) = tests.first().filter(|_| !others.is_empty()).map(|cell| visible(cell)) else { continue };
-            if request.is_unreconciled() {
-                let advice = Answer::advice(say!("If so, take such rows out."));
-                ledger.ask(&self.file, say!("Is the ballot “{cell}” a test?"), [advice, as_counted()]);
+            let is_test = |cell: &str| has_digit(cell) && is_named(cell, "test");
+            let is_skipped = |cell: &str| request.filters.iter().any(|filter| !filter.is_only() && filter.fits(cell));
+            let cells = || self.rows.iter().map(|row| row[at].as_str());
+            let tests: BTreeSet<&str> = cells().filter(|cell| is_test(cell) && !is_skipped(cell)).collect();
+            let Some(cell) = tests.first().filter(|_| !cells().all(is_test)).map(|cell| visible(cell)) else {
+                continue;
+            };
+            let decides = || {
+                let [all, without] = [&is_skipped as &dyn Fn(&str) -> bool, &is_test]
+                    .map(|is_out| self.cells(at).map(|cell| u64::from(!is_out(cell))).collect::<Vec<_>>());
+                let law = Law::new(request, request.choices.vote() == Vote::Lists, false);
+                all.len() < self.rows.len() || self.depends_on(&law, &self.rows_of_contests(), &all, &without)
+            };
+            if request.is_unreconciled() && decides() {
+                let skips = tests.iter().map(|cell| filter_option(self.headers, at, cell, RowFilter::skip));
+                let skip = if tests.len() <= MAX_CATEGORIES {
+                    Answer::new(skips, say!("leave these rows out"))
+                } else {
+                    Answer::advice(say!("If so, take such rows out."))
+                };
+                ledger.ask(&self.file, say!("Is the ballot “{cell}” a test?"), [skip, as_counted()]);
             } else {
                 ledger.remark(say!("the ballot “{}” is counted; if it is a test, take such rows out", cell));
             }

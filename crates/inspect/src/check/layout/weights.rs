@@ -128,7 +128,7 @@ impl Layout<'_> {
     }
 
     /// For each contest that a column names, 1 for its rows and 0 for the others.
-    fn rows_of_contests(&self) -> Vec<Vec<u64>> {
+    pub(super) fn rows_of_contests(&self) -> Vec<Vec<u64>> {
         let names_them = |at: &usize| {
             self.contests > 1 && !self.is_counted(*at) && self.values(*at).is_some_and(|all| all.len() == self.contests)
         };
@@ -141,7 +141,7 @@ impl Layout<'_> {
     }
 
     /// Whether the `law` gives any vote of these `contests` another outcome if the rows have `one` weight or the `other`.
-    fn depends_on(&self, law: &Law, contests: &[Vec<u64>], one: &[u64], other: &[u64]) -> bool {
+    pub(super) fn depends_on(&self, law: &Law, contests: &[Vec<u64>], one: &[u64], other: &[u64]) -> bool {
         // No header names a vote that has rows of its own.
         let is_choice = |at: &usize| contests.len() > 1 && suggested_role(&self.headers[*at]) == Some(Role::Choice);
         let shared = (0..self.headers.len()).filter(is_choice).map(|at| vec![at]);

@@ -20,6 +20,7 @@ use crate::state::protocol::lines::{
     counts_absent, counts_voters, labelled, may_count_people, of_voters, voters_in_parts,
 };
 use crate::words::has;
+use crate::words::votes::names_box;
 use crate::words::wording::{quoted_names, range};
 
 /// A figure that is this many times the voters is that of a larger area.
@@ -144,6 +145,23 @@ pub(super) fn check_further_column(taken: &TableReading, column: &Column, ledger
         );
     } else {
         ledger.remark(may_be_further_voters(&visible(name)));
+    }
+}
+
+/// Doubts the sheet of a further box that has the voters of another. Under a quorum it is a question.
+pub(super) fn check_boxes(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let sheets = paper.places.iter().filter(|place| place.on_list > Some(0) && place.station().is_empty());
+    let sheets = || sheets.clone().filter_map(|place| Some((place.taken.open.files[place.line().0].sheet()?, place)));
+    let repeats = |(sheet, own): &(&str, &PlaceResult)| {
+        names_box(sheet) && sheets().any(|(other, place)| other != *sheet && place.on_list == own.on_list)
+    };
+    let Some((sheet, _)) = sheets().rfind(repeats).filter(|_| request.hints.voters.is_none()) else { return };
+    let doubt = say!("“{}” has as many voters as another sheet, and they are added up", visible(sheet));
+    if request.has_quorum() {
+        let all = Answer::new([all_voters()], say!("all who may vote"));
+        ledger.ask(&paper.file(), say!("{doubt}. How many may vote?"), [all]);
+    } else {
+        ledger.remark(doubt);
     }
 }
 

@@ -151,7 +151,7 @@ fn check_examples(paper: &Paper, ledger: &mut Ledger) {
 }
 
 /// Doubts places whose votes only grow, where a title, a header or a column of times speaks of a count in progress. It is
-/// a question if they are called running totals, or if the last ones alone have another outcome. Each day of a poll
+/// a question if the last ones alone have another outcome. Each day of a poll
 /// may well have more votes than the one before.
 fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
     let (taken, request) = (paper.places[0].taken, paper.law.request);
@@ -171,7 +171,7 @@ fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
     }
     let end = &paper.places[paper.places.len() - 1];
     let are_days = first.texts.iter().flat_map(|text| days_in(text)).collect::<BTreeSet<_>>().len() > 2;
-    if request.is_unreconciled() && (is_said || (!are_days && paper.changes_outcome(&last, end.invalid))) {
+    if request.is_unreconciled() && (is_said || !are_days) && paper.changes_outcome(&last, end.invalid) {
         let only = place_option(paper, end, RowFilter::only).map_or_else(
             || Answer::advice(say!("If so, keep only the last ones.")),
             |only| Answer::new([only], say!("yes, the last ones are the result")),

@@ -114,6 +114,9 @@ pub(crate) fn check(
             sums::check_ways(taken, ledger);
         }
     }
+    if request.choices.decides() && are_places(results, &request.choices) {
+        results.iter().for_each(|taken| sums::check_sheet(taken, papers, request, ledger));
+    }
     check_twins(results, papers, request, ledger);
     apart::check_files(results, papers, request, ledger);
     motions::check_everywhere(results, papers, request, ledger);

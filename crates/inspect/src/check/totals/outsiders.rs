@@ -17,7 +17,6 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::names::Names;
-use crate::check::same_choices::pairs;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
@@ -296,12 +295,13 @@ fn is_sum(paper: &Paper, name: usize) -> bool {
     })
 }
 
-/// Whether a name has the difference between two others in each of at least three places.
+/// Whether a name has the difference between the two leaders in each of at least three places.
 fn is_lead(paper: &Paper, name: usize) -> bool {
     let is_difference = |place: &PlaceResult| {
         let mut others = paper.votes_in(place);
         let own = others.remove(name);
-        pairs(&others).any(|[one, other]| one.abs_diff(*other) == own)
+        others.sort_unstable();
+        matches!(others[..], [.., second, first] if first - second == own)
     };
     paper.places.len() > 2 && paper.places.iter().all(is_difference)
 }

@@ -44,6 +44,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
         super::second_counts::check(paper, ledger);
         super::repeats::check(paper, ledger);
+        super::electorate::check_boxes(paper, request, ledger);
         super::labels::check(paper, request, ledger);
         if !ask_about_attributes(paper, request, ledger) {
             wholes::check_largest(paper, request, ledger);
@@ -83,11 +84,14 @@ impl Report for (&Paper<'_>, &PlaceResult<'_>) {
     }
 
     fn without_file(&self) -> Option<Answer> {
+        self.without_source().filter(|_| self.1.station().is_empty())
+    }
+
+    fn without_source(&self) -> Option<Answer> {
         let (paper, place) = self;
         let file = &place.taken.open.files[0];
         let is_only_file = || paper.places.iter().all(|other| other.taken.open.files[0].path == file.path);
         match place.taken.table.file_column() {
-            _ if !place.station().is_empty() => None,
             Some(names) => Some(leave_out("file", names.text(place.row))),
             None => file.sheet().filter(|_| is_only_file()).map(|sheet| leave_out("sheet", sheet)),
         }

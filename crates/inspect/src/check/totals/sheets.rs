@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice::from_ref;
 
+use saylau_reading::column::Kind;
 use saylau_reading::words::Word;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
@@ -73,7 +74,11 @@ pub(crate) fn check_files(results: &[TableReading], choices: &DraftChoices, ledg
 
 /// Whether tables begin with the same title, and each has stations with numbers of its own.
 fn share_title_and_numbering(results: &[TableReading]) -> bool {
-    let title = |taken: &TableReading| Remarks::from_table(taken).above.into_iter().next();
+    // The titles of a turned table head its first columns.
+    let title = |taken @ TableReading { table, .. }: &TableReading| {
+        let turned = Some(&table.columns[0]).filter(|first| table.turned && first.kind == Kind::Empty);
+        turned.map(|first| first.name.clone()).or_else(|| Remarks::from_table(taken).above.into_iter().next())
+    };
     let numbers = |taken: &TableReading| {
         let stations = &taken.table.columns[*taken.station.last()?];
         let all = taken.reading.facts.list.iter().filter_map(|fact| first_number(stations.text(fact.row as usize)));

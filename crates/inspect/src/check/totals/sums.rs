@@ -13,12 +13,14 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::accounts::adds_up;
+use crate::propose::totals::reading::label;
 use crate::propose::totals::reading::{self, TableReading};
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
 use crate::words::has;
 use crate::words::wording::{range, sanitized};
+use saylau_reading::invariants::Misfit;
 
 /// Asks about a total that is below the votes of its place: it may stand where a candidate's name should. One
 /// above them may include other ballots, and is only doubted.
@@ -95,6 +97,23 @@ pub(super) fn check_excess(taken: &TableReading, papers: &[Paper], request: &Req
             &taken.open.called(),
             say!("a total says {total}, but the votes make {votes} and the invalid ballots {invalid}"),
             lacks_deciding(total - votes - invalid, taken, papers, request),
+            [Answer::advice(say!("Correct the file."))],
+        );
+    }
+}
+
+/// Doubts the false total of one of several sheets that are added up. Their copy has no total for the engine to check.
+pub(super) fn check_sheet(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let Some(Misfit { choice, said, made }) = &taken.reading.misfit else { return };
+    let is_of_all = |paper: &Paper| {
+        paper.names.iter().zip(&paper.votes).any(|(name, votes)| name == choice && [said, made].contains(&votes))
+    };
+    if !Paper::of_table(papers, taken).any(is_of_all) {
+        let sheet = label(taken);
+        ledger.doubt(
+            &taken.open.called(),
+            sanitized(&say!("a total in “{sheet}” says {said} for “{choice}”, and its places make {made}")),
+            !taken.is_chosen && lacks_deciding(said.abs_diff(*made), taken, papers, request),
             [Answer::advice(say!("Correct the file."))],
         );
     }

@@ -12,6 +12,7 @@ use saylau_tally::message::{Message, say};
 use super::names::exclude_option;
 use super::papers::{Figure, Paper, PlaceResult, SLIP_ONE_IN};
 use super::places::skip_option;
+use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::copies::Report;
@@ -58,25 +59,20 @@ pub(super) fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledge
     let slips = sum(paper.votes_in(whole).iter().zip(&paper.votes).map(|(own, all)| own.abs_diff(all - own)));
     let is_told = request.choices.told().any(|told| told.names_files());
     // A sum without a slip is known as such.
-    if slips == 0
-        || request.choices.kind == DraftKind::Custom
-        || is_told
-        || has_digit(&own)
-        || is_way(&own)
-        || has(&own, "way")
-    {
+    if slips == 0 || request.choices.kind == DraftKind::Custom || has_digit(&own) || is_way(&own) || has(&own, "way") {
         return;
     }
     let report = (paper, whole);
     let voters = others().map(|place| place.on_list).collect::<Option<Vec<_>>>().map(sum);
     if request.is_unreconciled() && whole.on_list.is_some() && whole.on_list == voters && slips <= rest / SLIP_ONE_IN {
         let skip = report.without_file().or_else(|| Some(Answer::new([report.without_rows()?], say!("leave it out"))));
-        let stays = report.as_its_own().unwrap_or_else(|| Argument::column("station", "file"));
+        let stays = report.as_its_own().or_else(|| (!is_told).then(|| Argument::column("station", "file")));
+        let stays = stays.map_or_else(as_counted, |option| Answer::new([option], say!("count all rows")));
         let ways = [Answer::advice(say!("Correct the file."))].into_iter().chain(skip);
         let question =
             say!("“{}” has the voters of all other places, and nearly their votes. Is it their total?", visible(&own));
-        ledger.ask(&whole.taken.open.called(), question, ways.chain([Answer::new([stays], say!("count all rows"))]));
-    } else if slips <= rest / SLIP_ONE_IN || others().all(|place| has_digit(&name(place))) {
+        ledger.ask(&whole.taken.open.called(), question, ways.chain([stays]));
+    } else if slips <= rest / SLIP_ONE_IN || (!is_told && others().all(|place| has_digit(&name(place)))) {
         ledger.remark(may_be_total(&own));
     }
 }

@@ -27,10 +27,22 @@ pub(crate) struct FurtherSheets {
     pub names: Message,
     /// Whether all are named as places or ways of voting, or only numbered.
     pub are_places: bool,
+    /// The name of the counted sheets, if it is the same in all workbooks.
+    pub counted: Option<String>,
 }
 
-/// Warns of the other sheets that have figures beside the choices or without a header. Returns those that are not named
-/// as a summary.
+impl FurtherSheets {
+    pub(crate) fn doubt(&self) -> Message {
+        not_counted(&self.names)
+    }
+}
+
+fn not_counted(names: &Message) -> Message {
+    say!("only one sheet of each workbook is counted, and not {names}")
+}
+
+/// Warns of the other sheets that have figures beside the choices or without a header. Returns those that are no summary
+/// by their name or their figures.
 pub(crate) fn check(
     results: &[TableReading],
     papers: &[Paper],
@@ -43,24 +55,35 @@ pub(crate) fn check(
         return None;
     }
     let names: BTreeSet<String> = papers.iter().flat_map(|paper| &paper.names).map(|name| choice_key(name)).collect();
+    let counted: BTreeSet<u64> =
+        papers.iter().flat_map(|paper| &paper.votes).copied().filter(|votes| *votes > 0).collect();
     let further = |file: &&File| {
-        let has_votes = |sheet: &String| {
-            let head = Head::open(&file.path, &Wanted { sheet: Some(sheet.clone()), ..file.wanted.clone() });
-            head.is_ok_and(|head| head.is_some_and(|head| has_votes(&head, &names, results)))
+        let is_other = |sheet: &String| {
+            Some(&**sheet) != file.worksheet() && !request.filters.iter().any(|filter| filter.skips_sheet(sheet))
         };
-        let others =
-            open::sheets(&file.path, &file.wanted).into_iter().filter(|sheet| Some(&**sheet) != file.worksheet());
-        let name = file.path.file_name().unwrap_or_default().display();
-        others.filter(has_votes).map(|sheet| (format!("{name}, {sheet}"), sheet)).collect::<Vec<_>>()
+        let with_votes = |sheet: String| {
+            let head = Head::open(&file.path, &Wanted { sheet: Some(sheet.clone()), ..file.wanted.clone() }).ok()??;
+            let figures = figures_of_votes(&head, &names, results)?;
+            let is_summary = is_summary(&sheet) || (counted.len() > 1 && counted.is_subset(&figures));
+            Some((format!("{}, {sheet}", file.path.file_name()?.display()), (!is_summary).then_some(sheet)))
+        };
+        open::sheets(&file.path, &file.wanted).into_iter().filter(is_other).filter_map(with_votes).collect::<Vec<_>>()
     };
     let mut sheets: Vec<_> =
         files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();
-    let names = Some(quoted_names(sheets.iter().map(|(name, _)| name.as_str()))).filter(|_| !sheets.is_empty())?;
-    let doubt = say!("only one sheet of each workbook is counted, and not {names}");
-    ledger.warn(say!("{doubt}. {advice}", advice = save_sheets().meaning));
-    sheets.retain(|(_, sheet)| !is_summary(sheet));
-    let are_places = sheets.iter().all(|(_, sheet)| is_place(sheet));
-    (!sheets.is_empty()).then(|| FurtherSheets { file: results[0].open.called(), names, are_places })
+    let named =
+        |all: &[(String, _)]| (!all.is_empty()).then(|| quoted_names(all.iter().map(|(name, _)| name.as_str())));
+    ledger.warn(say!("{doubt}. {advice}", doubt = not_counted(&named(&sheets)?), advice = save_sheets().meaning));
+    sheets.retain(|(_, sheet)| sheet.is_some());
+    Some(FurtherSheets {
+        file: results[0].open.called(),
+        names: named(&sheets)?,
+        are_places: sheets.iter().flat_map(|(_, sheet)| sheet).all(|sheet| is_place(sheet)),
+        counted: files[0]
+            .worksheet()
+            .filter(|first| files.iter().all(|file| file.worksheet() == Some(first)))
+            .map(str::to_owned),
+    })
 }
 
 /// Whether a sheet is named as a place or a way of voting, or only numbered.
@@ -70,14 +93,15 @@ fn is_place(sheet: &str) -> bool {
     is_unnamed(sheet) || (whole_number(number).is_some() && !is_year) || names_place(sheet) || names_box(sheet)
 }
 
-fn has_votes(head: &Head, names: &BTreeSet<String>, results: &[TableReading]) -> bool {
-    let rows = head.sample_of(|_| true).map(|(rows, _)| rows).unwrap_or_default();
+/// The figures of a sheet, if it may have votes for these `names`.
+fn figures_of_votes(head: &Head, names: &BTreeSet<String>, results: &[TableReading]) -> Option<BTreeSet<u64>> {
+    let (rows, _) = head.sample_of(|_| true).ok()?;
     let cells = || rows.iter().flatten().chain(&head.headers);
     let has_names =
         |cells: &mut dyn Iterator<Item = &String>| cells.filter(|cell| names.contains(&choice_key(cell))).count() > 1;
     let is_next_page = !head.headers.iter().any(|header| header.contains(char::is_alphabetic))
         && results.iter().any(|taken| taken.is_wide() && taken.open.headers.len().abs_diff(head.headers.len()) < 2);
     let is_protocol = || has_names(&mut cells()) && cells().any(|cell| counts_votes(cell) || counts_invalid(cell));
-    cells().any(|cell| whole_number(cell) > Some(0))
-        && (is_next_page || has_names(&mut head.headers.iter()) || is_protocol())
+    let figures: BTreeSet<u64> = cells().filter_map(|cell| whole_number(cell)).filter(|figure| *figure > 0).collect();
+    (!figures.is_empty() && (is_next_page || has_names(&mut head.headers.iter()) || is_protocol())).then_some(figures)
 }

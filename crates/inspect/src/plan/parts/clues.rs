@@ -7,10 +7,14 @@ use saylau_sheets::error::Error;
 
 use crate::Role;
 use crate::amend::plan::Plan;
+use crate::open::heads::HEADER_SEARCH_ROWS;
 use crate::open::heads::Head;
 use crate::propose::joined::Clues;
 use crate::request::filters::{RowFilter, leaves_out};
+use crate::words::figures::station_number;
+use crate::words::votes::{is_unnamed, names_box};
 use crate::words::{has_digit, header_role, is_address, whole_number, words_of_name};
+use saylau_sheets::opening::Wanted;
 
 fn cell(row: &[String], at: usize) -> &str {
     row.get(at).map_or("", String::as_str)
@@ -57,6 +61,13 @@ pub(super) fn read(head: &Head, plan: &Plan, filters: &[RowFilter]) -> Result<Cl
     let folder = head.path.parent().and_then(|folder| folder.file_name()?.to_str());
     let own = head.text.read_as.as_ref().and_then(|read_as| read_as.part.as_deref());
     let sheets = plan.tables.iter().filter_map(|table| table.file.1.as_deref()).chain(own);
+    let station = |sheet: &str| {
+        let own = Head::open(&head.path, &Wanted { sheet: Some(sheet.to_owned()), ..head.opening.clone() }).ok()??;
+        let rows = own.first_rows(HEADER_SEARCH_ROWS).ok()?;
+        let mut titles = rows.iter().filter(|row| row.iter().filter(|cell| !cell.is_empty()).count() == 1).flatten();
+        Some((sheet.trim().to_owned(), titles.find_map(|title| station_number(title))?))
+    };
+    clues.stations = sheets.clone().filter(|sheet| is_unnamed(sheet) || names_box(sheet)).filter_map(station).collect();
     clues.labels.extend(sheets.chain(folder).map(str::to_owned));
     for (at, header) in head.headers.iter().enumerate().filter(|(at, _)| !choices.contains(at)) {
         let only = cells(at).next().filter(|first| cells(at).all(|other| other == *first));

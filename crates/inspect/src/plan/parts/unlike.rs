@@ -14,7 +14,9 @@ use super::{Part, PartReader, clues};
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
-use crate::ask::common::{add_up, added_up, as_counted, each_sheet_alone, leave_out, name_as_place, save_sheets};
+use crate::ask::common::{
+    add_up, added_up, as_counted, count_only, each_sheet_alone, leave_out, name_as_place, save_sheets,
+};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
@@ -125,15 +127,10 @@ pub(super) fn plan(request: &Request, together: Result<Plan, TallyError>) -> Res
 }
 
 /// Plans workbooks each alone, where `together` they have lost `further` sheets. Unless the user says that they are parts
-/// of one vote, their names have to, and each workbook has to give one result. Otherwise it is a question.
+/// of one vote, nothing may speak against it, and each station needs a number of its own. Otherwise it is a question.
 fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Request) -> Result<Plan, TallyError> {
     let is_told = request.choices.has_sheet_for_each_station();
-    let is_confirmed = !request.is_unreconciled() && together.count.as_ref().is_ok_and(|loaded| !is_blocked(loaded));
-    if is_confirmed {
-        return Ok(together);
-    }
-    let alone =
-        (is_told || further.are_places).then(|| heads(request)).flatten().map(|heads| Alone::read(&heads, request));
+    let alone = heads(request).map(|heads| Alone::read(&heads, request));
     let alone = if is_told { alone.transpose()? } else { alone.and_then(Result::ok) };
     if let Some(mut alone) = alone.flatten() {
         let (contests, mut ledger) = alone.contests(request);
@@ -142,7 +139,8 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
         if together.count.as_ref().is_ok_and(|loaded| have_same_votes(loaded, &contests)) {
             return Ok(together);
         }
-        if is_told || (contests.len() == 1 && ledger.ensure_settled().is_ok()) {
+        let are_stations = further.are_places && joined::have_own_numbers(&alone.files);
+        if is_told || (are_stations && contests.len() == 1 && ledger.is_silent()) {
             ledger.ensure_settled()?;
             if !further.are_places {
                 ledger.remark(added_up(&further.names));
@@ -150,10 +148,17 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
             return alone.joined(&contests, ledger, request);
         }
     }
-    let doubt = say!("only one sheet of each workbook is counted, and not {names}", names = further.names);
+    // The control figures will show whether any votes are lost.
+    if !request.is_unreconciled() {
+        return Ok(together);
+    }
     let all = (!request.choices.told().any(|told| told.names_files())).then(add_up);
-    let ways = all.into_iter().chain([save_sheets()]).chain(request.is_unreconciled().then(as_counted));
-    Err(DraftError::ask(further.file.clone(), say!("{doubt}. Are any votes lost?"), ways).into())
+    let first = further.counted.iter().map(|sheet| count_only("sheet", sheet));
+    let apart = Answer::advice(say!("If each workbook is a constituency, certify each by itself."));
+    let apart = request.choices.kind.in_constituencies().then_some(apart);
+    let ways = all.into_iter().chain(first).chain([as_counted(), save_sheets()]).chain(apart);
+    let question = say!("{doubt}. Are any votes lost?", doubt = further.doubt());
+    Err(DraftError::ask(further.file.clone(), question, ways).into())
 }
 
 /// Whether a count has just the votes of these `contests`, under whatever names.

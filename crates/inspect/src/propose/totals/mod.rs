@@ -4,6 +4,7 @@
 pub(crate) mod accounts;
 mod boxes;
 pub(crate) mod columns;
+pub(crate) mod continued;
 mod elsewhere;
 mod figures;
 pub(crate) mod reading;
