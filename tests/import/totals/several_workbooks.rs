@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::controls::workbook;
-use super::{CLUB, DEPUTIES, Election, PRESIDENT};
+use super::{CLUB, DEPUTIES, Election, PRESIDENT, SENATE};
 
 const HEADER: &str = "Station,Registered voters,Invalid ballots,Ann Ash,Bo Elm\n";
 
@@ -34,6 +34,7 @@ fn every_page_of_a_table_counts() {
     let south = [("Sheet1", table("4,990,3,340,380\n5,700,2,200,210\n"))];
     let election = workbooks(&PRESIDENT, &[("North.ods", &north), ("South.ods", &south)]);
     assert_eq!(election.votes(&[]), "Ann Ash 1548, Bo Elm 1448");
+    assert_eq!(election.votes(&["--expect=ballots=3019"]), "Ann Ash 1548, Bo Elm 1448");
     election.says("certify North.ods South.ods --kind=president --date=1999-01-10 --out=result", "Ann Ash is elected");
     election.says("verify result --inputs=result-election", "verified");
 }
@@ -57,9 +58,26 @@ fn each_station_may_have_a_sheet_for_its_mobile_box() {
     let station = |title, hall, mobile| [("Hall", protocol(title, hall)), ("Mobile box", protocol(title, mobile))];
     let [one, other] = [station("Station 1", [300, 290], [9, 70]), station("Station 2", [210, 180], [4, 11])];
     let books = [("Station 1.ods", &one[..]), ("Station 2.ods", &other)];
-    assert_eq!(workbooks(&DEPUTIES, &books).certify(&["--column=station=file"]).votes, "Ann Ash 523, Bo Elm 551");
-    let votes = workbooks(&CLUB, &books).answered("Are any votes lost?", &["--column", "station=file"]);
-    assert_eq!(votes, "Ann Ash 523, Bo Elm 551");
+    for kind in [&DEPUTIES[..], &CLUB] {
+        let votes = workbooks(kind, &books).answered("Are any votes lost?", &["--column", "station=file"]);
+        assert_eq!(votes, "Ann Ash 523, Bo Elm 551");
+    }
+}
+
+#[test]
+fn the_voters_of_a_station_do_not_count_for_each_box() {
+    let sheet = |votes| protocol("Station 1\nRegistered voters,900", votes);
+    let sheets = [("Hall", sheet([300, 290]).replace("Station 1\n", "")), ("Mobile box", sheet([9, 7]))];
+    workbooks(&SENATE, &[("a.ods", &sheets)]).asks(&["--column=station=file"], "as many voters as another sheet");
+}
+
+#[test]
+fn a_station_in_two_workbooks_does_not_count_twice() {
+    let book = |one, votes| [("Sheet1", protocol(one, votes)), ("Sheet2", protocol("Station 2", [votes[1] + 9, 140]))];
+    let [north, south] = [book("Station 1", [300, 200]), book("Station 3", [120, 410])];
+    let election = workbooks(&PRESIDENT, &[("North.ods", &north), ("South.ods", &south)]);
+    election.asks(&[], "Are any votes lost?");
+    election.asks(&["--column=station=file"], "both have station 2");
 }
 
 #[test]
@@ -68,7 +86,7 @@ fn a_sheet_of_another_name_is_neither_added_nor_lost_unasked() {
     let south = [("Count", table("4,990,3,340,380\n5,700,2,200,210\n"))];
     let election = workbooks(&PRESIDENT, &[("North.ods", &north), ("South.ods", &south)]);
     election.asks(&[], "and not “North.ods, Old”");
-    for option in ["--sheet=Count", "--expect=ballots=2363"] {
+    for option in ["--sheet=Count", "--skip=sheet=Old", "--expect=ballots=2363"] {
         assert_eq!(election.certify(&[option]).votes, "Ann Ash 1147, Bo Elm 1198");
     }
     election.finds(&["--column=station=file"], "are added up");

@@ -262,8 +262,10 @@ fn places_that_may_be_no_further_votes_get_a_warning() {
     }
     let growing =
         "Нарастающим итогом\n".to_owned() + header + "1,1000,310,290,61\n2,2100,670,620,133\n3,3000,940,921,188\n";
-    let votes = Election::of(&PRESIDENT, &growing).answered("running totals", &["--only", "Участок=3"]);
-    assert_eq!(votes, "Анна Ясенева 940, Борис Вязов 921, Вера Дубова 188");
+    Election::of(&PRESIDENT, &growing).finds(&[], "running totals");
+    let votes = Election::of(&CLUB, &growing.replace("940,921", "940,951"))
+        .answered("running totals", &["--only", "Участок=3"]);
+    assert_eq!(votes, "Анна Ясенева 940, Борис Вязов 951, Вера Дубова 188");
     let all = [protocol(0, [300, 200]), protocol(23, [200, 210]), protocol(24, [310, 350])];
     Election::of_sheets(&PRESIDENT, &[("Образец", &all[0]), ("23", &all[1]), ("24", &all[2])])
         .asks(&[], "--skip sheet=Образец");
@@ -336,11 +338,28 @@ fn the_total_of_a_continued_table_includes_its_earlier_pages() {
     let last = |votes: u64| format!("{HEADER}3,950,5,401,250\n4,990,3,340,380\nИтого,3640,21,{votes},1238\n");
     let pages = |votes| Election::of_sheets(&PRESIDENT, &[("Лист1", &first), ("Лист2", &last(votes))]);
     assert_eq!(pages(1348).votes(&[]), "Анна Ясенева 1348, Борис Вязов 1238");
-    pages(1384).asks(&[], "“Итого” says");
+    pages(1384).asks(&[], "a total in “Лист2” says");
     let blocks = "Кандидат,УИК 1,УИК 2\nАнна Ясенева,287,320\nБорис Вязов,311,297\nНедействительных,4,9\nПродолжение\n\
         Кандидат,УИК 3,УИК 4,Итого\nАнна Ясенева,401,340,1348\nБорис Вязов,250,380,1238\nНедействительных,5,3,21\n";
     let votes = Election::of(&PRESIDENT, blocks).answered("parts of one vote", &["--column", "station=file"]);
     assert_eq!(votes, "Анна Ясенева 1348, Борис Вязов 1238");
+}
+
+#[test]
+fn a_scratch_sheet_is_no_further_place() {
+    let stations = format!("{HEADER}1,900,4,287,311\n2,800,9,320,297\n");
+    let votes = "Кандидат,Голосов\nАнна Ясенева,400\nБорис Вязов,211\n";
+    for (name, title) in [("Лист2", ""), ("Вечер", "Предварительные данные\n"), ("Почта", "В том числе по почте\n")]
+    {
+        let election = Election::of_sheets(&PRESIDENT, &[("Участки", &stations), (name, &format!("{title}{votes}"))]);
+        let counted = election.answered("Does it count?", &["--skip", &format!("sheet={name}")]);
+        assert_eq!(counted, "Анна Ясенева 607, Борис Вязов 608");
+    }
+    Election::of_sheets(&PRESIDENT, &[("Участки", &stations), ("Аксай", votes)]).finds(&[], "“Аксай” is counted as a");
+    let other = votes.replace("400", "100");
+    Election::of_sheets(&PRESIDENT, &[("Лист1", votes), ("Лист2", &other)]).finds(&[], "are added up");
+    let years = [format!("Выборы 1999 года\n{other}"), format!("Выборы 1991 года\n{votes}")];
+    Election::of_sheets(&PRESIDENT, &[("Лист1", &years[0]), ("Лист2", &years[1])]).asks(&[], "--skip sheet=Лист2");
 }
 
 #[test]
@@ -354,11 +373,16 @@ fn an_earlier_version_of_a_district_can_be_left_out() {
 }
 
 #[test]
-fn ballots_that_are_numbered_as_a_test_are_a_question() {
+fn ballots_that_are_numbered_as_a_test_decide_nothing_unasked() {
     let rows: Vec<_> = (1..=20).map(|number| format!("{number},{}\n", ["За", "Против", "За"][number % 3])).collect();
     let table = format!("№ бюллетеня,Отметка\nтест-1,Против\nтест-2,Против\n{}", rows.concat());
-    Election::of(&MOTION, &table).asks(&[], "Is the ballot “тест-1” a test?");
-    Election::of(&MOTION, &table).finds(&["--expect=ballots=22"], "if it is a test");
+    Election::of(&MOTION, &table).finds(&[], "if it is a test");
+    let close = Election::of(
+        &MOTION,
+        "Бюллетень,Отметка\nтест-1,Против\nтест-2,Против\n1,За\n2,Против\n3,За\n4,За\n5,Против\n",
+    );
+    let skips = ["--skip", "Бюллетень=тест-1", "--skip", "Бюллетень=тест-2"];
+    assert_eq!(close.answered("Is the ballot “тест-1” a test?", &skips), "За 3, Против 2");
 }
 
 #[test]

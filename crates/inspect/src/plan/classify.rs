@@ -9,6 +9,7 @@ use saylau_tally::message::{Message, say};
 use super::members;
 use super::reading::{self, choose_reading};
 use crate::ask::Remark;
+use crate::ask::common::leave_out;
 use crate::ask::error::{DraftError, TallyError};
 use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
@@ -91,10 +92,11 @@ pub(super) fn classify_sheets<'t>(
     if models.is_empty() {
         models.extend(&opened.tables);
     }
-    let forms: Vec<_> = all
-        .iter()
-        .map(|(_, own)| own.verdict.first().filter(|_| own.check != "form").and_then(sheets::form_of))
-        .collect();
+    let form = |(open, own): &(&OpenTable, Checked)| {
+        let is_doubted = matches!(own.verdict, Verdict::Ask(_)) && own.check == "form";
+        sheets::form_of(open, own.verdict.first().filter(|_| !is_doubted)?)
+    };
+    let forms: Vec<_> = all.iter().map(form).collect();
     for (at, (open, checked)) in all.into_iter().enumerate() {
         // Sheets that are alike are counted together or not at all, so a question about one of them is asked.
         let is_like =
@@ -117,7 +119,11 @@ pub(super) fn classify_sheets<'t>(
             let chosen = sorted.results.iter().find(|taken| taken.is_chosen).map(|taken| &taken.reading.says);
             let same = question.readings.iter().position(|reading| Some(&reading.says) == chosen);
             let reading = same.map(|at| at + 1).or(choices.reading);
-            sorted.add(choose_reading(open, checked, &DraftChoices { reading, ..choices.clone() })?, choices);
+            let skip = Vec::from_iter(
+                open.files[0].sheet().filter(|_| !open.is_cut_out()).map(|sheet| leave_out("sheet", sheet)),
+            );
+            let taken = choose_reading(open, checked, &DraftChoices { reading, ..choices.clone() });
+            sorted.add(taken.map_err(|error| error.offering(&skip))?, choices);
             continue;
         }
         if open.is_cut_out() || (!open.given.is_empty() && has_reading) {

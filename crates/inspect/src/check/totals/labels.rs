@@ -9,7 +9,7 @@ use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use super::places::{has_ballots, place_option, skip_option};
-use crate::ask::common::{as_counted, leave_out};
+use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::notes::not_applied;
@@ -36,7 +36,6 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
             && !request.hints.explains(label)
     };
     let odd: Vec<_> = all.iter().copied().filter(|(label, _)| is_odd(label)).collect();
-    check_examples(paper, ledger);
     let are_exceptions = odd.len() <= MAX_EXCEPTIONS && 2 * odd.len() < all.len();
     let is_doubtful = |label: &str, place: &PlaceResult| {
         // A further number is a further station, and so is an amended protocol whose original is left out.
@@ -68,7 +67,13 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
 }
 
 /// Warns of a place that may be no station. It is a question if there is an answer that it `counts`.
-fn doubt_station(paper: &Paper, label: &str, skip: Option<Argument>, counts: Option<Answer>, ledger: &mut Ledger) {
+pub(super) fn doubt_station(
+    paper: &Paper,
+    label: &str,
+    skip: Option<Argument>,
+    counts: Option<Answer>,
+    ledger: &mut Ledger,
+) {
     let label = visible(label);
     match (skip, counts.filter(|_| paper.law.request.is_unreconciled())) {
         (skip, Some(counts)) => {
@@ -132,22 +137,6 @@ fn split(label: &str) -> Option<(&str, &str)> {
 /// Each way to read a label as a station and a remark.
 pub(super) fn readings(label: &str) -> impl Iterator<Item = (&str, &str)> {
     split(label).into_iter().chain(split_remark(label))
-}
-
-/// Doubts a counted sheet that is named as a model for the others.
-fn check_examples(paper: &Paper, ledger: &mut Ledger) {
-    let sheets =
-        paper.places.iter().filter_map(|place| place.taken.open.files[0].sheet().filter(|_| place.votes() > 0));
-    let sheets: BTreeSet<&str> = sheets.collect();
-    // Among names, it may be that of a village.
-    let has_numbers = sheets.iter().any(|sheet| has_digit(sheet));
-    for sheet in sheets
-        .iter()
-        .filter(|sheet| has_numbers && sheets.len() > 1 && (is_all(sheet, "example") || is_all(sheet, "test")))
-    {
-        let decides = paper.depends_on(|place, _| place.taken.open.files[0].sheet() == Some(sheet));
-        doubt_station(paper, sheet, leave_out("sheet", sheet).arguments.pop(), decides.then(as_counted), ledger);
-    }
 }
 
 /// Doubts places whose votes only grow, where a title, a header or a column of times speaks of a count in progress. It is

@@ -30,6 +30,7 @@ pub(crate) mod sheets;
 mod slips;
 pub(crate) mod sums;
 mod titles;
+mod unplaced;
 mod unused;
 mod ways;
 pub(crate) mod weights;

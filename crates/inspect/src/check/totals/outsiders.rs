@@ -1,6 +1,7 @@
 //! Checks whether a candidate may be a total, or a number of voters or ballots in words that nobody listed, and
 //! whether what is taken for the voters may be a list.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::Column;
@@ -17,6 +18,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::names::Names;
+use crate::check::same_choices::pairs;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
@@ -295,15 +297,21 @@ fn is_sum(paper: &Paper, name: usize) -> bool {
     })
 }
 
-/// Whether a name has the difference between the two leaders in each of at least three places.
+/// Whether a name has the difference between the same two others, or between the leaders, in each of at least three places.
 fn is_lead(paper: &Paper, name: usize) -> bool {
-    let is_difference = |place: &PlaceResult| {
+    let split = |place| {
         let mut others = paper.votes_in(place);
-        let own = others.remove(name);
-        others.sort_unstable();
-        matches!(others[..], [.., second, first] if first - second == own)
+        (others.remove(name), others)
     };
-    paper.places.len() > 2 && paper.places.iter().all(is_difference)
+    let mut all: Vec<_> = paper.places.iter().map(split).collect();
+    let rivals: Vec<usize> = (0..paper.names.len() - 1).collect();
+    let is_between = |all: &[(u64, Vec<u64>)], [one, other]: [&usize; 2]| {
+        all.len() > 2 && all.iter().all(|(own, others)| others[*one].abs_diff(others[*other]) == *own)
+    };
+    pairs(&rivals).any(|pair| is_between(&all, pair)) || {
+        all.iter_mut().for_each(|(_, others)| others.sort_unstable_by_key(|votes| Reverse(*votes)));
+        pairs(&rivals).take(1).any(|leaders| is_between(&all, leaders))
+    }
 }
 
 fn votes_of(place: &PlaceResult, name: usize) -> u64 {

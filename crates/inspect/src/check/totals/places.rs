@@ -46,6 +46,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         super::repeats::check(paper, ledger);
         super::electorate::check_boxes(paper, request, ledger);
         super::labels::check(paper, request, ledger);
+        super::unplaced::check(paper, request, ledger);
         if !ask_about_attributes(paper, request, ledger) {
             wholes::check_largest(paper, request, ledger);
         }

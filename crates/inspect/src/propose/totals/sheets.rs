@@ -85,12 +85,17 @@ pub(crate) fn are_alike(one: &OpenTable, other: &OpenTable) -> bool {
         || frame(one).is_some_and(|own| frame(other) == Some(own))
 }
 
-/// The choices and the lines of a `reading`, if it has lines. Sheets with the same ones are alike, whatever their
-/// headers. Without voters or ballots, the figures of the candidates may be their expenses.
-pub(crate) fn form_of(Reading { contests, facts, .. }: &Reading) -> Option<(BTreeSet<String>, BTreeSet<Account>)> {
+/// The choices and the lines of a `reading`, if it has lines or stations. Sheets with the same ones are alike,
+/// whatever their headers. Without either, the figures of the candidates may be their expenses.
+pub(crate) fn form_of(
+    open: &OpenTable,
+    Reading { contests, facts, .. }: &Reading,
+) -> Option<(BTreeSet<String>, BTreeSet<Account>)> {
     let names: BTreeSet<_> = contests.iter().flat_map(|own| &own.options).map(|(_, name, _)| key(name)).collect();
-    let lines: BTreeSet<_> = contests.iter().flat_map(|own| &own.accounts).map(|(line, _)| *line).collect();
-    (names.len() > 1 && !facts.ballots && lines.iter().any(|line| *line < Account::Total)).then_some((names, lines))
+    let rows = contests.iter().flat_map(|own| &own.accounts).map(|(line, _)| *line);
+    let columns = open.table.columns.iter().filter_map(|column| column.account);
+    let lines: BTreeSet<_> = rows.chain(columns).filter(|line| *line < Account::Total).collect();
+    (names.len() > 1 && !facts.ballots && (!lines.is_empty() || open.table.has_stations())).then_some((names, lines))
 }
 
 pub(crate) fn are_sheets(results: &[TableReading]) -> bool {
