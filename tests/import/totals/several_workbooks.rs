@@ -90,6 +90,11 @@ fn a_sheet_of_another_name_is_neither_added_nor_lost_unasked() {
         assert_eq!(election.certify(&[option]).votes, "Ann Ash 1147, Bo Elm 1198");
     }
     election.finds(&["--column=station=file"], "are added up");
+    let [count, old] = north;
+    let old_first = workbooks(&PRESIDENT, &[("North.ods", &[old.clone(), count.clone()]), ("South.ods", &south)]);
+    assert_eq!(old_first.votes(&["--skip=sheet=Old"]), "Ann Ash 1147, Bo Elm 1198");
+    let titled = [count, ("Sheet2", format!("Rehearsal\n{}", old.1))];
+    workbooks(&PRESIDENT, &[("North.ods", &titled), ("South.ods", &south)]).asks(&[], "Are any votes lost?");
 }
 
 #[test]

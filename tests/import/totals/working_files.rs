@@ -349,15 +349,23 @@ fn the_total_of_a_continued_table_includes_its_earlier_pages() {
 fn a_scratch_sheet_is_no_further_place() {
     let stations = format!("{HEADER}1,900,4,287,311\n2,800,9,320,297\n");
     let votes = "Кандидат,Голосов\nАнна Ясенева,400\nБорис Вязов,211\n";
-    for (name, title) in [("Лист2", ""), ("Вечер", "Предварительные данные\n"), ("Почта", "В том числе по почте\n")]
-    {
+    for (name, title) in [
+        ("Лист2", ""),
+        ("Лист2", "Предварительные данные\n"),
+        ("Вечер", "Образец заполнения\n"),
+        ("Почта", "В том числе по почте\n"),
+    ] {
         let election = Election::of_sheets(&PRESIDENT, &[("Участки", &stations), (name, &format!("{title}{votes}"))]);
         let counted = election.answered("Does it count?", &["--skip", &format!("sheet={name}")]);
         assert_eq!(counted, "Анна Ясенева 607, Борис Вязов 608");
     }
     Election::of_sheets(&PRESIDENT, &[("Участки", &stations), ("Аксай", votes)]).finds(&[], "“Аксай” is counted as a");
     let other = votes.replace("400", "100");
-    Election::of_sheets(&PRESIDENT, &[("Лист1", votes), ("Лист2", &other)]).finds(&[], "are added up");
+    Election::of_sheets(&PRESIDENT, &[("Лист1", votes), ("Лист2", &other)]).finds(&[], "“Лист2” is counted as a");
+    let towns =
+        [format!("Бурлинский район\nЧисло избирателей: 1940\n{other}"), format!("г. Аксай\nВыборы 1999 года\n{votes}")];
+    let certified = Election::of_sheets(&PRESIDENT, &[("Лист1", &towns[0]), ("Лист2", &towns[1])]).certify(&[]);
+    assert_eq!(certified.votes, "Анна Ясенева 500, Борис Вязов 422");
     let years = [format!("Выборы 1999 года\n{other}"), format!("Выборы 1991 года\n{votes}")];
     Election::of_sheets(&PRESIDENT, &[("Лист1", &years[0]), ("Лист2", &years[1])]).asks(&[], "--skip sheet=Лист2");
 }

@@ -17,6 +17,7 @@ use saylau_sheets::width::refuse_wide;
 use super::export::Export;
 use super::{File, HEAD_BYTES, cut, files, is_markup, read_head, read_sample, sheets, wanted};
 use crate::request::choices::DraftChoices;
+use crate::request::filters::RowFilter;
 use crate::request::opening::{InspectOptions, LONG_TABLE_SAMPLE_BYTES};
 use crate::request::profiles::with_display_names;
 
@@ -44,11 +45,13 @@ impl Grids {
         choices: &DraftChoices,
         may_be_long: bool,
         held_bytes: u64,
+        filters: &[RowFilter],
     ) -> Result<Self, Error> {
         let files = with_display_names(&files::expand(paths)?);
         let left = look.max_bytes.map_or(held_bytes, |most| most.min(held_bytes));
         let mut opener = Opener {
             look,
+            filters: if files.len() > 1 { filters } else { &[] },
             may_be_long,
             left,
             sample_bytes: held_bytes.min(LONG_TABLE_SAMPLE_BYTES),
@@ -126,6 +129,8 @@ impl Grids {
 /// The state of opening files one after another within a memory budget.
 struct Opener<'a> {
     look: &'a InspectOptions<'a>,
+    /// Of several workbooks, none is read by a sheet that these leave out.
+    filters: &'a [RowFilter],
     may_be_long: bool,
     /// How many more bytes of text may be held in memory.
     left: u64,
@@ -139,7 +144,8 @@ impl Opener<'_> {
         let [(path, name), more @ ..] = set else { return Ok(()) };
         let paths: Vec<&InputPath> = set.iter().map(|(path, _)| path).collect();
         let called = path.display().to_string();
-        let wanted = wanted(&called, self.look)?;
+        let mut wanted = wanted(&called, self.look)?;
+        wanted.sheet = wanted.sheet.clone().or_else(|| self.sheet_in_place_of_skipped(path, &wanted));
         let is_archive = || Members::names_in(&called, path, &wanted).is_ok_and(|names| names.is_some());
         if (!more.is_empty() || is_archive()) && self.add_export(Export::open(&paths, &wanted)?) {
             return Ok(());
@@ -188,6 +194,18 @@ impl Opener<'_> {
             }
         }
         self.add_table(path, name, wanted, head, opened)
+    }
+
+    /// The first sheet that is not left out, if the workbook would be opened by one that is.
+    fn sheet_in_place_of_skipped(&self, path: &InputPath, wanted: &Wanted) -> Option<String> {
+        let is_skipped = |sheet: &String| self.filters.iter().any(|filter| filter.skips_sheet(sheet));
+        self.filters.first()?;
+        let meant = match path.stream("", wanted) {
+            Ok(opened) => Vec::from_iter(opened.read_as.filter(|read_as| is_workbook(Some(read_as)))?.part),
+            Err(error) => error.sheets_meant().to_vec(),
+        };
+        meant.iter().find(|sheet| is_skipped(sheet))?;
+        meant.into_iter().chain(sheets(path, wanted)).find(|sheet| !is_skipped(sheet))
     }
 
     /// Stores an export, merging it into an earlier one of the same format. Returns whether `export` was `Some`.

@@ -82,8 +82,7 @@ fn about_sheets(error: &Error, request: &Request) -> Option<TallyError> {
     let (names @ [_, _, ..], [_, _, ..]) = (error.sheets_meant(), &files::expand(request.paths).ok()?[..]) else {
         return None;
     };
-    let together = (!request.choices.told().any(|told| told.names_files())).then(add_up);
-    let ways = together.into_iter().chain([save_sheets(), count_apart()]);
+    let ways = unlike::all_sheets(request).into_iter().chain([save_sheets(), count_apart()]);
     Some(
         DraftError::ask(error.file().to_owned(), are_parts(&quoted_names(names.iter().map(String::as_str))), ways)
             .into(),

@@ -69,7 +69,8 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let paper =
         request.hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?.map(|list| list.paper());
     let said = RowOptions { paper: paper.as_ref(), ..RowOptions::from_request(request) };
-    let open = |look: &InspectOptions| Grids::open(paths, look, choices, may_be_long, request.held_bytes);
+    let open =
+        |look: &InspectOptions| Grids::open(paths, look, choices, may_be_long, request.held_bytes, request.filters);
     let unanswered = &DraftChoices { reading: None, ..choices.clone() };
     let is_one_file = matches!(paths, [only] if !only.is_dir());
     let clear = (choices.reading.is_some() && !is_one_file)

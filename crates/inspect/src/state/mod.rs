@@ -110,7 +110,7 @@ pub(crate) fn open(
     choices: &DraftChoices,
     may_be_long: bool,
 ) -> Result<OpenFiles, TallyError> {
-    tables(Grids::open(paths, look, choices, may_be_long, BYTES)?, choices, RowOptions::default())
+    tables(Grids::open(paths, look, choices, may_be_long, BYTES, &[])?, choices, RowOptions::default())
 }
 
 /// Makes tables of the grids, and applies the row filters and name replacements in `said`.

@@ -36,10 +36,10 @@ impl Layout<'_> {
                 continue;
             };
             let decides = || {
-                let [all, without] = [&is_skipped as &dyn Fn(&str) -> bool, &is_test]
-                    .map(|is_out| self.cells(at).map(|cell| u64::from(!is_out(cell))).collect::<Vec<_>>());
                 let law = Law::new(request, request.choices.vote() == Vote::Lists, false);
-                all.len() < self.rows.len() || self.depends_on(&law, &self.rows_of_contests(), &all, &without)
+                let weights = |cell| [!is_skipped(cell), !is_test(cell)].map(u64::from);
+                let rows = || self.rows.iter().zip(cells().map(weights));
+                self.votes.iter().any(|columns| self.differs(&law, columns, rows()))
             };
             if request.is_unreconciled() && decides() {
                 let skips = tests.iter().map(|cell| filter_option(self.headers, at, cell, RowFilter::skip));
@@ -98,7 +98,9 @@ impl Layout<'_> {
 
     fn order(&self, columns: &[usize], rows: &[Vec<String>]) -> Order {
         let mut order = Order::default();
-        rows.iter().for_each(|row| self.extend(&mut order, columns, row));
+        for row in rows {
+            self.extend(&mut order, columns, row);
+        }
         order
     }
 
@@ -125,7 +127,7 @@ impl Order {
             Some(name) => self.ballots.push(*name),
             None if self.others.contains(cell) => {}
             None if Spoilt::from_cell(cell).is_some() || role(cell).is_some() => {
-                _ = self.others.insert(cell.to_owned())
+                self.others.insert(cell.to_owned());
             }
             None => {
                 self.ballots.push(self.names.len());
@@ -161,7 +163,9 @@ fn last_pair(names: &[usize]) -> Option<([usize; 2], usize)> {
     // The first round may itself end with some ballots for the two.
     let is_runoff = |at: &usize| {
         let fewest = votes[one].min(votes[other]);
-        let is_evident = votes.iter().filter(|own| **own > fewest).count() < 2
+        // No runoff has twice the ballots of its first round.
+        let is_evident = 3 * at > names.len()
+            && votes.iter().filter(|own| **own > fewest).count() < 2
             && Runoff::new(&votes, &last, *at as u64).is_evident();
         votes[names[*at]] += 1;
         last[usize::from(names[*at] == one)] -= 1;

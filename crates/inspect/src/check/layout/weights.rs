@@ -128,7 +128,7 @@ impl Layout<'_> {
     }
 
     /// For each contest that a column names, 1 for its rows and 0 for the others.
-    pub(super) fn rows_of_contests(&self) -> Vec<Vec<u64>> {
+    fn rows_of_contests(&self) -> Vec<Vec<u64>> {
         let names_them = |at: &usize| {
             self.contests > 1 && !self.is_counted(*at) && self.values(*at).is_some_and(|all| all.len() == self.contests)
         };
@@ -141,26 +141,31 @@ impl Layout<'_> {
     }
 
     /// Whether the `law` gives any vote of these `contests` another outcome if the rows have `one` weight or the `other`.
-    pub(super) fn depends_on(&self, law: &Law, contests: &[Vec<u64>], one: &[u64], other: &[u64]) -> bool {
+    fn depends_on(&self, law: &Law, contests: &[Vec<u64>], one: &[u64], other: &[u64]) -> bool {
         // No header names a vote that has rows of its own.
         let is_choice = |at: &usize| contests.len() > 1 && suggested_role(&self.headers[*at]) == Some(Role::Choice);
         let shared = (0..self.headers.len()).filter(is_choice).map(|at| vec![at]);
         self.votes.iter().cloned().chain(shared).any(|columns| {
             contests.iter().any(|rows| {
-                let [one, other] = [one, other]
-                    .map(|weights| weights.iter().zip(rows).map(|(own, row)| own * row).collect::<Vec<_>>());
-                self.differs(law, &columns, &one, &other)
+                let weights = one.iter().zip(other).zip(rows).map(|((one, other), row)| [one * row, other * row]);
+                self.differs(law, &columns, self.sample().zip(weights))
             })
         })
     }
 
-    fn differs(&self, law: &Law, columns: &[usize], one: &[u64], other: &[u64]) -> bool {
+    /// Whether the vote in these `columns` has another outcome if the `rows` have their first weight or their second.
+    pub(super) fn differs<'r>(
+        &'r self,
+        law: &Law,
+        columns: &'r [usize],
+        rows: impl Iterator<Item = (&'r Vec<String>, [u64; 2])>,
+    ) -> bool {
         let (mut votes, mut spoilt) = (BTreeMap::<&str, [u64; 2]>::new(), [0; 2]);
-        for (row, weights) in self.sample().zip(one.iter().zip(other)).filter(|(_, weights)| *weights != (&0, &0)) {
+        for (row, weights) in rows.filter(|(_, weights)| *weights != [0, 0]) {
             for choice in self.choices(columns, row) {
                 let is_spoilt = takes_no_side(choice) || Spoilt::from_cell(choice).is_some();
                 let own = if is_spoilt { &mut spoilt } else { votes.entry(choice).or_default() };
-                *own = [sum([own[0], *weights.0]), sum([own[1], *weights.1])];
+                *own = [sum([own[0], weights[0]]), sum([own[1], weights[1]])];
             }
         }
         let [one, other] = [0, 1].map(|at| votes.values().map(|own| own[at]).collect::<Vec<_>>());

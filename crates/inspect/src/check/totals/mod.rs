@@ -116,7 +116,9 @@ pub(crate) fn check(
         }
     }
     if request.choices.decides() && are_places(results, &request.choices) {
-        results.iter().for_each(|taken| sums::check_sheet(taken, papers, request, ledger));
+        for taken in results {
+            sums::check_sheet(taken, papers, request, ledger);
+        }
     }
     check_twins(results, papers, request, ledger);
     apart::check_files(results, papers, request, ledger);

@@ -309,7 +309,9 @@ fn is_lead(paper: &Paper, name: usize) -> bool {
         all.len() > 2 && all.iter().all(|(own, others)| others[*one].abs_diff(others[*other]) == *own)
     };
     pairs(&rivals).any(|pair| is_between(&all, pair)) || {
-        all.iter_mut().for_each(|(_, others)| others.sort_unstable_by_key(|votes| Reverse(*votes)));
+        for (_, others) in &mut all {
+            others.sort_unstable_by_key(|votes| Reverse(*votes));
+        }
         pairs(&rivals).take(1).any(|leaders| is_between(&all, leaders))
     }
 }

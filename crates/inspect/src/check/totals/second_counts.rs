@@ -61,7 +61,9 @@ pub(super) fn check(paper: &Paper, ledger: &mut Ledger) {
             joint_labels(&all),
         ]);
     }
-    signs.into_iter().for_each(|pairs| doubt(paper, pairs, ledger));
+    for pairs in signs {
+        doubt(paper, pairs, ledger);
+    }
     check_shared_stations(paper, ledger);
 }
 

@@ -1,88 +1,81 @@
 //! Checks that each sheet which is added to others is a further place. Any sheet with the same choices passes for one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use jiff::civil::Date;
 use saylau_reading::words::{Word, year_of};
+use saylau_tally::message::say;
 
 use super::labels::doubt_station;
-use super::papers::{Paper, PlaceResult};
-use crate::ask::common::{added_up, as_counted, leave_out};
+use super::papers::Paper;
+use crate::ask::Answer;
+use crate::ask::common::{add_up, as_counted, leave_out};
 use crate::ask::ledger::Ledger;
-use crate::propose::totals::stations::{station_in_title, titles_above};
+use crate::propose::totals::stations::titles_above;
 use crate::request::Request;
-use crate::state::MAX_CATEGORIES;
-use crate::words::figures::{digit_runs, station_number};
-use crate::words::votes::{is_unnamed, names_box, names_place};
-use crate::words::wording::quoted_names;
+use crate::words::figures::station_number;
+use crate::words::votes::{is_unnamed, names_box};
 use crate::words::{has, has_digit, is_all};
+
+/// So many first words of a title say what the figures are. A longer one about an election may cite its law.
+const TITLE_WORDS: usize = 4;
 
 struct Sheet<'s> {
     name: &'s str,
     titles: Vec<String>,
     lists_places: bool,
-    /// Whether its name or a title says which place it is.
-    is_placed: bool,
-    /// Whether it is a station with its number, which counts whatever its title says of the figures.
-    is_numbered: bool,
 }
 
-impl<'s> Sheet<'s> {
-    fn new(name: &'s str, places: &[&PlaceResult]) -> Self {
-        let titles = titles_above(places[0].taken, 0);
-        let is_place = |title: &String| names_place(title) && !has(title, "election");
-        let lists_places = places.iter().any(|place| !place.station().is_empty());
-        let is_numbered = (has_digit(name) && !is_unnamed(name)) || station_in_title(places[0].taken, 0).is_some();
-        let is_placed = is_numbered || names_place(name) || names_box(name) || titles.iter().any(is_place);
-        Self { name, titles, lists_places, is_placed, is_numbered }
+impl Sheet<'_> {
+    fn is_numbered(&self) -> bool {
+        (has_digit(self.name) && !is_unnamed(self.name))
+            || self.titles.iter().any(|title| station_number(title).is_some())
     }
 
-    /// Whether a title calls its figures preliminary, or a part of others.
-    fn repeats(&self) -> bool {
-        let first_words = |title: &str| title.split(' ').take(3).collect::<Vec<_>>().join(" ");
-        self.titles.iter().any(|title| Word::Early.is_in(title) || has(&first_words(title), "of-which"))
+    /// Whether it has no name, no title and no stations.
+    fn is_bare(&self) -> bool {
+        is_unnamed(self.name) && self.titles.is_empty() && !self.lists_places
     }
 
-    fn years(&self) -> BTreeSet<String> {
-        let titles = self.titles.iter().filter(|title| station_number(title).is_none());
-        titles.flat_map(|title| digit_runs(title)).filter_map(year_of).collect()
+    /// Whether a `title` of its own calls its figures a model, a part of others, preliminary, or those of an election
+    /// before this `year`. A place with a name may well be the last to report.
+    fn is_disowned_by(&self, title: &str, year: Option<i16>) -> bool {
+        let opening = title.split(' ').take(TITLE_WORDS).collect::<Vec<_>>().join(" ");
+        let is_earlier = || {
+            let own = year_of(title).filter(|_| opening == title && has(title, "election"));
+            own.and_then(|own| own.parse::<i16>().ok()).zip(year).is_some_and(|(own, year)| own < year)
+        };
+        (!has_digit(title) && ["example", "practice", "of-which"].iter().any(|meaning| has(&opening, meaning)))
+            || (is_unnamed(self.name) && (Word::Early.is_in(&opening) || is_earlier()))
     }
 }
 
-/// A sheet that says it is something else is a question if the outcome depends on it. So is a nameless one beside those
-/// with stations. Otherwise a sheet that nothing shows to be a place gets a warning.
+/// A sheet that says it is something else is a question if the outcome depends on it. So is a bare one beside lists of
+/// stations. Any other that may be their sum, or is bare, gets a warning.
 pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let (first, mut places) = (&paper.places[0].taken.open.files[0], BTreeMap::<_, Vec<_>>::new());
+    let (first, mut all) = (&paper.places[0].taken.open.files[0], BTreeMap::new());
     for place in paper.places.iter().filter(|place| place.votes() > 0) {
         let file = &place.taken.open.files[0];
-        let Some(sheet) = file.worksheet().filter(|_| file.path == first.path && file.cut.is_none()) else { return };
-        places.entry(sheet).or_default().push(place);
+        let Some(name) = file.worksheet().filter(|_| file.path == first.path && file.cut.is_none()) else { return };
+        let sheet = || Sheet { name, titles: titles_above(place.taken, 0), lists_places: !place.station().is_empty() };
+        all.entry(name).or_insert_with(sheet);
     }
-    if places.len() < 2 {
-        return;
-    }
-    let all: Vec<Sheet> = places.iter().map(|(name, places)| Sheet::new(name, places)).collect();
-    let (is_told, year) = (request.choices.has_sheet_for_each_station(), request.day.map(|day| day.year().to_string()));
-    let has_year = |sheet: &Sheet| year.as_ref().is_some_and(|year| sheet.years().contains(year));
-    // Among names, `Test` may be that of a village.
+    let (all, year): (Vec<Sheet>, _) = (all.into_values().collect(), request.day.map(Date::year));
     let (has_numbers, has_lists) = (all.iter().any(|own| has_digit(own.name)), all.iter().any(|own| own.lists_places));
-    let (is_dated, are_all_early) = (all.iter().any(has_year), all.iter().all(Sheet::repeats));
-    let is_other = |sheet: &Sheet| {
-        (has_numbers && (is_all(sheet.name, "example") || is_all(sheet.name, "test")))
-            || (sheet.repeats() && !(are_all_early || sheet.is_numbered || sheet.lists_places))
-            || (is_dated && !has_year(sheet) && !sheet.years().is_empty())
-    };
-    let is_bare = |sheet: &Sheet| !(is_told || sheet.lists_places || sheet.is_placed);
-    if all.iter().all(|sheet| is_bare(sheet) && is_unnamed(sheet.name) && !is_other(sheet)) {
-        return ledger.remark(added_up(&quoted_names(places.into_keys())));
-    }
-    let has_places = has_lists || all.iter().any(|sheet| sheet.is_placed);
-    let is_nameless = |sheet: &Sheet| is_bare(sheet) && is_unnamed(sheet.name) && has_places;
-    let may_be_sum =
-        |sheet: &Sheet| has_lists && !(is_told || sheet.lists_places || sheet.is_numbered || names_box(sheet.name));
-    let doubted = all.iter().filter(|sheet| is_other(sheet) || is_nameless(sheet) || may_be_sum(sheet));
-    for sheet @ &Sheet { name, .. } in doubted.take(MAX_CATEGORIES) {
-        let decides = (is_other(sheet) || is_nameless(sheet))
-            && paper.depends_on(|place, _| place.taken.open.files[0].sheet() == Some(name));
-        doubt_station(paper, name, leave_out("sheet", name).arguments.pop(), decides.then(as_counted), ledger);
+    let is_told = request.choices.has_sheet_for_each_station();
+    let is_disowned =
+        |sheet: &Sheet| !sheet.is_numbered() && sheet.titles.iter().any(|title| sheet.is_disowned_by(title, year));
+    let are_all_disowned = all.iter().all(is_disowned);
+    for sheet @ &Sheet { name, .. } in all.iter().take_while(|_| all.len() > 1) {
+        // Among names, `Test` may be that of a village.
+        let is_model = has_numbers && (is_all(name, "example") || is_all(name, "test"));
+        let is_other = (is_disowned(sheet) && !are_all_disowned) || (sheet.is_bare() && has_lists && !is_told);
+        let may_be_sum = has_lists && !(sheet.lists_places || sheet.is_numbered() || names_box(name));
+        if is_model || is_other || (!is_told && (may_be_sum || sheet.is_bare())) {
+            let decides = (is_model || (is_other && !is_told))
+                && paper.depends_on(|place, _| place.taken.open.files[0].sheet() == Some(name));
+            let counts = if is_model { as_counted() } else { Answer::new(add_up().arguments, say!("count all rows")) };
+            doubt_station(paper, name, leave_out("sheet", name).arguments.pop(), decides.then_some(counts), ledger);
+        }
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use rayon::prelude::*;
 use saylau_columns::headers::counts_votes;
+use saylau_columns::words::Word;
 use saylau_sheets::opening::Wanted;
 use saylau_tally::message::{Message, say};
 
@@ -16,9 +17,10 @@ use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::is_summary;
 use crate::request::Request;
 use crate::words::choices::counts_invalid;
+use crate::words::figures::station_number;
 use crate::words::votes::{is_unnamed, names_box, names_place};
 use crate::words::wording::quoted_names;
-use crate::words::{choice_key, whole_number};
+use crate::words::{choice_key, has, whole_number};
 
 /// The sheets with votes that a plan of several workbooks leaves out.
 pub(crate) struct FurtherSheets {
@@ -61,24 +63,28 @@ pub(crate) fn check(
         let is_other = |sheet: &String| {
             Some(&**sheet) != file.worksheet() && !request.filters.iter().any(|filter| filter.skips_sheet(sheet))
         };
+        let head = |sheet: &str| {
+            Head::open(&file.path, &Wanted { sheet: Some(sheet.to_owned()), ..file.wanted.clone() }).ok()?
+        };
         let with_votes = |sheet: String| {
-            let head = Head::open(&file.path, &Wanted { sheet: Some(sheet.clone()), ..file.wanted.clone() }).ok()??;
+            let (first, head) = (head(file.worksheet()?), head(&sheet)?);
             let figures = figures_of_votes(&head, &names, results)?;
-            let is_summary = is_summary(&sheet) || (counted.len() > 1 && counted.is_subset(&figures));
-            Some((format!("{}, {sheet}", file.path.file_name()?.display()), (!is_summary).then_some(sheet)))
+            let is_summary =
+                is_summary(&sheet) || Word::Share.is_in(&sheet) || (counted.len() > 1 && counted.is_subset(&figures));
+            let is_place = is_place(&sheet, &head.titles, first.as_ref().map_or(&[], |first| &first.titles));
+            Some((format!("{}, {sheet}", file.path.file_name()?.display()), (!is_summary).then_some(is_place)))
         };
         open::sheets(&file.path, &file.wanted).into_iter().filter(is_other).filter_map(with_votes).collect::<Vec<_>>()
     };
     let mut sheets: Vec<_> =
         files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();
-    let named =
-        |all: &[(String, _)]| (!all.is_empty()).then(|| quoted_names(all.iter().map(|(name, _)| name.as_str())));
-    ledger.warn(say!("{doubt}. {advice}", doubt = not_counted(&named(&sheets)?), advice = save_sheets().meaning));
-    sheets.retain(|(_, sheet)| sheet.is_some());
+    let list = |all: &[(String, _)]| (!all.is_empty()).then(|| quoted_names(all.iter().map(|(name, _)| name.as_str())));
+    ledger.warn(say!("{doubt}. {advice}", doubt = not_counted(&list(&sheets)?), advice = save_sheets().meaning));
+    sheets.retain(|(_, is_place)| is_place.is_some());
     Some(FurtherSheets {
         file: results[0].open.called(),
-        names: named(&sheets)?,
-        are_places: sheets.iter().flat_map(|(_, sheet)| sheet).all(|sheet| is_place(sheet)),
+        names: list(&sheets)?,
+        are_places: sheets.iter().all(|(_, is_place)| *is_place == Some(true)),
         counted: files[0]
             .worksheet()
             .filter(|first| files.iter().all(|file| file.worksheet() == Some(first)))
@@ -86,11 +92,16 @@ pub(crate) fn check(
     })
 }
 
-/// Whether a sheet is named as a place or a way of voting, or only numbered.
-fn is_place(sheet: &str) -> bool {
+/// Whether a sheet is named as a place or a way of voting, or only numbered. One without a name needs a station in its
+/// `titles`, or no others than those of the `first` sheet.
+fn is_place(sheet: &str, titles: &[String], first: &[String]) -> bool {
+    if is_unnamed(sheet) {
+        return titles.iter().any(|title| station_number(title).is_some())
+            || titles.iter().all(|title| first.contains(title) || has(title, "continued"));
+    }
     let number = sheet.trim_start_matches(['№', '#', ' ']);
     let is_year = sheet == number && number.len() == "1999".len();
-    is_unnamed(sheet) || (whole_number(number).is_some() && !is_year) || names_place(sheet) || names_box(sheet)
+    (whole_number(number).is_some() && !is_year) || names_place(sheet) || names_box(sheet)
 }
 
 /// The figures of a sheet, if it may have votes for these `names`.

@@ -36,7 +36,7 @@ pub(super) fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTabl
 
 fn grids(path: &InputPath, request: &Request) -> Result<Grids, TallyError> {
     let look = InspectOptions { described: true, ..request.look };
-    Ok(Grids::open(std::slice::from_ref(path), &look, &DraftChoices::default(), true, BYTES)?)
+    Ok(Grids::open(std::slice::from_ref(path), &look, &DraftChoices::default(), true, BYTES, &[])?)
 }
 
 pub(super) fn values(column: &Column) -> impl Iterator<Item = &str> {

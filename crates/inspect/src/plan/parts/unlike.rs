@@ -33,6 +33,7 @@ use crate::plan::members;
 use crate::propose::joined::{self, FileCount, JoinedContest, file_name};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::controls::Controls;
 use crate::request::hints::Hints;
 use crate::words::answer;
 
@@ -83,8 +84,7 @@ fn differ_in_yes(heads: &[Head]) -> bool {
 }
 
 /// Plans the files of a request each alone, unless reading them `together` has done what the user says.
-pub(super) fn plan(request: &Request, together: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
-    let mut together = together;
+pub(super) fn plan(request: &Request, mut together: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
     if let Some(further) = together.as_mut().ok().and_then(|plan| plan.further_sheets.take()) {
         return with_further_sheets(together?, &further, request);
     }
@@ -130,7 +130,9 @@ pub(super) fn plan(request: &Request, together: Result<Plan, TallyError>) -> Res
 /// of one vote, nothing may speak against it, and each station needs a number of its own. Otherwise it is a question.
 fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Request) -> Result<Plan, TallyError> {
     let is_told = request.choices.has_sheet_for_each_station();
-    let alone = heads(request).map(|heads| Alone::read(&heads, request));
+    // Control figures settle doubts about sheets, and nobody has said that they are of all sheets.
+    let unchecked = &Request { controls: &Controls::default(), ..request.clone() };
+    let alone = heads(request).map(|heads| Alone::read(&heads, if is_told { request } else { unchecked }));
     let alone = if is_told { alone.transpose()? } else { alone.and_then(Result::ok) };
     if let Some(mut alone) = alone.flatten() {
         let (contests, mut ledger) = alone.contests(request);
@@ -152,13 +154,17 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
     if !request.is_unreconciled() {
         return Ok(together);
     }
-    let all = (!request.choices.told().any(|told| told.names_files())).then(add_up);
     let first = further.counted.iter().map(|sheet| count_only("sheet", sheet));
     let apart = Answer::advice(say!("If each workbook is a constituency, certify each by itself."));
     let apart = request.choices.kind.in_constituencies().then_some(apart);
-    let ways = all.into_iter().chain(first).chain([as_counted(), save_sheets()]).chain(apart);
+    let ways = all_sheets(request).into_iter().chain(first).chain([as_counted(), save_sheets()]).chain(apart);
     let question = say!("{doubt}. Are any votes lost?", doubt = further.doubt());
     Err(DraftError::ask(further.file.clone(), question, ways).into())
+}
+
+/// The answer that adds up all sheets of several workbooks, unless it is given already or they are too many.
+pub(crate) fn all_sheets(request: &Request) -> Option<Answer> {
+    (!request.choices.told().any(|told| told.names_files()) && heads(request).is_some()).then(add_up)
 }
 
 /// Whether a count has just the votes of these `contests`, under whatever names.

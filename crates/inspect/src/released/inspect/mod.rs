@@ -84,7 +84,7 @@ pub fn view(request: &Request) -> Result<View, Error> {
     let mut groups = inspect_ballots(&ballots, &request.look, &counted)?;
     let others: Vec<InputPath> = others.into_iter().cloned().collect();
     let opened = |choices| {
-        let grids = Grids::open(&others, &request.look, choices, true, request.held_bytes)?;
+        let grids = Grids::open(&others, &request.look, choices, true, request.held_bytes, &[])?;
         state::tables(grids, choices, RowOptions::from_request(request))
     };
     let untold = DraftChoices::default();
