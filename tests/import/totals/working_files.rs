@@ -330,6 +330,13 @@ fn districts_under_one_title_do_not_each_decide_unasked() {
     let votes = sheets(["Об объединении округов"; 2]).answered("parts of one vote", &["--column", "station=file"]);
     assert_eq!(votes, "За 866, Против 892");
     sheets(["О водопроводе", "О дороге"]).finds(&[], "a result of its own");
+    let pages = [sheet("О дороге", "212,118,277\n213,110,98\n"), sheet("Продолжение", "214,410,365\n215,228,152\n")];
+    let continued = Election::of_sheets(&MOTION, &[("Итоги", &pages[0]), ("Далее", &pages[1])]);
+    assert_eq!(continued.answered("parts of one vote", &["--column", "station=file"]), votes);
+    let south = pages[1].replace("Продолжение", "О дороге");
+    let summary = "О дороге\nРайон,За,Против\nАксай,228,375\nБирлик,638,517\n";
+    let summed = Election::of_sheets(&MOTION, &[("Аксай", &pages[0]), ("Бирлик", &south), ("Свод", summary)]);
+    assert_eq!(summed.answered("parts of one vote", &["--column", "station=file"]), votes);
 }
 
 #[test]

@@ -22,11 +22,10 @@ use crate::propose::totals::sheets::{self, may_be_parts, papers};
 use crate::propose::totals::stations::Copied;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use crate::words::figures::first_number;
 use crate::words::rounds::round_named;
 use crate::words::votes::{are_in_person_and_remote, is_remote_voting, is_unnamed, may_name_vote, names_place};
 use crate::words::wording::quoted_names;
-use crate::words::{choice_key, has_digit, header_role, is_named, repeated};
+use crate::words::{choice_key, has, has_digit, header_role, is_named, repeated};
 
 /// A summary has half of the votes in all tables, and with a slip still more than this.
 const SUMMARY_PERCENT: u128 = 45;
@@ -72,24 +71,22 @@ pub(crate) fn check_files(results: &[TableReading], choices: &DraftChoices, ledg
     }
 }
 
-/// Whether tables begin with the same title, and each has stations with numbers of its own.
+/// Whether tables begin with the same title or say that they go on, and each but a summary has stations of its own.
 fn share_title_and_numbering(results: &[TableReading]) -> bool {
     // The titles of a turned table head its first columns.
     let title = |taken @ TableReading { table, .. }: &TableReading| {
         let turned = Some(&table.columns[0]).filter(|first| table.turned && first.kind == Kind::Empty);
         turned.map(|first| first.name.clone()).or_else(|| Remarks::from_table(taken).above.into_iter().next())
     };
-    let numbers = |taken: &TableReading| {
-        let stations = &taken.table.columns[*taken.station.last()?];
-        let all = taken.reading.facts.list.iter().filter_map(|fact| first_number(stations.text(fact.row as usize)));
-        Some(all.collect::<BTreeSet<_>>()).filter(|all| !all.is_empty())
+    let is_part = |taken: &&TableReading| sheets::lists_own_stations(taken, results);
+    let (parts, others): (Vec<_>, Vec<_>) = results.iter().partition(is_part);
+    let [first, further @ ..] = &parts[..] else { return false };
+    let goes_on = |taken: &&TableReading| {
+        let own = title(taken);
+        (own.is_some() && own == title(first) && !sheets::may_be_occasion(&label(taken)))
+            || own.into_iter().chain([label(taken)]).any(|name| has(&name, "continued"))
     };
-    let (first, mut seen) = (title(&results[0]), BTreeSet::new());
-    first.is_some()
-        && results.iter().all(|taken| title(taken) == first && !sheets::may_be_occasion(&label(taken)))
-        && results
-            .iter()
-            .all(|taken| numbers(taken).is_some_and(|all| all.into_iter().all(|number| seen.insert(number))))
+    !further.is_empty() && further.iter().all(goes_on) && others.iter().all(|other| sheets::is_summary(&label(other)))
 }
 
 /// The title and the choices of a sheet's first contest; `None` if its name may say what else it is about.

@@ -292,6 +292,21 @@ pub(crate) fn have_own_numbers<'t>(results: impl IntoIterator<Item = &'t TableRe
     results.into_iter().all(|taken| is_station(taken) && number(taken).is_some_and(|number| seen.insert(number)))
 }
 
+/// Whether a table has numbered stations that are headed and worded like those of another of `all`, and shares none.
+pub(crate) fn lists_own_stations(taken: &TableReading, all: &[TableReading]) -> bool {
+    let stations = |taken: &TableReading| {
+        let column = &taken.table.columns[*taken.station.last()?];
+        let labels = || taken.reading.facts.list.iter().map(|fact| column.text(fact.row as usize));
+        // A summary may have numbered districts under the header of the stations.
+        let wording = labels().find(|label| has_digit(label))?.split(char::is_numeric).next().map(key);
+        Some(((key(&column.name), wording), labels().filter_map(first_number).collect::<BTreeSet<_>>()))
+    };
+    let Some((header, own)) = stations(taken) else { return false };
+    let others = all.iter().filter(|other| !std::ptr::eq(*other, taken)).filter_map(stations);
+    let alike: Vec<_> = others.filter(|(other, _)| *other == header).collect();
+    !alike.is_empty() && alike.iter().all(|(_, numbers)| numbers.is_disjoint(&own))
+}
+
 /// Gives the contest on each sheet the name of its constituency, if the sheets are stations of several.
 pub(crate) fn name_constituencies(results: &mut [TableReading], choices: &DraftChoices) {
     for (name, taken) in constituencies(results, choices).into_iter().flatten().zip(results) {
@@ -448,7 +463,9 @@ pub(crate) fn remove_summary(
         }
         return Ok(Some(sanitized(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
     }
-    let Some((at, label)) = results.iter().map(label).enumerate().find(|(_, label)| is_summary(label)) else {
+    // The first page of a table may be named after the results.
+    let is_named_so = |(at, label): &(usize, String)| is_summary(label) && !lists_own_stations(&results[*at], results);
+    let Some((at, label)) = results.iter().map(label).enumerate().find(is_named_so) else {
         return Ok(None);
     };
     let others = of_others(at);
