@@ -143,7 +143,8 @@ impl Parts<'_> {
 
     fn stations(&self, file: &FileCount) -> BTreeSet<String> {
         let own = self.place(file).filter(|_| !file.names_stations() || file.is_named_as_place());
-        let titled = file.clues.stations.values().filter(|_| file.has_only_sheets()).map(u64::to_string);
+        let titled =
+            file.has_only_sheets().then(|| file.clues.stations.values().map(u64::to_string)).into_iter().flatten();
         file.listed().iter().filter_map(|(name, _)| place_in(name)).chain(own).chain(titled).collect()
     }
 
@@ -282,7 +283,8 @@ impl Parts<'_> {
         let is_sum =
             file.are_totals && from_all == 0 && self.files.len() > 2 && !file.is_remote() && !has_digit(&file.label);
         let may_sum_up = file.are_totals && (is_equal || is_near || is_nameless || is_summary(&file.label));
-        let has_numbers = file.listed().len() > 1 && file.listed().iter().all(|(station, _)| has_digit(station));
+        let listed = file.listed();
+        let has_numbers = listed.len() > 1 && listed.iter().all(|(station, _)| has_digit(station));
         let (name, is_open) = (visible(&file.name()), is_sum || !file.is_named_as_place());
         if is_open && (may_sum_up || is_listed) {
             ledger.ask(

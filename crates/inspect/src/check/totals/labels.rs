@@ -140,8 +140,8 @@ pub(super) fn readings(label: &str) -> impl Iterator<Item = (&str, &str)> {
 }
 
 /// Doubts places whose votes only grow, where a title, a header or a column of times speaks of a count in progress. It is
-/// a question if the last ones alone have another outcome. Each day of a poll
-/// may well have more votes than the one before.
+/// a question if the last ones alone have another outcome. Each day of a poll may well have more votes than the one
+/// before.
 fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
     let (taken, request) = (paper.places[0].taken, paper.law.request);
     let first = &taken.table.columns[0];

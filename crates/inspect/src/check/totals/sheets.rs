@@ -78,15 +78,18 @@ fn share_title_and_numbering(results: &[TableReading]) -> bool {
         let turned = Some(&table.columns[0]).filter(|first| table.turned && first.kind == Kind::Empty);
         turned.map(|first| first.name.clone()).or_else(|| Remarks::from_table(taken).above.into_iter().next())
     };
-    let is_part = |taken: &&TableReading| sheets::lists_own_stations(taken, results);
-    let (parts, others): (Vec<_>, Vec<_>) = results.iter().partition(is_part);
-    let [first, further @ ..] = &parts[..] else { return false };
-    let goes_on = |taken: &&TableReading| {
+    let all = results.iter().zip(sheets::list_own_stations(results));
+    let (parts, others): (Vec<_>, Vec<_>) = all.partition(|(_, is_part)| *is_part);
+    let [(first, _), further @ ..] = &parts[..] else { return false };
+    let first = title(first);
+    let goes_on = |(taken, _): &(&TableReading, bool)| {
         let own = title(taken);
-        (own.is_some() && own == title(first) && !sheets::may_be_occasion(&label(taken)))
+        (own.is_some() && own == first && !sheets::may_be_occasion(&label(taken)))
             || own.into_iter().chain([label(taken)]).any(|name| has(&name, "continued"))
     };
-    !further.is_empty() && further.iter().all(goes_on) && others.iter().all(|other| sheets::is_summary(&label(other)))
+    !further.is_empty()
+        && further.iter().all(goes_on)
+        && others.iter().all(|(other, _)| sheets::is_summary(&label(other)))
 }
 
 /// The title and the choices of a sheet's first contest; `None` if its name may say what else it is about.

@@ -60,13 +60,16 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         let sheet = || Sheet { name, titles: titles_above(place.taken, 0), lists_places: !place.station().is_empty() };
         all.entry(name).or_insert_with(sheet);
     }
+    if all.len() < 2 {
+        return;
+    }
     let (all, year): (Vec<Sheet>, _) = (all.into_values().collect(), request.day.map(Date::year));
     let (has_numbers, has_lists) = (all.iter().any(|own| has_digit(own.name)), all.iter().any(|own| own.lists_places));
     let is_told = request.choices.has_sheet_for_each_station();
     let is_disowned =
         |sheet: &Sheet| !sheet.is_numbered() && sheet.titles.iter().any(|title| sheet.is_disowned_by(title, year));
     let are_all_disowned = all.iter().all(is_disowned);
-    for sheet @ &Sheet { name, .. } in all.iter().take_while(|_| all.len() > 1) {
+    for sheet @ &Sheet { name, .. } in &all {
         // Among names, `Test` may be that of a village.
         let is_model = has_numbers && (is_all(name, "example") || is_all(name, "test"));
         let is_other = (is_disowned(sheet) && !are_all_disowned) || (sheet.is_bare() && has_lists && !is_told);

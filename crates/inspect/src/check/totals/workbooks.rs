@@ -1,5 +1,6 @@
 //! Finds the sheets with votes that are not counted where several workbooks are read together, each by one sheet.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use rayon::prelude::*;
@@ -66,12 +67,14 @@ pub(crate) fn check(
         let head = |sheet: &str| {
             Head::open(&file.path, &Wanted { sheet: Some(sheet.to_owned()), ..file.wanted.clone() }).ok()?
         };
+        let first_titles =
+            LazyCell::new(|| file.worksheet().and_then(head).map(|first| first.titles).unwrap_or_default());
         let with_votes = |sheet: String| {
-            let (first, head) = (head(file.worksheet()?), head(&sheet)?);
+            let head = head(&sheet)?;
             let figures = figures_of_votes(&head, &names, results)?;
             let is_summary =
                 is_summary(&sheet) || Word::Share.is_in(&sheet) || (counted.len() > 1 && counted.is_subset(&figures));
-            let is_place = is_place(&sheet, &head.titles, first.as_ref().map_or(&[], |first| &first.titles));
+            let is_place = is_place(&sheet, &head.titles, &first_titles);
             Some((format!("{}, {sheet}", file.path.file_name()?.display()), (!is_summary).then_some(is_place)))
         };
         open::sheets(&file.path, &file.wanted).into_iter().filter(is_other).filter_map(with_votes).collect::<Vec<_>>()

@@ -1,5 +1,6 @@
 //! Says which sheets of a workbook are places of one vote, and which is their summary.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::{self, Account, Word, begins_total, ends_in_total, key, norm};
@@ -292,8 +293,8 @@ pub(crate) fn have_own_numbers<'t>(results: impl IntoIterator<Item = &'t TableRe
     results.into_iter().all(|taken| is_station(taken) && number(taken).is_some_and(|number| seen.insert(number)))
 }
 
-/// Whether a table has numbered stations that are headed and worded like those of another of `all`, and shares none.
-pub(crate) fn lists_own_stations(taken: &TableReading, all: &[TableReading]) -> bool {
+/// For each table, whether it has numbered stations that are headed and worded like those of another, and shares none.
+pub(crate) fn list_own_stations(results: &[TableReading]) -> Vec<bool> {
     let stations = |taken: &TableReading| {
         let column = &taken.table.columns[*taken.station.last()?];
         let labels = || taken.reading.facts.list.iter().map(|fact| column.text(fact.row as usize));
@@ -301,10 +302,14 @@ pub(crate) fn lists_own_stations(taken: &TableReading, all: &[TableReading]) -> 
         let wording = labels().find(|label| has_digit(label))?.split(char::is_numeric).next().map(key);
         Some(((key(&column.name), wording), labels().filter_map(first_number).collect::<BTreeSet<_>>()))
     };
-    let Some((header, own)) = stations(taken) else { return false };
-    let others = all.iter().filter(|other| !std::ptr::eq(*other, taken)).filter_map(stations);
-    let alike: Vec<_> = others.filter(|(other, _)| *other == header).collect();
-    !alike.is_empty() && alike.iter().all(|(_, numbers)| numbers.is_disjoint(&own))
+    let all: Vec<_> = results.iter().map(stations).collect();
+    let are_own = |at: usize| {
+        let Some((header, own)) = &all[at] else { return false };
+        let others = all[..at].iter().chain(&all[at + 1..]).flatten();
+        let alike: Vec<_> = others.filter(|(other, _)| other == header).collect();
+        !alike.is_empty() && alike.iter().all(|(_, numbers)| numbers.is_disjoint(own))
+    };
+    (0..all.len()).map(are_own).collect()
 }
 
 /// Gives the contest on each sheet the name of its constituency, if the sheets are stations of several.
@@ -464,7 +469,8 @@ pub(crate) fn remove_summary(
         return Ok(Some(sanitized(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
     }
     // The first page of a table may be named after the results.
-    let is_named_so = |(at, label): &(usize, String)| is_summary(label) && !lists_own_stations(&results[*at], results);
+    let are_pages = LazyCell::new(|| list_own_stations(results));
+    let is_named_so = |(at, label): &(usize, String)| is_summary(label) && !are_pages[*at];
     let Some((at, label)) = results.iter().map(label).enumerate().find(is_named_so) else {
         return Ok(None);
     };
