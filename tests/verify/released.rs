@@ -251,7 +251,7 @@ fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
 
 #[test]
 fn every_key_that_tally_and_inspect_printed_is_still_there() {
-    for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9)] {
+    for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9), ("4bcaa01f", 7)] {
         let folder = fixtures().join("released").join(release).join("json");
         let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
         assert_eq!(calls.lines().count(), lines);

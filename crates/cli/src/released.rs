@@ -51,6 +51,7 @@ fn every_command_flag_and_value_of_a_release_is_accepted() {
         include_str!("../../../fixtures/released/a50d1edf/commands.txt"),
         include_str!("../../../fixtures/released/54a2a695/commands.txt"),
         include_str!("../../../fixtures/released/b5242833/commands.txt"),
+        include_str!("../../../fixtures/released/4bcaa01f/commands.txt"),
     ] {
         assert_eq!(commands.lines().flat_map(|line| objections(&mut command, line)).collect::<Vec<_>>(), [""; 0]);
     }
