@@ -43,8 +43,11 @@ fn find(folder: &Path, name: &str) -> Vec<PathBuf> {
     paths.into_iter().flat_map(below).filter(|path| path.ends_with(name)).collect()
 }
 
+/// The records of all results, without those that an election folder takes as its inputs.
 fn records(folder: &Path) -> Vec<PathBuf> {
-    find(folder, "record.json")
+    let mut records = find(folder, "record.json");
+    records.retain(|record| !record.ancestors().any(|folder| folder.ends_with("election/below")));
+    records
 }
 
 /// The folder that a result was made from.

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use saylau_inspect::Voters;
+use saylau_inspect::ask::Argument;
 use saylau_job::Election;
 use saylau_sheets::form::Keep;
 
@@ -24,7 +25,7 @@ pub(crate) struct Ballots {
     #[arg(long, value_name = "N", value_parser = ["1", "2"], hide_possible_values = true, conflicts_with_all = ["second_round", "second_date"])]
     round: Option<String>,
     /// Who withdrew before the runoff, so that the next by votes took the place; of namesakes, CONSTITUENCY=NAME
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     withdrawn: Vec<String>,
     /// How many may vote: one number, or a table by station, constituency or region, or with a row for each voter. For the Senate it may say who was present
     #[arg(long, value_name = "N|FILE")]
@@ -33,7 +34,7 @@ pub(crate) struct Ballots {
     #[arg(long, value_name = "N", value_parser = number)]
     present: Option<u64>,
     /// The ballot paper: names such as "Ash,Elm,Oak", or a table of them, which may give code, constituency, party, who withdrew, the order of registration and the length of a list. Nobody else is a candidate
-    #[arg(long, value_name = "NAMES|FILE")]
+    #[arg(long, value_name = "NAMES|FILE", allow_hyphen_values = true)]
     candidates: Option<PathBuf>,
     /// A control figure that the count must have: ballots=N, invalid=N or stations=N; or a table of them by place, round and contest
     #[arg(long, value_name = "FIGURE=N|FILE")]
@@ -41,7 +42,7 @@ pub(crate) struct Ballots {
     /// A value that marks a spoilt ballot
     #[arg(long, value_name = "WORD", allow_hyphen_values = true)]
     invalid: Vec<String>,
-    /// Two spellings of one name; NAME=NAME confirms a name that looks odd
+    /// Two spellings of one name; NAME=NAME confirms a name that looks odd. In the spelling, write `\=` for `=`
     #[arg(long, value_name = "SPELLING=NAME", value_parser = spelling, allow_hyphen_values = true)]
     same: Vec<String>,
     /// Whether a referendum amends the Constitution; since 2008 that takes a majority in two thirds of the regions too
@@ -53,8 +54,8 @@ pub(crate) struct Ballots {
 }
 
 fn spelling(given: &str) -> Result<String, &'static str> {
-    let both = given.split_once('=').filter(|(_, name)| !name.trim().is_empty());
-    both.map(|_| given.to_owned())
+    Argument::parse_same(given)
+        .map(|_| given.to_owned())
         .ok_or("write the spelling and the name with = between them, such as \"Akhmetv=Akhmetov\"")
 }
 

@@ -13,10 +13,10 @@ use saylau_job::Election;
 #[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept"]).multiple(true)))]
 pub(crate) struct Decisions {
     /// Who was drawn by lot in a tie; once for each, in the order of the ties
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     lot: Vec<String>,
     /// Who, or which reading of the law, was chosen by a ruling
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     ruling: Vec<String>,
     /// Certify in spite of the blocking findings of this code, in all stations
     #[arg(long, value_name = "CODE", requires = "reason")]

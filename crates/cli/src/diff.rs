@@ -51,10 +51,10 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "N")]
     reading: Option<usize>,
     /// Read only the rows with this value in a column
-    #[arg(long, value_name = "COLUMN=VALUE")]
+    #[arg(long, value_name = "COLUMN=VALUE", allow_hyphen_values = true)]
     only: Vec<String>,
     /// Leave out the rows with this value in a column
-    #[arg(long, value_name = "COLUMN=VALUE")]
+    #[arg(long, value_name = "COLUMN=VALUE", allow_hyphen_values = true)]
     skip: Vec<String>,
     /// Another spelling of a name in the files
     #[arg(long, value_name = "SPELLING=NAME")]

@@ -37,10 +37,10 @@ pub(crate) struct Drafting {
     #[command(flatten)]
     pub(crate) told: Told,
     /// Count only the rows with this value in a column, such as status=cast; repeat it for several values
-    #[arg(long, value_name = "COLUMN=VALUE", value_parser = filter)]
+    #[arg(long, value_name = "COLUMN=VALUE", value_parser = filter, allow_hyphen_values = true)]
     only: Vec<String>,
     /// Leave out the rows with this value in a column, such as mode=test; the result says how many they are
-    #[arg(long, value_name = "COLUMN=VALUE", value_parser = filter)]
+    #[arg(long, value_name = "COLUMN=VALUE", value_parser = filter, allow_hyphen_values = true)]
     skip: Vec<String>,
     /// Guess no column and no candidate: every column has a documented header or a --column, --candidates gives the ballot paper, and any loose end stops the command
     #[arg(long)]

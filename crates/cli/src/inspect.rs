@@ -61,10 +61,10 @@ pub(crate) struct Opening {
     #[arg(long)]
     pub(crate) encoding: Option<String>,
     /// Which file of an archive to read, such as *.csv
-    #[arg(long, value_name = "PATTERN")]
+    #[arg(long, value_name = "PATTERN", allow_hyphen_values = true)]
     pub(crate) member: Option<String>,
     /// Which sheet of a workbook to read; by default every sheet with votes is counted
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     pub(crate) sheet: Option<String>,
 }
 
@@ -72,7 +72,7 @@ pub(crate) struct Opening {
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Told {
     /// Read only this contest
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     pub(crate) contest: Option<String>,
     /// What columns mean: station=1,3 or option=22-28 or in_boxes=10,11 or "choice=Vote for"
     #[arg(long = "column", value_name = "ROLE=COLUMNS")]

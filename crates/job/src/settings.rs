@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use saylau_ballots::Scanner;
+use saylau_inspect::ask::Argument;
 use saylau_inspect::{Controls, Decisions, DraftChoices, DraftKind, DraftRule, Hints, RowFilter, Voters};
 use saylau_sheets::form::Keep;
 use saylau_tally::message::{Message, say};
@@ -130,10 +131,7 @@ impl Settings {
             "present" => hints.present = Some(value.positive()?),
             "candidates" => self.named.push((Holds::Candidates, own)),
             "invalid" => hints.invalid.push(own),
-            "same" => match value.pair()? {
-                (_, name) if name.trim().is_empty() => return Err(value.wrong()),
-                (spelling, name) => hints.same.push((spelling.trim().to_owned(), name.trim().to_owned())),
-            },
+            "same" => hints.same.push(Argument::parse_same(text).ok_or_else(|| value.wrong())?),
             "amends-constitution" => hints.amends_constitution = Some(value.yes()?),
             "keep" => hints.keep = Some(value.among(&[Keep::First, Keep::Last, Keep::Every], Keep::name)?),
 

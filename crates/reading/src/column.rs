@@ -210,6 +210,9 @@ impl Column {
         if column.header.is_none() && ratio(distinct, filled) <= HALF && column.holds_offices() {
             column.header = Some(Header::Contest);
         }
+        if kind == Kind::Share && column.above.contains('%') {
+            column.header = None;
+        }
         if kind == Kind::Figure {
             column.revise_numeric_role();
             let unknown = column.header.is_none() && column.account.is_none();

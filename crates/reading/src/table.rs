@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 
 use rayon::prelude::*;
 
+use saylau_columns::headers::{self, Says};
 use saylau_tally::message::Message;
 
 use self::names::{headings, mark_answers, move_merged_headers, reclassify_large_invalid};
@@ -314,9 +315,9 @@ fn fill_down(columns: &mut [Column]) {
     };
     let margin = columns.iter().take_while(|column| column.kind == Kind::Empty && column.name.is_empty()).count();
     let is_merged = |column: &Column| {
-        let is_label = column.header.map_or(column.at == margin && column.kind == Kind::Text, |header| {
-            matches!(header, Header::Contest | Header::Place)
-        });
+        let may_be_label = (column.at == margin && column.kind == Kind::Text)
+            || (column.account.is_none() && headers::read(&column.name) == Some(Says::Station));
+        let is_label = column.header.map_or(may_be_label, |header| matches!(header, Header::Contest | Header::Place));
         if !is_label || column.filled == column.cells.len() || column.cells[0] == 0 {
             return false;
         }

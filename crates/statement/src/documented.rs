@@ -17,12 +17,64 @@ fn entries(list: &str) -> impl Iterator<Item = (&str, &str)> {
     lines.flat_map(|(name, spellings)| spellings.split(", ").map(move |spelling| (spelling, name)))
 }
 
+/// How a header is documented. Of several headers for one role, those that are `Listed` keep it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Spelling {
+    /// As the table of headers has it.
+    Listed,
+    /// As a word that databases also use for other things.
+    Common,
+    /// With the ending `id`, `code` or `hash` after this header.
+    Code(String),
+    /// With the ending `name` after this header.
+    Name(String),
+}
+
 /// The role of a documented header, ignoring case and punctuation.
 pub fn documented(header: &str) -> Option<Role> {
+    spelling(header).map(|(role, _)| role)
+}
+
+/// The same, with the header `vote` for the choice unless its column `has_figures`.
+#[doc(hidden)]
+pub fn documented_above(header: &str, has_figures: impl FnOnce() -> bool) -> Option<Role> {
+    documented(header).or_else(|| (norm(header) == "vote" && !has_figures()).then_some(Role::Choice))
+}
+
+/// Whether one header has the `codes` of what another `names`, as `partyId` has beside `partyName`.
+#[doc(hidden)]
+pub fn are_code_and_name(codes: &str, names: &str) -> bool {
+    matches!([codes, names].map(with_ending), [Some((_, Spelling::Code(one))), Some((_, Spelling::Name(other)))] if one == other)
+}
+
+pub(crate) fn spelling(header: &str) -> Option<(Role, Spelling)> {
+    // `Votes, %` are no votes.
+    if header.contains('%') {
+        return None;
+    }
+    let words = norm(header);
+    let spelling = if matches!(words.as_str(), "selection" | "list") { Spelling::Common } else { Spelling::Listed };
+    listed(&words).map(|role| (role, spelling)).or_else(|| with_ending(header))
+}
+
+fn listed(words: &str) -> Option<Role> {
     static ALL: LazyLock<BTreeMap<String, &str>> =
         LazyLock::new(|| entries(HEADERS).map(|(header, role)| (norm(header), role)).collect());
-    // `Votes, %` are no votes.
-    Role::from_option(ALL.get(&norm(header)).filter(|_| !header.contains('%'))?)
+    Role::from_option(ALL.get(words)?)
+}
+
+fn with_ending(header: &str) -> Option<(Role, Spelling)> {
+    let words = norm(header);
+    let (stem, ending) = words.rsplit_once(' ')?;
+    let role = listed(stem).filter(|role| {
+        role.is_place() || matches!(role, Role::Ballot | Role::Voter | Role::Contest | Role::Choice | Role::Party)
+    })?;
+    match ending {
+        "id" | "code" | "hash" => Some((role, Spelling::Code(stem.to_owned()))),
+        // A `ballot_name` is that of a candidate on the ballot paper.
+        "name" if role != Role::Ballot => Some((role, Spelling::Name(stem.to_owned()))),
+        _ => None,
+    }
 }
 
 /// What a name stands for, in a column of choices or above a column of figures.
@@ -77,5 +129,22 @@ mod tests {
         for (header, role) in entries(HEADERS) {
             assert_eq!(documented(header).map(Role::option), Some(role), "{header}");
         }
+    }
+
+    #[test]
+    fn database_spellings_are_documented() {
+        for (header, role) in [
+            ("voterHash", Some(Role::Voter)),
+            ("candidate_name", Some(Role::Choice)),
+            ("PrecinctCode", Some(Role::Station)),
+            ("list_id", Some(Role::Party)),
+            ("ballot_name", None),
+            ("status_code", None),
+            ("vote", None),
+        ] {
+            assert_eq!(documented(header), role, "{header}");
+        }
+        assert_eq!([false, true].map(|figures| documented_above("Vote", || figures)), [Some(Role::Choice), None]);
+        assert!(are_code_and_name("candidate_id", "candidateName") && !are_code_and_name("party_id", "candidate_name"));
     }
 }

@@ -24,7 +24,7 @@ mod texts;
 
 pub use self::compile::{Assumed, DraftRule, Open};
 #[doc(hidden)]
-pub use self::documented::{Meaning, documented, says_total};
+pub use self::documented::{Meaning, are_code_and_name, documented, documented_above, says_total};
 pub use self::role::Role;
 #[doc(hidden)]
 pub use self::role::role_names;

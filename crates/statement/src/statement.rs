@@ -7,7 +7,8 @@ use saylau_columns::words::norm;
 use saylau_sheets::alike::fold;
 use saylau_tally::count::Account;
 
-use crate::{Meaning, Role, documented};
+use crate::documented::{Spelling, spelling};
+use crate::{Meaning, Role, are_code_and_name, documented_above};
 
 /// What the role of a column rests on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,8 +102,16 @@ impl Statement {
 
     /// A role that an option has given away, or that two headers claim, stays open.
     fn read_headers(&mut self, headers: &[&str]) {
+        let all: Vec<_> = self.open().filter_map(|at| Some((at, spelling(headers[at])?))).collect();
+        // A listed header goes before other spellings, and a code before its name.
+        let yields = |at: usize, (role, own): &(Role, Spelling)| {
+            all.iter().any(|(other, (claimed, spelling))| {
+                (claimed == role && *spelling == Spelling::Listed && *own != Spelling::Listed)
+                    || (claimed == role && are_code_and_name(headers[*other], headers[at]))
+            })
+        };
         let mut claims: Vec<(usize, Role)> =
-            self.open().filter_map(|at| Some((at, documented(headers[at])?))).collect();
+            all.iter().filter(|(at, claim)| !yields(*at, claim)).map(|(at, (role, _))| (*at, *role)).collect();
         // Beside another header of the voters on the list, `voters` may be those who came.
         let is_voters = |at: usize| norm(headers[at]) == "voters";
         if claims.iter().any(|(at, role)| *role == Role::Account(Account::OnList) && !is_voters(*at)) {
@@ -145,6 +154,18 @@ impl Statement {
                 Role::Choice => Role::Beside,
                 other => other,
             };
+        }
+    }
+
+    /// Where no other header names the choice, states the column that is headed `vote` unless it `has_figures`.
+    #[doc(hidden)]
+    pub fn find_vote(&mut self, headers: &[&str], has_figures: impl Fn(usize) -> bool) {
+        let has_rival = headers.iter().any(|header| matches!(spelling(header), Some((Role::Choice | Role::Party, _))));
+        let is_vote = |at: &usize| documented_above(headers[*at], || has_figures(*at)) == Some(Role::Choice);
+        if let [only] = self.open().filter(is_vote).collect::<Vec<_>>()[..]
+            && !(has_rival || self.has(Role::Choice) || self.has(Role::Option))
+        {
+            self.fill(only, Role::Choice, Basis::Header);
         }
     }
 

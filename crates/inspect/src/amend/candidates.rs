@@ -4,14 +4,16 @@
 use std::collections::BTreeSet;
 
 use saylau_sheets::alike::fold;
-use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use saylau_tally::message::say;
+use saylau_tally::rules::Rule;
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Table, value};
 
 use super::text::tables;
 use super::{Election, is_second};
-use crate::ask::error::TallyError;
+use crate::ask::Answer;
+use crate::ask::error::{DraftError, TallyError};
 use crate::open::lists::facts::{Facts, Withdrawal};
 use crate::open::lists::{Candidate, List};
 use crate::request::law::lacks_day;
@@ -43,6 +45,7 @@ impl Election<'_> {
         }
         self.check_listed_constituencies(&listed, &contests);
         for before in &contests {
+            ensure_lists(before, &listed, &path.display().to_string())?;
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {
                 if self.plan.are_tables {
@@ -146,6 +149,30 @@ impl Election<'_> {
         });
         Ok(Id::new(id).ok())
     }
+}
+
+/// Fails if people would share the seats of lists: the ballot paper puts each of them in one of several constituencies.
+fn ensure_lists(contest: &Contest, listed: &[Candidate], file: &str) -> Result<(), DraftError> {
+    let is_for_lists = matches!(contest.kind, ContestKind::MajilisList | ContestKind::Custom(Rule::PartyList { .. }));
+    let ([paper], true) = (&contest.constituencies[..], is_for_lists) else { return Ok(()) };
+    let home = |option: &BallotOption| {
+        let own = listed.iter().filter(|one| fold(&one.name) == fold(name(option)));
+        let homes: BTreeSet<Option<&str>> = own.map(|one| one.constituency.as_deref()).collect();
+        homes.first().copied().flatten().filter(|_| homes.len() == 1)
+    };
+    let homes: BTreeSet<&str> = paper.options.iter().filter_map(home).collect();
+    if homes.len() < 2 {
+        return Ok(());
+    }
+    let question = say!(
+        "This ballot paper has candidates in constituencies ({}), and the seats would go to party lists. Which is meant?",
+        quoted_names(homes)
+    );
+    let answers = [
+        say!("For constituencies, use --kind majilis-constituency under a law that has them, such as --law 1998."),
+        say!("For party lists, take the constituencies out of the ballot paper."),
+    ];
+    Err(DraftError::ask(file.to_owned(), question, answers.map(Answer::advice)))
 }
 
 pub(super) fn name(option: &BallotOption) -> &str {

@@ -24,6 +24,7 @@ use crate::ask::common::copy_invalid;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::check::law::Law;
 use crate::open::lists::List;
+use crate::propose::ballots::electorate::Electorate;
 use crate::request::Request;
 use crate::request::hints::Voters;
 use crate::state::protocol::lines::Lines;
@@ -76,22 +77,24 @@ impl Election<'_> {
     /// Completes a `plan` with the `lines` around the ballots of each contest's constituencies.
     pub(crate) fn with_electorate(
         plan: Plan,
-        lines: Option<Vec<BTreeMap<String, Lines>>>,
+        electorate: Option<Electorate>,
         request: &Request,
     ) -> Result<Plan, TallyError> {
-        let Some(lines) = lines.filter(|_| plan.count.is_ok()) else { return Ok(plan) };
+        let Some(electorate) = electorate.filter(|_| plan.count.is_ok()) else { return Ok(plan) };
         let mut election = Election::new(plan, request)?;
-        election.enter_electorate(&lines)?;
+        election.enter_electorate(&electorate)?;
         election.finished()
     }
 
-    /// Records none if a constituency has no more voters than ballots: they may be those who came.
-    fn enter_electorate(&mut self, lines: &[BTreeMap<String, Lines>]) -> Result<(), TallyError> {
+    /// Records none from notes if a constituency has no more voters than ballots: they may be those who came.
+    fn enter_electorate(&mut self, Electorate { lines, is_stated }: &Electorate) -> Result<(), TallyError> {
         let Loaded { election, counts, .. } = &self.loaded;
         let of_contest = |((contest, count), lines): ((&Contest, &ContestCount), &BTreeMap<String, Lines>)| {
             let own = |(id, sum): (Id, _)| {
                 let lines = if lines.len() == 1 { lines.values().next() } else { lines.get(id.as_str()) }?;
-                let voters = *lines.get(&Account::OnList).filter(|voters| **voters > ballots_cast(&sum, contest))?;
+                let voters = *lines
+                    .get(&Account::OnList)
+                    .filter(|voters| *is_stated || **voters > ballots_cast(&sum, contest))?;
                 let present = lines.get(&Account::Present).copied().filter(|_| contest.kind == ContestKind::Senate);
                 Some((id, VoterCounts { voters: Some(voters), present }))
             };
@@ -101,7 +104,10 @@ impl Election<'_> {
         let entitled: Option<Entitled> = election.contests.iter().zip(counts).zip(lines).map(of_contest).collect();
         let Some(entitled) = entitled.filter(|_| election.contests.len() == lines.len()) else { return Ok(()) };
         self.enter_entitled("--voters", entitled)?;
-        Ok(self.assume(say!("the quorum rests on figures in the notes around the table"))?)
+        if !is_stated {
+            self.assume(say!("the quorum rests on figures in the notes around the table"))?;
+        }
+        Ok(())
     }
 
     fn entitled_from_number(&mut self, option: &str, row: VoterCounts) -> Result<Entitled, TallyError> {

@@ -205,6 +205,16 @@ pub(crate) fn take_out_repeat() -> Answer {
     ))
 }
 
+/// The warning that a word list keeps a `name` from being counted. Its `rivals` are known if there is one ballot paper.
+pub(crate) fn is_not_counted(name: &str, rivals: Option<&[&str]>) -> Remark {
+    let names = rivals.map(|rivals| [rivals, &[name]].concat());
+    let option = match names.filter(|names| names.iter().all(|name| !name.contains(','))) {
+        Some(names) => Argument::new("candidates", names.join(",")),
+        None => Argument::new("candidates", "FILE").with_placeholder(),
+    };
+    Remark::new(&say!("“{name}” is not counted as votes; if it is a candidate or a list, add {option}"), [option])
+}
+
 pub(crate) fn may_be_on_the_paper(label: &str) -> Message {
     sanitized(&say!(
         "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"

@@ -41,7 +41,15 @@ impl Argument {
     }
 
     pub(crate) fn same(written: &str, name: &str) -> Self {
-        Self::new("same", format_args!("{written}={name}"))
+        Self::new("same", format_args!("{}={name}", written.replace('=', r"\=")))
+    }
+
+    /// Splits the value of `--same` into the spelling and the name, at the first `=` that has no `\` before it.
+    #[doc(hidden)]
+    pub fn parse_same(value: &str) -> Option<(String, String)> {
+        let (at, _) = value.match_indices('=').find(|(at, _)| !value[..*at].ends_with('\\'))?;
+        let (written, name) = (value[..at].trim().replace(r"\=", "="), value[at + 1..].trim());
+        (!name.is_empty()).then(|| (written, name.to_owned()))
     }
 
     pub(crate) fn invalid(name: &str) -> Self {

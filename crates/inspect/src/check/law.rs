@@ -45,18 +45,29 @@ impl<'l> Law<'l> {
 
     /// Whether two counts of these `names`, each with its votes and invalid ballots, have different outcomes.
     pub(crate) fn differs(&self, names: &[&str], one: (&[u64], u64), other: (&[u64], u64)) -> bool {
-        if one == other {
-            return false;
+        one != other && {
+            let [one, other] = self.outcomes(names, [one, other]);
+            one != other
         }
-        let both = |kind: &Option<ContestKind>| [one, other].map(|count| self.outcome(kind.as_ref()?, names, count));
-        let [one, other] =
-            match both(self.own.get_or_init(|| self.own_kind())) {
-                [None, None] => both(self.plain.get_or_init(|| {
-                    self.custom(if self.are_lists { DraftRule::PartyList } else { DraftRule::Plurality })
-                })),
-                outcomes => outcomes,
-            };
-        one != other
+    }
+
+    /// Whether a further name with its votes would be elected, get a seat or reach the runoff.
+    pub(crate) fn advances(&self, names: &[&str], (votes, invalid): (&[u64], u64), (name, own): (&str, u64)) -> bool {
+        let is_own = |id: &Id| id.as_str() == names.len().to_string();
+        match self.outcomes(&[names, &[name]].concat(), [(&[votes, &[own]].concat(), invalid)]) {
+            [Some(Outcome::Elected { elected: all } | Outcome::Runoff { between: all })] => all.iter().any(is_own),
+            [Some(Outcome::Seats { seats, .. })] => seats.iter().any(|list| is_own(&list.option)),
+            // A tie may go either way.
+            _ => own > 0 && votes.iter().all(|other| *other <= own),
+        }
+    }
+
+    /// The outcome of each count, by the law if it decides any of them and else by the plain rule.
+    fn outcomes<const N: usize>(&self, names: &[&str], counts: [(&[u64], u64); N]) -> [Option<Outcome>; N] {
+        let all = |kind: &Option<ContestKind>| counts.map(|count| self.outcome(kind.as_ref()?, names, count));
+        let plain = || self.custom(if self.are_lists { DraftRule::PartyList } else { DraftRule::Plurality });
+        let own = all(self.own.get_or_init(|| self.own_kind()));
+        if own.iter().all(Option::is_none) { all(self.plain.get_or_init(plain)) } else { own }
     }
 
     /// Whether a further name with its votes changes the outcome.

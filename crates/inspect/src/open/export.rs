@@ -20,6 +20,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::form::Form;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
+use saylau_statement::documented_above;
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
@@ -29,8 +30,7 @@ use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::ColumnOption;
 use crate::words::choices::{heads_status, names_the_choice};
-use crate::words::header_role;
-use crate::words::{is_all, is_flag};
+use crate::words::{header_role, is_all, is_flag, whole_number};
 
 /// The headers of ballot id columns, in order of preference.
 const BALLOT_ID_HEADERS: [&str; 9] = [
@@ -271,6 +271,21 @@ impl Export {
         self.contests.retain(|contest| picked.is_empty() || picked.contains(&contest.name.as_str()));
         Ok(Members { columns, roles })
     }
+}
+
+/// Whether a table that resembles an export of ES&S has a stated column of choices, and so is an ordinary file. Under
+/// that vendor's own headers, `--column` picks a contest and `Party` says which ballot paper a voter got.
+pub(crate) fn has_stated_choice(system: System, contests: &[FileContest], headers: &[String], is_told: bool) -> bool {
+    let is_headed = |role| {
+        contests.iter().any(|contest| {
+            let has_figures = || contest.choices.iter().any(|choice| whole_number(choice).is_some());
+            documented_above(&contest.name, has_figures) == Some(role)
+        })
+    };
+    let is_of_vendor = |header: &String| matches!(words::norm(header).as_str(), "cast vote record" | "ballot style");
+    system == System::Ess
+        && contests.iter().all(|contest| !contest.ranked)
+        && (is_headed(Role::Choice) || ((is_told || is_headed(Role::Party)) && !headers.iter().any(is_of_vendor)))
 }
 
 /// The columns by which an export's vote sums are grouped: its non-vote columns and any added status column. The flag

@@ -14,8 +14,9 @@ use saylau_sheets::opening::{Members, Opened, Wanted, explain, is_workbook};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_sheets::width::refuse_wide;
 
-use super::export::Export;
+use super::export::{Export, has_stated_choice};
 use super::{File, HEAD_BYTES, cut, files, is_markup, read_head, read_sample, sheets, wanted};
+use crate::Role;
 use crate::request::choices::DraftChoices;
 use crate::request::filters::RowFilter;
 use crate::request::opening::{InspectOptions, LONG_TABLE_SAMPLE_BYTES};
@@ -53,6 +54,7 @@ impl Grids {
             look,
             filters: if files.len() > 1 { filters } else { &[] },
             may_be_long,
+            is_choice_told: choices.tells(&[Role::Choice]),
             left,
             sample_bytes: held_bytes.min(LONG_TABLE_SAMPLE_BYTES),
             opened: Self::default(),
@@ -132,6 +134,8 @@ struct Opener<'a> {
     /// Of several workbooks, none is read by a sheet that these leave out.
     filters: &'a [RowFilter],
     may_be_long: bool,
+    /// Whether `--column` names the column of the choices.
+    is_choice_told: bool,
     /// How many more bytes of text may be held in memory.
     left: u64,
     sample_bytes: u64,
@@ -162,7 +166,10 @@ impl Opener<'_> {
         }
         refuse_wide(&called, &head)?;
         if is_table(&beginning, self.look.described, |header| words::header_account(header).is_some()) {
-            let export = Export::open(&paths, &wanted)?;
+            let is_ordinary = |export: &Export| {
+                has_stated_choice(export.system, &export.contests, &export.parts[0].sums.headers, self.is_choice_told)
+            };
+            let export = Export::open(&paths, &wanted)?.filter(|export| !is_ordinary(export));
             let is_typed = export.as_ref().is_none_or(|export| export.system == System::List);
             let is_long = export.as_ref().is_some_and(|export| export.files[0].text_bytes > LONG_LIST_BYTES);
             self.add_export(export);

@@ -73,9 +73,9 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         |look: &InspectOptions| Grids::open(paths, look, choices, may_be_long, request.held_bytes, request.filters);
     let unanswered = &DraftChoices { reading: None, ..choices.clone() };
     let is_one_file = matches!(paths, [only] if !only.is_dir());
-    let clear = (choices.reading.is_some() && !is_one_file)
-        .then(|| Some(clear_files(&state::tables(open(look).ok()?, unanswered, said).ok()?, unanswered)));
-    let said = RowOptions { clear: &clear.flatten().unwrap_or_default(), ..said };
+    let asked = choices.reading.and_then(|_| state::tables(open(look).ok()?, unanswered, said).ok());
+    let clear = asked.as_ref().filter(|_| !is_one_file).map(|asked| clear_files(asked, unanswered));
+    let said = RowOptions { clear: &clear.unwrap_or_default(), ..said };
     let mut grids = open(look);
     if let Ok(grids) = &mut grids {
         grids.keep_sheets(request.sheets);
@@ -89,7 +89,10 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
             Some(vec![sheets.into_iter().find(|file| file.sheet() == Some(title))?])
         }),
     };
-    let opened = grids.map_err(TallyError::from).and_then(|grids| state::tables(grids, choices, said));
+    let opened = match asked.filter(|_| is_one_file).and_then(|asked| answered(asked, choices.reading?, unanswered)) {
+        Some(opened) => Ok(opened),
+        None => grids.map_err(TallyError::from).and_then(|grids| state::tables(grids, choices, said)),
+    };
     if let Some(sheets) = sheets
         && let Some(plan) = plan_cut(sheets, opened.as_ref().ok(), said, request)?
     {
@@ -107,6 +110,15 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         return Ok(first);
     }
     plan(&Request { held_bytes: most, ..request.clone() })
+}
+
+/// The only table as it was when its question offered this `reading`; `None` if it offers none such.
+fn answered(mut asked: OpenFiles, reading: usize, unanswered: &DraftChoices) -> Option<OpenFiles> {
+    let [only] = &mut asked.tables[..] else { return None };
+    only.takes_reading = true;
+    let is_offered =
+        matches!(totals::read(only, unanswered).verdict, Verdict::Ask(question) if question.readings.len() >= reading);
+    is_offered.then_some(asked)
 }
 
 /// Plans the `sheets` that a file is cut into; `None` if it is to be read `whole`.

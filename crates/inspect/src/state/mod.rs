@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use saylau_columns::words;
-use saylau_reading::column::{Column, Groups};
+use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table};
@@ -402,7 +402,9 @@ fn state(
 ) -> (Option<Statement>, Option<Motions>) {
     let headers: Vec<&str> = table.columns.iter().map(|column| column.name.as_str()).collect();
     let options: Vec<_> = (0..headers.len()).filter_map(|at| Some((at, role_of(given, at)?))).collect();
-    let mut statement = Statement::new(&headers, &options, &paper.cloned().unwrap_or_default(), choices.vote());
+    let paper = paper.cloned().unwrap_or_else(|| statement::names_in_total(table));
+    let mut statement = Statement::new(&headers, &options, &paper, choices.vote());
+    statement.find_vote(&headers, |at| table.columns[at].kind != Kind::Text);
     let mut motions = None;
     if let Some(Document::Protocol(own)) = gathered {
         let [Some(labels), Some(figures)] = own.each_ref().map(|name| headers.iter().position(|header| header == name))

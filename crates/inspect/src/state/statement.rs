@@ -6,7 +6,7 @@ use saylau_reading::Table;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
-use saylau_statement::{Basis, DraftRule, Paper, Role, Shape, Statement, Vote, says_total};
+use saylau_statement::{Basis, DraftRule, Meaning, Paper, Role, Shape, Statement, Vote, says_total};
 
 use super::MAX_TYPED_ROWS;
 use super::columns::hint;
@@ -93,6 +93,39 @@ pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftCh
             && 2 * Groups::by(&[column, party], table.rows()).count() <= 3 * column.distinct
     };
     table.columns.iter().filter(|_| is_open).find(has_people).map(|names| (names.at, Is::Header(Header::Choice)))
+}
+
+/// The names that a word list takes for something else, such as `Page`, although a stated total includes their figures.
+pub(super) fn names_in_total(table: &Table) -> Paper {
+    let headed = |kind, headers: &[Header]| {
+        table
+            .columns
+            .iter()
+            .find(|column| column.kind == kind && column.header.is_some_and(|own| headers.contains(&own)))
+    };
+    let is_doubtful =
+        |label: &str| words::account(label) == Some(words::Account::Other) && choices::may_be_nominee(label);
+    let labels: Vec<(&str, u128)> =
+        match (headed(Kind::Text, &[Header::Choice, Header::Party]), headed(Kind::Figure, &[Header::Votes])) {
+            (Some(names), Some(votes)) if names.texts.iter().any(|label| is_doubtful(label)) => {
+                let mut sums = vec![0; names.texts.len()];
+                (0..table.rows()).for_each(|row| sums[names.cells[row] as usize] += u128::from(votes.number(row)));
+                names.texts.iter().map(AsRef::as_ref).zip(sums).collect()
+            }
+            (None, None) if table.columns.iter().any(|column| is_doubtful(&column.name)) => {
+                let is_figure = |column: &&Column| column.kind == Kind::Figure && column.header.is_none();
+                table.columns.iter().filter(is_figure).map(|column| (column.name.as_str(), column.whole())).collect()
+            }
+            _ => return Paper::default(),
+        };
+    let sum =
+        |fits: &dyn Fn(&str) -> bool| labels.iter().filter(|(label, _)| fits(label)).map(|(_, sum)| sum).sum::<u128>();
+    let votes = sum(&|label| is_doubtful(label) || words::account(label).is_none());
+    let invalid = sum(&|label| words::account(label) == Some(words::Account::Invalid));
+    let is_included = [votes, votes + invalid].contains(&sum(&|label| Meaning::of_word(label) == Some(Meaning::Total)));
+    Paper::new(
+        labels.iter().filter(|(label, sum)| is_included && *sum > 0 && is_doubtful(label)).map(|(label, _)| *label),
+    )
 }
 
 /// Gives a row without a choice the line that it has in the other column of names: "against all" in place of a list's

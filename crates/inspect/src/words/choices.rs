@@ -8,6 +8,7 @@ use saylau_cvr::words::is_abstention;
 use saylau_reading::words::{self, Word};
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
+use saylau_statement::{Meaning, documented};
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
@@ -348,6 +349,14 @@ pub(crate) fn names_station(name: &str) -> bool {
 /// Whether a word for spoilt ballots may be a candidate's name, as `Blank` and `Over` may.
 pub(crate) fn may_be_surname(header: &str) -> bool {
     header.contains(char::is_uppercase) && has_capitals(header) && !has(header, "of-ballots") && !has(header, "spoilt")
+}
+
+/// Whether a label is written as a name, and is no documented header or word.
+pub(crate) fn may_be_nominee(label: &str) -> bool {
+    label.starts_with(char::is_uppercase)
+        && may_be_surname(label)
+        && documented(label).is_none()
+        && Meaning::of_word(label).is_none()
 }
 
 /// The column with the names of the candidates or lists that column `numbers` numbers. Beside that of a list, a bare

@@ -186,7 +186,7 @@ pub(crate) fn suggested_role(header: &str) -> Option<Role> {
     if header.is_empty() {
         return None;
     }
-    if is_flag(header) {
+    if is_flag(header) || is_all(header, "demographic") {
         return Some(Role::Beside);
     }
     let ours = meanings(header).find_map(named);

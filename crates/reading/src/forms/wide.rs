@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use saylau_columns::headers::{self, Says};
 use saylau_tally::message::say;
 
 use super::choice_columns::{ContestColumns, Hypothesis, Numbers, hypotheses};
@@ -103,7 +104,14 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
         return found.into_iter().map(|one| Proposal { why: None, votes: Votes::Header, ..one }).collect();
     }
     if table.grouped {
-        let above: Vec<String> = figures.iter().map(|column| column.above.clone()).collect();
+        // The votes against all belong to the only contest, even without its heading.
+        let headings: BTreeSet<&String> =
+            figures.iter().map(|column| &column.above).filter(|own| !own.is_empty()).collect();
+        let only = headings.first().copied().filter(|_| headings.len() == 1);
+        let heading = |column: &&Column| {
+            only.filter(|_| headers::read(&column.name) == Some(Says::AgainstAll)).unwrap_or(&column.above).clone()
+        };
+        let above: Vec<String> = figures.iter().map(heading).collect();
         return below_headings(table, &figures, &kinds, &above);
     }
     let mut found = Vec::new();

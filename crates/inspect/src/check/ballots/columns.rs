@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use rustc_hash::FxHashMap;
 use saylau_columns::words::Word;
 use saylau_sheets::form::{Holds, Position};
-use saylau_statement::documented;
+use saylau_statement::{documented, documented_above};
 use saylau_tally::message::say;
 
 use super::LooseEnds;
@@ -53,7 +53,7 @@ impl LooseEnds<'_> {
         self.check_nameless(table, column, ledger);
         let used: Vec<Role> =
             read.roles_of(at, table, self.election, &self.within[table]).into_iter().map(|(role, _)| role).collect();
-        let headed = documented(&column.header);
+        let headed = documented_above(&column.header, || column.is_coded());
         if used.contains(&Role::Contest) && headed.is_none() && !is_export && self.asking.choices.rule.is_some() {
             super::votes::check_parted(read, at, ledger);
         }

@@ -9,6 +9,7 @@ use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
 use crate::ask::common::counted_as_blank;
+use crate::ask::common::is_not_counted;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
@@ -17,13 +18,13 @@ use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::check::strays::taken_for_heading;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Part, Vote};
-use crate::propose::ballots::names::{Meaning, never_meet};
+use crate::propose::ballots::names::{Meaning, count_values, never_meet};
 use crate::propose::sample::FileSet;
 use crate::propose::sample::questions::heads_vote;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
-use crate::words::choices::{is_written_as_name, role};
+use crate::words::choices::{is_written_as_name, may_be_nominee, role};
 use crate::words::near::meant_by;
 use crate::words::wording::{range, sanitized};
 use crate::words::{answer, is_all, suggested_role};
@@ -110,9 +111,40 @@ impl ContestBallots<'_> {
             self.warn_of_header(&names, ledger);
         }
         self.warn_of_absentees(ledger);
+        self.warn_of_spoilt_names(&law, ledger);
         self.check_stray_quotes(ledger)?;
         // With a ballot paper, the other contests are searched for unknown names too.
         if found.allowed.is_some() { Ok(()) } else { Ok(ledger.ensure_all_listed()?) }
+    }
+
+    /// Warns of a word for spoilt ballots that would be elected or reach the runoff as a name.
+    fn warn_of_spoilt_names(&self, law: &Law, ledger: &mut Ledger) {
+        let Self { contest, all, asking, .. } = *self;
+        let is_doubtful = |word: &str| may_be_nominee(word) && !asking.hints.invalid.iter().any(|own| own == word);
+        let has_doubtful = |part: &&Part| {
+            let column = &all[part.table].table.columns[part.choice];
+            column.values.iter().zip(&column.spoilt).any(|(word, spoilt)| spoilt.is_some() && is_doubtful(word))
+        };
+        let is_open = asking.choices.decides() && !asking.choices.answers() && asking.hints.candidates.is_none();
+        let mut words: BTreeMap<&str, BTreeMap<&str, u64>> = BTreeMap::new();
+        for part in contest.parts.iter().filter(|_| is_open).filter(has_doubtful) {
+            for ((word, area), found) in count_values(part, all) {
+                if found.spoilt.is_some() && is_doubtful(word) {
+                    let area = if contest.papers.len() > 1 { area } else { "" };
+                    *words.entry(area).or_default().entry(word).or_default() += found.ballots;
+                }
+            }
+        }
+        for (paper, (rivals, invalid)) in contest.papers.iter().zip(&contest.names.votes) {
+            let area = if contest.papers.len() > 1 { paper.constituency.as_str() } else { "" };
+            for (word, own) in words.get(area).into_iter().flatten() {
+                let (names, votes): (Vec<_>, Vec<_>) =
+                    rivals.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
+                if law.advances(&names, (&votes, invalid.saturating_sub(*own)), (word, *own)) {
+                    ledger.warn(is_not_counted(word, Some(&names[..]).filter(|_| contest.papers.len() == 1)));
+                }
+            }
+        }
     }
 
     fn names_of(&self, part: &Part) -> BTreeSet<&String> {

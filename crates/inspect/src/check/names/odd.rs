@@ -73,7 +73,7 @@ impl Names<'_> {
             one_constituency: self.having(|name| self.votes[name].len() == 1),
             most_have_letters: self.having(has_letters).votes > sum(self.votes.keys().map(|name| self.total(name))) / 2,
             single_words: self.having(is_one_word).names,
-            full_names: self.having(is_full_name).names,
+            full_names: self.having(|name| is_full_name(name) && has_capitals(name)).names,
         }
     }
 

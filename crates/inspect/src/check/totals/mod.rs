@@ -35,6 +35,7 @@ mod unused;
 mod ways;
 pub(crate) mod weights;
 pub(crate) mod wholes;
+mod worded;
 pub(crate) mod workbooks;
 
 use saylau_tally::message::say;
@@ -110,6 +111,7 @@ pub(crate) fn check(
             gaps::check_empty(taken, &request.choices, ledger);
             sums::check_excess(taken, papers, request, ledger);
             dropped::check_names(taken, request, ledger);
+            worded::check(taken, papers, request, ledger);
             dropped::check_copies(taken, ledger);
             dropped::check_places(taken, ledger);
             sums::check_ways(taken, ledger);

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 use saylau_columns::cell::is_spreadsheet_error;
-use saylau_reading::facts::NAMELESS;
+use saylau_reading::facts::{Fact, NAMELESS};
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
@@ -65,7 +65,10 @@ impl TotalsLayout {
         let TableReading { table, reading, .. } = taken;
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
-        let side_by_side = taken.open.is_rearranged || (roles.contests.is_empty() && reading.facts.contests.len() > 1);
+        let share_row = |pair: &[Fact]| pair[0].row == pair[1].row && pair[0].contest != pair[1].contest;
+        let side_by_side = taken.open.is_rearranged
+            || (roles.contests.is_empty() && reading.facts.contests.len() > 1)
+            || reading.facts.list.windows(2).any(share_row);
         // The columns of file names and titles are virtual, so no skip rule can refer to them.
         let skips_files = table
             .file_column()

@@ -161,9 +161,19 @@ pub(super) fn parts(TableReading { open, table, reading, .. }: &TableReading, co
     }
     // The count has to object to a table that is pasted twice, and to tables that each have their own candidates.
     let choices = reading.contests.iter().map(|contest| contest.options.len()).max().unwrap_or(0);
+    let most_in_one_place = || {
+        let places = Groups::by(&table.at(&[&roles.places[..], &roles.contests].concat()), table.rows());
+        let mut again = vec![0; places.count()];
+        for row in
+            (0..table.rows()).filter(|row| counted[*row] && figures.first[figures.of[*row] as usize] as usize != *row)
+        {
+            again[places.of[row] as usize] += 1;
+        }
+        again.into_iter().max().unwrap_or(0)
+    };
     let by_chance = are_alike
         && !is_repeated
         && parts.iter().any(|at| roles.votes.contains(at))
-        && (1..choices).contains(&repeats(&figures));
+        && (1..choices).contains(&most_in_one_place());
     (!by_chance).then_some(parts)
 }

@@ -82,17 +82,19 @@ fn heads_numbers(cell: &str) -> bool {
 
 /// Whether the first of these lines is a header: it has a known word, or stands on a numbered row.
 fn is_header(lines: &[Line]) -> bool {
-    let is_known = |(at, cell): (usize, &str)| {
+    let is_known = |cell: &str| {
         (heads_numbers(cell) || suggested_role(cell) == Some(Role::Choice) || heads_voters(cell))
             && answer(cell).is_none()
             && !has_digit(cell)
-            && lines.get(1).is_none_or(|next| next.cell(at) != cell)
     };
+    // Words that stand in the next line too are the cells of ballots, such as `First choice`.
+    let known = || lines[0].texts().filter(|cell| is_known(cell));
+    let comes_again = |cell: &str| lines.get(1).is_some_and(|next| next.texts().any(|own| own == cell));
     let next = lines[1..].iter().find(|line| line.filled().nth(1).is_some());
     let start = |line: &Line| line.filled().next().map(|(at, _)| at);
     may_be_header(&lines[0])
         && next.is_none_or(|next| start(next) >= start(&lines[0]))
-        && (lines[0].filled().any(is_known)
+        && ((known().next().is_some() && !known().any(comes_again))
             || next.and_then(|next| next.filled().next()).is_some_and(|cell| is_serial(cell.1)))
 }
 

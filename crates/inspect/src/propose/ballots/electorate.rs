@@ -1,4 +1,4 @@
-//! Takes the voters that a quorum needs from the lines above and below the ballots.
+//! Takes the voters that a quorum needs from a column of the ballots, or from the lines above and below them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,19 +6,30 @@ use saylau_sheets::opening::Wanted;
 use saylau_tally::count::Account;
 
 use super::BallotSet;
-use super::contests::{Contest, Election};
+use super::contests::{Contest, Election, Part};
+use super::table::Table;
 use crate::open;
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
+use crate::propose::sample::ON_LIST;
 use crate::request::Request;
 use crate::state::protocol::lines::{self, Lines};
+use crate::words::whole_number;
 
 /// A file, by its ballot set and its index there.
 type File = (usize, usize);
 
-/// For each contest, the lines of each constituency. `None` unless a quorum needs them, and each constituency has one
-/// file. The figures of several could be those of their stations, or repeat that of the whole.
-pub(crate) fn find(election: &Election, all: &[BallotSet], request: &Request) -> Option<Vec<BTreeMap<String, Lines>>> {
+/// The voters of an election.
+pub(crate) struct Electorate {
+    /// For each contest, the lines of each constituency.
+    pub lines: Vec<BTreeMap<String, Lines>>,
+    /// Whether they stand in a documented column, and not in notes.
+    pub is_stated: bool,
+}
+
+/// `None` unless a quorum needs the voters. Those in notes need one file for each constituency: the figures of several
+/// could be those of their stations, or repeat that of the whole.
+pub(crate) fn find(election: &Election, all: &[BallotSet], request: &Request) -> Option<Electorate> {
     // A figure is that of the whole file and of one round, and counts heads.
     let is_whole = |read: &BallotSet| {
         !read.is_export()
@@ -26,14 +37,51 @@ pub(crate) fn find(election: &Election, all: &[BallotSet], request: &Request) ->
             && read.table.left_out.is_empty()
             && read.files.voters.weight.is_none()
     };
-    if !request.has_quorum() || request.is_strict || request.hints.voters.is_some() || !all.iter().all(is_whole) {
+    if !request.has_quorum() || request.hints.voters.is_some() || !all.iter().all(is_whole) {
         return None;
+    }
+    if let Some(lines) = election.contests.iter().map(|contest| in_column(contest, all)).collect() {
+        return Some(Electorate { lines, is_stated: true });
     }
     let of_contest = |contest: &Contest| {
         let own = |(name, (set, at)): (&str, File)| Some((name.to_owned(), of_file(&all[set], at, request)?));
         files_by_constituency(contest, all)?.into_iter().map(own).collect()
     };
-    election.contests.iter().map(of_contest).collect()
+    let lines = election.contests.iter().map(of_contest).collect::<Option<_>>()?;
+    (!request.is_strict).then_some(Electorate { lines, is_stated: false })
+}
+
+/// The voters of each constituency, if each of its places repeats its own on all ballots. `None` if several places have
+/// one and the same figure, which may be that of the whole.
+fn in_column(contest: &Contest, all: &[BallotSet]) -> Option<BTreeMap<String, Lines>> {
+    let mut places: BTreeMap<&str, BTreeMap<[Option<&str>; 2], u64>> = BTreeMap::new();
+    for part in &contest.parts {
+        let BallotSet { table, roles, .. } = &all[part.table];
+        let [voters] = table.columns.iter().filter(|column| column.hint == Some(ON_LIST)).collect::<Vec<_>>()[..]
+        else {
+            return None;
+        };
+        for group in part.groups() {
+            let cell = |at: usize| table.columns[at].values[table.columns[at].code(group)].as_str();
+            let figure = whole_number(&voters.values[*voters.codes.get(group)? as usize])?;
+            let own = places.entry(constituency(contest, part, table, group)?).or_default();
+            if *own.entry([roles.region, roles.stations].map(|at| at.map(cell))).or_insert(figure) != figure {
+                return None;
+            }
+        }
+    }
+    let sum = |(name, own): (&str, BTreeMap<_, u64>)| {
+        let is_clear = own.len() == 1 || own.values().collect::<BTreeSet<_>>().len() > 1;
+        let voters = own.into_values().try_fold(0, u64::checked_add).filter(|_| is_clear)?;
+        Some((name.to_owned(), Lines::from([(Account::OnList, voters)])))
+    };
+    places.into_iter().map(sum).collect()
+}
+
+/// The constituency of a group of ballots.
+fn constituency<'e>(contest: &'e Contest, part: &Part, table: &'e Table, group: usize) -> Option<&'e str> {
+    let area = part.area.map(|at| &table.columns[at]).filter(|_| contest.papers.len() > 1);
+    Some(area.map_or(&contest.papers.first()?.constituency, |area| &area.values[area.code(group)]))
 }
 
 impl BallotSet {
@@ -62,9 +110,8 @@ fn files_by_constituency<'e>(contest: &'e Contest, all: &'e [BallotSet]) -> Opti
     let mut homes: BTreeMap<&str, File> = BTreeMap::new();
     for part in &contest.parts {
         let BallotSet { table, files, .. } = &all[part.table];
-        let area = part.area.map(|at| &table.columns[at]).filter(|_| contest.papers.len() > 1);
         for group in part.groups() {
-            let name = area.map_or(&contest.papers.first()?.constituency, |area| &area.values[area.code(group)]);
+            let name = constituency(contest, part, table, group)?;
             let file = (part.table, (table.inputs[group] as usize).checked_sub(files.inputs.start)?);
             if *homes.entry(name).or_insert(file) != file {
                 return None;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_sheets::alike::fold;
+use saylau_statement::are_code_and_name;
 use saylau_tally::message::say;
 
 use super::BallotSet;
@@ -18,7 +19,11 @@ use crate::words::wording::sanitized;
 /// The column of the names beside a `choice` that is a code or a party. The name of a voter stands once.
 fn names_beside(table: &Table, choice: usize) -> Option<usize> {
     let mut headers = table.columns[..table.file()].iter().map(|column| column.header.as_str());
-    let at = match &table.columns[choice] {
+    let own = &table.columns[choice];
+    if let Some(at) = headers.clone().position(|header| are_code_and_name(&own.header, header)) {
+        return Some(at).filter(|at| !table.columns[*at].is_told && !table.columns[*at].codes.is_empty());
+    }
+    let at = match own {
         codes if codes.is_coded() => column_of_names(headers, choice),
         parties if parties.hint == Some(Role::Party) => headers.position(|header| is_all(header, "surname")),
         _ => None,

@@ -63,7 +63,7 @@ pub(crate) enum Meaning {
 
 /// The ballots that have one choice value in one constituency.
 #[derive(Default)]
-pub(super) struct ValueCount<'a> {
+pub(crate) struct ValueCount<'a> {
     pub ballots: u64,
     pub spoilt: Option<Spoilt>,
     party: Option<&'a str>,
@@ -100,7 +100,7 @@ impl Ids {
 
 /// Counts the ballots of `part` by choice value and constituency, skipping those that the status column marks as
 /// spoilt.
-pub(super) fn count_values<'a>(part: &Part, all: &'a [BallotSet]) -> ValueCounts<'a> {
+pub(crate) fn count_values<'a>(part: &Part, all: &'a [BallotSet]) -> ValueCounts<'a> {
     let BallotSet { table, roles, .. } = &all[part.table];
     let (choice, area) = (&table.columns[part.choice], part.area.map(|area| &table.columns[area]));
     let party = roles.parties.get(&part.choice).map(|party| &table.columns[*party]);

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
+use saylau_statement::are_code_and_name;
 use saylau_statement::compile::{ColumnSource, visible};
 use saylau_tally::message::say;
 
@@ -17,6 +18,7 @@ use super::{labels, marks};
 use crate::Role;
 use crate::ask::{Answer, Argument};
 use crate::propose::runoff::ByPlace;
+use crate::propose::sample::ON_LIST;
 use crate::propose::sample::cells::may_be_title;
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::DraftKind;
@@ -74,7 +76,7 @@ impl Roles {
         let is_filled =
             |at: &usize| table.columns[*at].values.iter().any(|value| !value.is_empty()) || table.columns[*at].is_told;
         let mut free: Vec<usize> = (0..table.file())
-            .filter(|at| !matches!(table.columns[*at].hint, Some(Role::Voter | Role::Weight | Role::Time)))
+            .filter(|at| !matches!(table.columns[*at].hint, Some(Role::Voter | Role::Weight | Role::Time | ON_LIST)))
             .filter(|at| Some(*at) != number && !is_marks(at) && is_filled(at) && !table.columns[*at].values.is_empty())
             .collect();
         for column in
@@ -367,16 +369,16 @@ impl Roles {
         asking: &BallotContext,
     ) -> Result<(), Stop> {
         let column = |at: &usize| &table.columns[*at];
+        let has_codes = |codes: &usize, names: &usize| are_code_and_name(&column(codes).header, &column(names).header);
         let is_named = |(at, of): &(usize, usize)| {
             self.choices.contains(of)
-                && column(of).is_coded()
-                && column(at).hint == Some(Role::Choice)
-                && !column(at).is_coded()
+                && (has_codes(of, at)
+                    || (column(of).is_coded() && column(at).hint == Some(Role::Choice) && !column(at).is_coded()))
         };
         self.names = beside.iter().copied().filter(is_named).map(|(at, of)| (of, at)).collect();
         free.retain(|at| self.names.values().all(|named| named != at));
         let is_party = |at: &usize| column(at).hint == Some(Role::Party);
-        for (at, of) in beside.into_iter().filter(|(at, _)| is_party(at)) {
+        for (at, of) in beside.into_iter().filter(|(at, of)| is_party(at) && !has_codes(at, of) && !has_codes(of, at)) {
             let Some(place) = self.choices.iter().position(|choice| *choice == of) else { continue };
             if asking.elects_lists() && !is_settled {
                 self.choices[place] = at;

@@ -338,6 +338,8 @@ fn table(files: &FileSet, export: &Export, request: &Request) -> Table {
         }
     }
     for column in &mut table.columns {
+        // A place may have values and no ballot in any contest.
+        column.ballots.resize(column.values.len(), 0);
         column.spoilt = column.values.iter().map(|value| value.is_empty().then_some(Spoilt::Blank)).collect();
     }
     table

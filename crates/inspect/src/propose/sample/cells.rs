@@ -53,7 +53,9 @@ pub(super) fn detect_separator(
     let by_commas =
         Question { separator: Some(",".to_owned()), whole: names_with_commas(&plain, several), ..Question::default() };
     let most = rows(&|cell| plain.contains(cell) && by_commas.names(cell).len() > 1).max(with(";")).max(with("|"));
-    if with(">") >= most && RANKED_ONE_IN * with(">") > rows(&|_| true) {
+    // In `> 20 euros` the sign stands between no names.
+    let ranked: usize = rows(&|cell| cell.trim_matches('>').contains('>'));
+    if ranked >= most && RANKED_ONE_IN * ranked > rows(&|_| true) {
         (question.order, question.separator) = (Some(">".to_owned()), (with("=") > 0).then(|| "=".to_owned()));
         return;
     }

@@ -28,7 +28,8 @@ use saylau_sheets::form::{Keep, Marker, Position};
 use saylau_sheets::input::InputPath;
 use saylau_statement::compile::CsvDialect;
 use saylau_statement::compile::visible;
-use saylau_statement::documented;
+use saylau_statement::{are_code_and_name, documented};
+use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use self::columns::{Column, ColumnOption, Kind, Sample, Voter};
@@ -42,6 +43,7 @@ use super::{BallotContext, Stop};
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
+use crate::open::export::has_stated_choice;
 use crate::open::heads::Head;
 use crate::open::strays::{self, Stray};
 use crate::request::choices::{DraftChoices, DraftKind};
@@ -65,6 +67,9 @@ const ROWS_PER_NUMBER_LIMIT: usize = 3;
 
 /// A column of marks may have something else in up to one in this many rows.
 const NON_MARKS_ONE_IN: usize = 10;
+
+/// The only account that a row for each ballot can have.
+pub(crate) const ON_LIST: Role = Role::Account(Account::OnList);
 
 /// A set of ballot files with the same header, and what sampling found out about them.
 #[derive(Default)]
@@ -124,7 +129,10 @@ impl FileSet {
         let first = &heads[0];
         // The reader of typed lists would take the first ballot for their header, and refuse a longer row.
         let is_misread = |records: &Described| {
-            records.system == System::List && (first.first_ballot.is_some() || heads.iter().any(Head::has_spare_cells))
+            let is_told = asking.choices.tells(&[Role::Choice]);
+            has_stated_choice(records.system, &records.contests, &first.headers, is_told)
+                || (records.system == System::List
+                    && (first.first_ballot.is_some() || heads.iter().any(Head::has_spare_cells)))
         };
         let records = first.as_records().map(|records| records.filter(|records| !is_misread(records)));
         let system = records.as_ref().ok().and_then(|records| Some(records.as_ref()?.system));
@@ -346,7 +354,14 @@ fn needs_groups(
     // The scanner would give a blank ballot to each member who is absent.
     let is_roll_call = choices.answers() && guess.needs_reader();
     let is_one_vote = guess.form.questions.len() == 1 && !is_roll_call;
+    // Only groups keep the name beside its code.
+    let headers = || sample.columns.iter().map(|column| column.heading.text.as_str());
+    let has_names = |codes: &str| {
+        matches!(documented(codes), Some(Role::Choice | Role::Party))
+            && headers().any(|names| are_code_and_name(codes, names))
+    };
     choices.kind != DraftKind::Custom
+        || headers().any(has_names)
         || (has_role(Role::Constituency) && (is_one_vote || sample.own_constituency().is_none()))
         || (has_role(Role::Party) && !is_roll_call)
         || [Role::Round, Role::Place].into_iter().any(has_role)
@@ -562,6 +577,7 @@ impl PlainBallots<'_> {
             _ if personal.contains(&at) => Some(Role::Voter),
             _ if weight == Some(at) => Some(Role::Weight),
             _ if motions == Some(at) => Some(Role::Contest),
+            _ if documented(header) == Some(ON_LIST) => Some(ON_LIST),
             known @ Some(Role::Status) => known,
             _ if self.sample.columns.get(at).is_some_and(Column::says_which_are_invalid) => Some(Role::Status),
             _ if self.sample.columns.get(at).is_some_and(Column::says_which_rows_count) => Some(Role::Beside),

@@ -7,6 +7,7 @@ use saylau_cvr::describe::Described;
 use saylau_sheets::form::Position;
 use saylau_statement::documented;
 
+use super::ON_LIST;
 use crate::Role;
 use crate::propose::BallotContext;
 use crate::words::choices::is_protocol_line;
@@ -199,9 +200,13 @@ impl SampledRows<'_> {
                 continue;
             }
             let (is_number, is_marks) = (one.nearly_all(one.numbers), one.nearly_all(one.marks));
+            // The voters of a place stand again in each of its ballots.
+            let has_own_ballots =
+                !self.voter.is_empty() || (is_numbered && number.is_some_and(|at| cells[at].all_differ()));
             if self.told[at].is_some()
                 || words::is_flag(&self.headers[at])
                 || hint == Some(Role::Weight)
+                || (hint == Some(ON_LIST) && has_own_ballots && 2 * one.distinct <= one.filled)
                 || (is_marks && hint != Some(Role::Rank) && !saylau_columns::headers::counts_votes(&self.headers[at]))
             {
                 continue;

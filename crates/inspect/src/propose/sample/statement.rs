@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words;
-use saylau_statement::{Basis, Role, Shape, Statement, Vote, documented};
+use saylau_statement::{Basis, Role, Shape, Statement, Vote, are_code_and_name, documented};
 
 use super::columns::ColumnOption;
 use super::header::Header;
@@ -26,6 +26,7 @@ pub(super) fn statement(
     let options: Vec<_> = told.iter().rev().flat_map(|told| told.columns.iter().map(|at| (*at, told.role))).collect();
     let vote = if asking.elects_lists() { Vote::Lists } else { asking.choices.vote() };
     let mut statement = Statement::new(&headers, &options, asking.paper, vote);
+    statement.find_vote(&headers, |at| rows.iter().any(|row| whole_number(&row[at]).is_some()));
     let may_choose =
         |at: usize| !suggested_role(headers[at]).is_some_and(|role| role.is_place() || role == Role::Beside);
     statement.find_choice(|at| rows.iter().filter(|_| may_choose(at)).map(|row| row[at].as_str()).collect());
@@ -60,9 +61,10 @@ pub(super) fn choice(statement: &Statement, header: &Header, asking: &BallotCont
         Some(Role::Choice | Role::Party | Role::Rank) => true,
         role => counts(headers[at]) || (role.is_none() && !has_one_vote),
     };
-    let has_further_votes = statement.open().any(may_hold_votes)
-        || (statement.has(Role::Party) && statement.has(Role::Choice) && !has_one_vote)
-        || [Role::Rank, Role::Preference, Role::Score].into_iter().any(|role| statement.has(role));
+    let has_further_votes =
+        statement.open().filter(|at| !are_code_and_name(headers[choice], headers[*at])).any(may_hold_votes)
+            || (statement.has(Role::Party) && statement.has(Role::Choice) && !has_one_vote)
+            || [Role::Rank, Role::Preference, Role::Score].into_iter().any(|role| statement.has(role));
     // A list of candidates has the same headers, but neither ballot numbers nor stations.
     let are_ballots =
         statement.shape() == Some(Shape::Ballots) && (statement.has_ballots() || statement.has(Role::Station));

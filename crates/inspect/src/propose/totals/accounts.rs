@@ -179,7 +179,7 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
     // Several headers may name the same account. The figures show whether one of those columns is the total.
     let votes = table.at(&reading.roles.choices).whole();
     let each = table.told.votes_each.unwrap_or(1).max(1);
-    let differ = each > 1 || called.get(&Account::Invalid).is_some_and(|invalid| invalid.whole() > 0);
+    let invalid = called.get(&Account::Invalid).map_or(0, |invalid| invalid.whole());
     let whole = |account: Account, columns: &[&Column]| {
         let all = columns.whole();
         let is_whole = |column: &&&Column| match account {
@@ -196,7 +196,7 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
         let whole = match account {
             Account::InBoxes => {
                 let figures: Vec<_> = columns.iter().map(|column| (column.name.as_str(), column.whole())).collect();
-                boxes::whole(&figures, votes, each, differ).map(|at| &columns[at])
+                boxes::whole(&figures, votes, each, invalid).map(|at| &columns[at])
             }
             Account::OnList => wholes.max_by_key(|column| column.whole()),
             Account::Valid if 100 * all < MAX_PARTS_PERCENT * votes => None,

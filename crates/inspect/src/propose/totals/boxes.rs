@@ -17,13 +17,18 @@ pub(super) const MIN_TOTAL_PERCENT: u128 = 98;
 pub(super) const MAX_PARTS_PERCENT: u128 = 150;
 
 /// The index of the figure that has all ballots in the boxes; `None` if the figures are parts, which are added up. A voter
-/// has `each` of the `votes`, and `differ` says that ballots and votes cannot be as many.
-pub(super) fn whole(figures: &[(&str, u128)], votes: u128, each: u64, differ: bool) -> Option<usize> {
+/// has `each` of the `votes`.
+pub(super) fn whole(figures: &[(&str, u128)], votes: u128, each: u64, invalid: u128) -> Option<usize> {
+    let differ = each > 1 || invalid > 0;
     let names_part = |label: &str| {
         label.ends_with(char::is_numeric) || has(label, "way") || matches!(header_role(label), Some(Role::Part(_)))
     };
-    let are_parts =
-        each == 1 && 100 * figures.iter().map(|(_, figure)| figure).sum::<u128>() < MAX_PARTS_PERCENT * votes;
+    // A figure that the votes and the invalid ballots make up is the whole, unless a label says otherwise.
+    let has_whole = figures.iter().any(|(_, figure)| *figure == votes + invalid)
+        && !figures.iter().any(|(label, _)| names_part(label));
+    let are_parts = each == 1
+        && !has_whole
+        && 100 * figures.iter().map(|(_, figure)| figure).sum::<u128>() < MAX_PARTS_PERCENT * votes;
     let rank = |(at, &(label, figure)): (usize, &(&str, u128))| {
         let most_votes = figure.saturating_mul(each.into());
         let is_short = most_votes < votes || (figure == votes && (differ || may_count_votes(label)));
@@ -50,11 +55,12 @@ impl TableReading<'_> {
         let options = self.reading.contests.iter().flat_map(|contest| &contest.options);
         let votes: u128 = options.map(|(.., votes)| u128::from(*votes)).sum();
         let each = self.table.told.votes_each.unwrap_or(1).max(1);
-        let differ = each > 1 || self.figures_of(Account::Invalid).iter().any(|(_, invalid)| *invalid > 0);
+        let invalid: u128 = self.figures_of(Account::Invalid).iter().map(|(_, invalid)| invalid).sum();
+        let differ = each > 1 || invalid > 0;
         let (mut others, mut parts): (Vec<_>, Vec<_>) =
             labels.into_iter().partition(|(label, figure)| differ && *figure == votes && may_count_votes(label));
         let figures: Vec<_> = parts.iter().map(|(label, figure)| (label.as_str(), *figure)).collect();
-        if let Some(at) = whole(&figures, votes, each, differ) {
+        if let Some(at) = whole(&figures, votes, each, invalid) {
             parts.remove(at);
             others.extend(parts);
         }

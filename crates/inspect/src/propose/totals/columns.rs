@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_columns::cell::is_spreadsheet_error;
+use saylau_columns::words::norm;
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::facts::Fact;
 use saylau_reading::forms::{Roles, Votes};
@@ -225,7 +226,12 @@ impl<'t> Stated<'t> {
         let guessed = &guess.roles.choices;
         let are_lists = self.statement.vote() == Vote::Lists
             && self.table.at(&stated).iter().any(|column| column.kind == Kind::Text);
-        let adds = !are_lists && guessed.iter().any(|at| self.statement.role(*at).is_none());
+        let mut open = self.table.at(guessed);
+        open.retain(|column| self.statement.role(column.at).is_none());
+        // A header such as `Party name` leaves room for the numbers of the lists.
+        let are_numbered = open.iter().any(|column| column.kind == Kind::Figure)
+            && self.table.at(&stated).iter().all(|column| norm(&column.name).ends_with(" name"));
+        let adds = !open.is_empty() && (!are_lists || are_numbered);
         if adds || *guessed == stated {
             follows(self.table, guess, guessed, |fact| fact.choice).then(|| guessed.clone())
         } else {

@@ -57,9 +57,13 @@ pub(crate) fn read<'t>(open: &'t OpenTable, choices: &DraftChoices) -> Checked<'
     {
         // `--reading` may also overrule the headers: it is the user's word.
         if stated.answers_differ(&question.readings) || question.readings.len() == 1 {
-            for reading in &mut question.readings {
-                if let Some(completed) = stated.complete(Some(reading)) {
-                    *reading = stated.reading(completed, Some(reading));
+            for at in 0..question.readings.len() {
+                let (earlier, reading) = (&question.readings[..at], &question.readings[at]);
+                let completed =
+                    stated.complete(Some(reading)).map(|completed| stated.reading(completed, Some(reading)));
+                // An answer keeps its meaning where the headers would turn it into another one.
+                if let Some(own) = completed.filter(|own| earlier.iter().all(|other| votes(other) != votes(own))) {
+                    question.readings[at] = own;
                 }
             }
         }
@@ -69,6 +73,11 @@ pub(crate) fn read<'t>(open: &'t OpenTable, choices: &DraftChoices) -> Checked<'
         Some(completed) => accepted(completed, guessed.verdict.first()),
         None => guessed,
     }
+}
+
+/// The votes of each contest.
+fn votes(reading: &Reading) -> Vec<Vec<u64>> {
+    reading.contests.iter().map(|contest| contest.options.iter().map(|(.., votes)| *votes).collect()).collect()
 }
 
 /// Whether there is one reading, and it takes every open column for the candidate whose name it has.
