@@ -311,9 +311,9 @@ fn numbered_columns_of_names_are_the_votes_of_one_ballot() {
 }
 
 #[test]
-fn a_near_spelling_is_a_warning() {
+fn a_near_spelling_is_a_question_if_it_decides() {
     let given = |kim| Given::one(&ballots("choice", &[(30, "Akhmetov"), (3, "Akhmetv"), (kim, "Kim")]));
-    given(32).ends(0, &["b.csv", PRESIDENT], &["“Akhmetv” is counted as a choice of its own"]);
+    given(32).ends(2, &["b.csv", PRESIDENT], &["--same Akhmetv=Akhmetov"]);
     given(32).ends_without_warning(&["b.csv --same Akhmetv=Akhmetov", PLURALITY], &["Akhmetov is elected"]);
     given(32).ends_without_warning(&["b.csv --same Akhmetv=Akhmetv", PLURALITY], &["Kim is elected"]);
     given(40).ends(0, &["b.csv", PLURALITY], &["Kim is elected", "it is nearly “Akhmetov”"]);

@@ -331,7 +331,7 @@ fn no_more_people_vote_than_may() {
     let table =
         "station,registered,Ash,Elm,invalid\n11,840,301,352,6\n12,910,322,371,4\n13,415,512,88,3\n14,770,280,333,7\n";
     Election::of(&PRESIDENT, table).asks(&[], "“13” has 603 ballots and 415 voters");
-    Election::of(&MAJORITY, table).finds(&[], "“13” has 603 ballots and 415 voters");
+    Election::of(&MAJORITY, table).finds(&[], ",13,The station has more ballots (603) than voters on the list (415)");
     let table =
         "region,electors,candidate,votes\nNorth,24,Ash,61\nNorth,24,Elm,32\nSouth,190,Fir,99\nSouth,190,Oak,50\n";
     Election::of(&SENATE, table).asks(&[], "93 ballots and 24 voters");

@@ -111,12 +111,14 @@ fn words() -> BTreeMap<String, BTreeMap<String, String>> {
 /// How grave the findings are that the program has of the fixtures, by code.
 fn severities() -> BTreeMap<String, String> {
     let scratch = tempfile::tempdir().unwrap();
-    // These take the options that `tests/certify` tries.
+    // No fixture leads to these; `tests/certify` and `tests/import` do.
     let mild = [
+        ("last-line-unfinished", "warning"),
         ("list-candidates", "note"),
         ("list-deputies", "note"),
         ("part-figures", "note"),
         ("part-has-findings", "warning"),
+        ("station-over-voters", "warning"),
     ];
     let mut found = BTreeMap::from(mild.map(|(code, severity)| (code.to_owned(), severity.to_owned())));
     for part in ["inputs", "oddities", "bad", "votes"] {

@@ -28,6 +28,7 @@ use saylau_sheets::row_rules::Cells;
 #[serde(deny_unknown_fields)]
 pub(crate) struct ElectionFormat {
     pub id: Spanned<String>,
+    pub revision: Option<Spanned<u64>>,
     pub date: Spanned<Datetime>,
     pub title: Spanned<Name>,
     pub part: Option<Spanned<Name>>,

@@ -17,6 +17,8 @@ use crate::{ElectionFile, LowerCommission, PartSettings, PartyList, levels, list
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Premises {
+    /// The revision of the counting rules that the file asks for; the first if it does not say.
+    pub revision: u64,
     /// The edition that decides instead of the one in force on the day of voting.
     pub edition: Option<&'static Edition>,
     /// The share of the voters who must cast a ballot in a custom contest.
@@ -107,8 +109,12 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         let contests = figures.contest.0.iter().map(|name| file.contest(name, election)).collect::<Result<_, _>>()?;
         Ok(ControlFigures { contests, ..figures.clone() })
     };
+    if let Some(revision) = format.revision.as_ref().filter(|revision| !(1..=2).contains(revision.get_ref())) {
+        return Err(file.complain(revision.span(), say!("this release knows the revisions 1 and 2")));
+    }
     let readings = || format.reading.iter();
     Ok(Premises {
+        revision: format.revision.as_ref().map_or(1, |revision| *revision.get_ref()),
         lower_commissions: levels::commissions(file, format)?,
         parts: levels::parts(file, format)?,
         lists: lists::read(file, format)?,

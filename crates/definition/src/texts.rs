@@ -685,4 +685,7 @@ saylau_tally::message::texts! {
     "this release knows the revisions 1 to 4"
         "бұл шығарылым 1–4 редакцияларды біледі"
         "этот выпуск знает редакции с 1 по 4"
+    "this release knows the revisions 1 and 2"
+        "бұл шығарылым 1 және 2 редакцияларды біледі"
+        "этот выпуск знает редакции 1 и 2"
 }

@@ -22,7 +22,8 @@ use saylau_tally::text::{Id, Text};
 use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
 use crate::described::Described;
 use crate::doubts::{
-    alike, assumed, cells, checks, completeness, copies, days, expected, impossible, invalid, lines, skipped, uncounted,
+    alike, assumed, cells, checks, completeness, copies, cut, days, expected, impossible, invalid, lines, skipped,
+    uncounted,
 };
 use crate::grouped::{Digests, DraftHints};
 use crate::inputs::{Inputs, RowCounts};
@@ -227,6 +228,7 @@ fn run_pipeline(
         mapping: reading.mapping.clone().map(|mapping| mappings.number(mapping)),
     };
     let rows: Vec<RowCounts> = readings.iter().map(&mut rows_of).collect();
+    let columns: Vec<_> = readings.iter().map(|reading| reading.mapping.clone()).collect();
     let selected: Vec<Option<Vec<bool>>> = readings.iter().map(|reading| reading.selected.clone()).collect();
     let ranked = ranked(&scope, &inputs, &readings);
     let by_first = || ranked.iter().copied().filter(|at| settings.election.contests[*at].ranked_reading().is_none());
@@ -237,6 +239,7 @@ fn run_pipeline(
     let mut assembled = assemble(&scope, &inputs, readings)?;
     every_row_is_accounted_for(&inputs, &rows, &assembled)?;
     unstated::fill_in_present(&scope, &mut assembled)?;
+    findings.extend(unstated::add_blank_to_invalid(&scope, &mut assembled));
     let corrections = make_corrections(folder, file, &scope, &mut assembled, &mut sources)?;
     let filled = unstated::fill_in_invalid(&scope, &mut assembled, corrections.as_deref().unwrap_or_default());
     let previous = read_previous(folder, file, &settings, &mut sources)?;
@@ -271,6 +274,8 @@ fn run_pipeline(
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
     counts.iter().try_for_each(check_no_overflow)?;
     findings.extend(impossible::check(&election, &counts));
+    let ballot_files = cut::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
+    findings.extend(ballot_files.check(&scope, &election, &counts));
     findings.extend(invalid::check(&scope, &election, &counts, &filled));
     premises::check(&scope, &election, &counts, &mut findings);
     findings.extend(uncounted::findings(&unused, &settings, &election, &counts));

@@ -322,4 +322,7 @@ saylau_tally::message::texts! {
     "The runoff is dated {day}, and its term ended on {last} (Law on Elections, Art. {article})."
         "Екінші турдың күні {day}, ал оның мерзімі {last} күні аяқталған (Сайлау туралы заң, {article}-бап)."
         "Второй тур датирован {day}, а его срок истёк {last} (Закон о выборах, ст. {article})."
+    "At {raised} {raised|station|stations} the blank and overvoted ballots exceed the stated invalid ones, so they are added to them."
+        "{raised} учаскеде бос және артық белгіленген бюллетеньдер көрсетілген жарамсыздардан көп, сондықтан олар жарамсыздарға қосылды."
+        "Пустых бюллетеней и бюллетеней с лишними отметками больше, чем указано недействительных, поэтому они прибавлены к недействительным. Таких участков: {raised}."
 }

@@ -7,9 +7,12 @@ use std::collections::BTreeSet;
 use saylau_sheets::error::Error;
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::{Account, Count, Figure};
+use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::message::say;
+use saylau_tally::relations;
 
 use crate::assemble::{Assembled, SourceGroup};
+use crate::doubts::assumed::message_finding;
 use crate::scope::Scope;
 
 /// Enters the number of electors present, from `election.toml`, at each constituency's single station. Fails if there
@@ -36,6 +39,28 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
         }
     }
     Ok(())
+}
+
+/// From revision 2, adds the blank and overvoted ballots to the invalid ones at each station where they cannot be among
+/// them. Returns a note for each contest in which that raises a stated figure.
+pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> Vec<Finding> {
+    let mut notes = Vec::new();
+    let stations = assembled.stations.iter_mut().filter(|_| scope.file.premises().revision > 1);
+    for ((group, contest), entries) in stations {
+        let (contest, mut raised) = (&scope.settings.election.contests[*contest], 0_u64);
+        for count in entries.iter_mut().map(|entry| &mut entry.count.count) {
+            let Some(invalid) = relations::invalid_with_parts(count, contest.votes_each) else { continue };
+            raised += u64::from(count.account(Account::Invalid).is_some());
+            count.accounts.insert(Account::Invalid, station_figure(invalid));
+        }
+        if raised > 0 && *group == SourceGroup::Count {
+            let note = say!(
+                "At {raised} {raised|station|stations} the blank and overvoted ballots exceed the stated invalid ones, so they are added to them."
+            );
+            notes.push(message_finding(&note, Severity::Note).about(&contest.id));
+        }
+    }
+    notes
 }
 
 /// The invalid ballots assumed for a station that reports none: its blank plus overvoted ballots. `None` if the station

@@ -88,6 +88,7 @@ codes! {
     PartHasFindings = "part-has-findings", PartFigures = "part-figures", StationInTwoParts = "station-in-two-parts",
     ListCandidates = "list-candidates", ListDeputies = "list-deputies",
     MoreVotesThanValidBallots = "more-votes-than-valid-ballots",
+    StationOverVoters = "station-over-voters", LastLineUnfinished = "last-line-unfinished",
 }
 
 impl Code {

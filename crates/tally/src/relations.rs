@@ -52,6 +52,18 @@ pub fn are_all_votes(votes: u64, account: impl Fn(Account) -> Option<u64>) -> bo
     account(Account::Valid) == Some(votes) || (marked.is_some() && marked == account(Account::InBoxes))
 }
 
+/// The invalid ballots of a station plus its blank and overvoted ones, where a voter has one vote and those cannot be among the invalid ones: they
+/// exceed them, or the ballots in the boxes are stated without any invalid ones.
+#[doc(hidden)]
+pub fn invalid_with_parts(count: &Count, votes_each: u64) -> Option<u64> {
+    let parts = [Account::Blank, Account::Overvoted].into_iter().filter_map(|part| count.account(part));
+    let parts = parts.reduce(u64::saturating_add).filter(|_| votes_each == 1)?;
+    let Some(invalid) = count.account(Account::Invalid) else { return count.account(Account::InBoxes).map(|_| parts) };
+    // If the boxes add up without them, it is their own figure that is wrong.
+    let adds_up = count.account(Account::InBoxes).is_some() && boxes(count, count.votes_cast().ok()?).ok()?.is_none();
+    (parts > invalid && !adds_up).then(|| invalid.saturating_add(parts))
+}
+
 /// Lines of which the first cannot be larger than the second without an explanation.
 const AT_MOST: [(Code, Account, Account); 3] = [
     (Code::MoreInBoxesThanIssued, Account::InBoxes, Account::Issued),

@@ -227,6 +227,12 @@ finding-more-ballots-than-present = There { $ballots-plural ->
 } present.
     .heading = More ballots than electors present
     .help = Compare both figures with the minutes of the sitting, and correct the one that is wrong.
+finding-station-over-voters = The station has more ballots ({ $ballots }) than voters on the list ({ $voters }).
+    .heading = A station with more ballots than voters
+    .help = Compare the figures with the signed protocol. A voter who registers on polling day is added to the list.
+finding-last-line-unfinished = The file may be cut short: its last line has no line end, and the choice there is the beginning of another choice.
+    .heading = The last ballot may be incomplete
+    .help = Compare the file with its original. If it is whole, add a line end.
 finding-more-votes-than-valid-ballots = The ballots less the invalid ones ({ $valid }) can hold at most { $most } votes, but the votes add up to { $votes }.
     .heading = More votes than the valid ballots can hold
     .help = Compare the figures with the signed protocol, and check how many votes a voter has.

@@ -51,10 +51,10 @@ fn a_result_says_everywhere_what_it_rests_on() {
 }
 
 #[test]
-fn a_name_that_decides_has_a_warning_unless_it_is_one_of_a_series() {
-    for (stray, why) in [("Mraia", "nearly “Maria”"), ("Masha", "on a single ballot")] {
-        Election::of(&PRESIDENT, &ballots(&[("Maria", 20), ("Timur", 19), (stray, 1)])).finds(&[], why);
-    }
+fn a_name_that_decides_is_doubted_unless_it_is_one_of_a_series() {
+    let with = |stray| Election::of(&PRESIDENT, &ballots(&[("Maria", 20), ("Timur", 19), (stray, 1)]));
+    assert_eq!(with("Mraia").answered("nearly “Maria”", &["--same", "Mraia=Maria"]), "Maria 21, Timur 19");
+    with("Masha").finds(&[], "on a single ballot");
     let lists = Election::of(&LISTS, &ballots(&[("Group A", 60), ("Group B", 30), ("Group C", 10)]));
     assert_eq!(lists.votes(&[]), "Group A 60, Group B 30, Group C 10");
 }

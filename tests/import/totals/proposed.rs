@@ -209,7 +209,7 @@ fn those_who_sign_get_no_vote() {
 
 #[test]
 fn initials_that_split_a_majority_are_named() {
-    Election::of(&MAJORITY, &ballots(&[("Alder", 8), ("Alder B.", 3), ("Elm", 8)])).finds(&[], "nearly “Alder”");
+    Election::of(&MAJORITY, &ballots(&[("Alder", 8), ("Alder B.", 3), ("Elm", 8)])).asks(&[], "nearly “Alder”");
 }
 
 #[test]

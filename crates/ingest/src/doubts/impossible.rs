@@ -1,7 +1,7 @@
 //! Detects impossible totals: more ballots than voters, or more electors present at a sitting than exist.
 //!
-//! A single station may have more ballots than registered voters, because voters from elsewhere vote there. Over many
-//! stations this evens out.
+//! A single station with more ballots than registered voters gets only a warning, because voters from elsewhere may
+//! vote there. Over many stations this evens out.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use saylau_tally::text::Id;
 use crate::doubts::completeness::stations_of;
 use crate::unstated;
 
-/// Returns a blocking finding for each constituency or region with impossible totals.
+/// Returns a finding for each station, constituency or region with impossible totals.
 pub(crate) fn check(election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (contest, count) in election.contests.iter().zip(counts) {
@@ -28,6 +28,7 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount]) -> Vec<Finding
         if !matches!(contest.kind, ContestKind::Custom(_)) {
             found.extend(in_regions(contest, count, &found));
         }
+        found.extend(count.stations.iter().filter_map(|station| at_station(contest, station)));
         findings.extend(found.into_iter().map(|finding| finding.about(&contest.id)));
     }
     findings
@@ -67,6 +68,14 @@ pub(crate) fn voters(
         let first = contest.first_round().filter(|_| contest.kind == ContestKind::Senate)?;
         of(first, election.contest(first)?.constituency(&constituency.id)?)
     })
+}
+
+/// Warns of more ballots than voters at a station. The relations of a protocol do so where the ballots are stated.
+fn at_station(contest: &Contest, station: &StationCount) -> Option<Finding> {
+    let voters = on_list([station]).filter(|_| station.count.account(Account::InBoxes).is_none());
+    let ballots = voters.map(|_| ballots(contest, [station]));
+    let finding = check_at_most(LaterCode::StationOverVoters, ("ballots", ballots), ("voters", voters))?;
+    Some(Finding { severity: Severity::Warning, ..finding }.station(&station.station))
 }
 
 fn in_constituency(contest: &Contest, stations: &[StationCount], voters: Option<u64>) -> impl Iterator<Item = Finding> {

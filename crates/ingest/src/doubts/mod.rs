@@ -7,6 +7,7 @@ pub(crate) mod checks;
 pub(crate) mod completeness;
 pub(crate) mod controls;
 pub(crate) mod copies;
+pub(crate) mod cut;
 pub(crate) mod days;
 pub(crate) mod expected;
 pub(crate) mod impossible;

@@ -8,6 +8,7 @@ use saylau_ingest::Loaded;
 use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, Count};
 use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::finding::{Code, LaterCode};
 use saylau_tally::mapping::{Layout, Meaning};
 use saylau_tally::message::{Message, say};
 
@@ -36,7 +37,9 @@ impl Election<'_> {
         let loaded = self.loaded()?;
         for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
             check_single_region(loaded, contest, count, &file, &mut ledger);
-            check_stations_against_voters(loaded, contest, count, (&file, purpose), &mut ledger);
+            if purpose == Purpose::Result && !matches!(contest.kind, ContestKind::Custom(_)) {
+                ask_about_excess_ballots(loaded, count, &file, &mut ledger);
+            }
         }
         self.ledger = ledger;
         Ok(())
@@ -52,57 +55,52 @@ pub(super) fn ballots_cast(count: &Count, contest: &Contest) -> u64 {
 
 /// The question about places with more ballots than voters. Each entry is (name, ballots, voters).
 pub(super) fn excess_ballots_question(places: &[(&str, u64, u64)]) -> Message {
-    say!("More people have voted than may vote. Which figure is wrong? {places}", places = excesses(places))
-}
-
-fn excesses(places: &[(&str, u64, u64)]) -> Message {
     let named = places.iter().take(MAX_NAMED).map(|(place, ballots, voters)| {
         say!("{} has {} {1|ballot|ballots} and {} {2|voter|voters}", format!("“{}”", visible(place)), *ballots, *voters)
     });
-    joined(named.chain((places.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", places.len())))), "; ")
+    let rest = (places.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", places.len())));
+    say!(
+        "More people have voted than may vote. Which figure is wrong? {places}",
+        places = joined(named.chain(rest), "; ")
+    )
 }
 
-/// Reports stations with more ballots than voters. Under the law that cannot be certified: even a voter who registers
-/// on polling day is added to the list first.
-fn check_stations_against_voters(
-    loaded: &Loaded,
-    contest: &Contest,
-    count: &ContestCount,
-    (file, purpose): (&str, Purpose),
-    ledger: &mut Ledger,
-) {
-    let figures = count.stations.iter().filter_map(|station| {
-        Some((station.station.as_str(), ballots_cast(&station.count, contest), station.count.account(Account::OnList)?))
+/// Asks about the stations at which the engine found more ballots than voters. Under the law that cannot be certified:
+/// even a voter who registers on polling day is added to the list first.
+fn ask_about_excess_ballots(loaded: &Loaded, count: &ContestCount, file: &str, ledger: &mut Ledger) {
+    let findings = loaded.findings.iter().filter(|finding| finding.contest.as_ref() == Some(&count.contest));
+    let above = findings.filter_map(|finding| {
+        let (ballots, voters) = match finding.code.as_str() {
+            code if code == LaterCode::StationOverVoters.name() => ("ballots", "voters"),
+            code if code == Code::MoreInBoxesThanOnList.name() => ("in_boxes", "on_list"),
+            _ => return None,
+        };
+        let voters = finding.number(voters).filter(|voters| *voters > 0)?;
+        Some((finding.station.as_ref()?.as_str(), finding.number(ballots)?, voters))
     });
-    let above: Vec<_> = figures.filter(|(_, ballots, voters)| (1..*ballots).contains(voters)).collect();
-    // The engine itself reports a stated number of ballots that is too large.
-    let is_unreported = || loaded.mappings.iter().all(|mapping| !mapping.accounts.contains_key(&Account::InBoxes));
+    let above: Vec<_> = above.collect();
     if above.is_empty() {
         return;
     }
-    if purpose == Purpose::Result && !matches!(contest.kind, ContestKind::Custom(_)) {
-        let accepted = Answer::advice(say!(
-            "If the commission lets the figures stand, use `saylau init` in the place of `saylau certify`, and certify the folder that it writes."
-        ));
-        let of_votes = loaded.mappings.iter().filter(|mapping| mapping.layout != Layout::Register);
-        let column = of_votes
-            .filter_map(|mapping| mapping.accounts.get(&Account::OnList)?.first())
-            .find_map(|column| column.header.clone().or(column.position.map(|at| at.to_string())));
-        // A list may be named after its voters.
-        let is_name =
-            |header: &&String| header.contains(' ') && account(header).is_none() && above.len() == count.stations.len();
-        let listed = column.as_ref().filter(is_name).map(|_| is_on_the_paper());
-        let unused = column.map(|column| {
-            Answer::new([Argument::column("none", column)], say!("the column does not count those who may vote"))
-        });
-        ledger.ask(
-            file,
-            excess_ballots_question(&above),
-            [Answer::advice(say!("Correct the file.")), accepted].into_iter().chain(listed).chain(unused),
-        );
-    } else if is_unreported() {
-        ledger.warn(say!("there are more ballots than voters on the list: {places}", places = excesses(&above)));
-    }
+    let accepted = Answer::advice(say!(
+        "If the commission lets the figures stand, use `saylau init` in the place of `saylau certify`, and certify the folder that it writes."
+    ));
+    let of_votes = loaded.mappings.iter().filter(|mapping| mapping.layout != Layout::Register);
+    let column = of_votes
+        .filter_map(|mapping| mapping.accounts.get(&Account::OnList)?.first())
+        .find_map(|column| column.header.clone().or(column.position.map(|at| at.to_string())));
+    // A list may be named after its voters.
+    let is_name =
+        |header: &&String| header.contains(' ') && account(header).is_none() && above.len() == count.stations.len();
+    let listed = column.as_ref().filter(is_name).map(|_| is_on_the_paper());
+    let unused = column.map(|column| {
+        Answer::new([Argument::column("none", column)], say!("the column does not count those who may vote"))
+    });
+    ledger.ask(
+        file,
+        excess_ballots_question(&above),
+        [Answer::advice(say!("Correct the file.")), accepted].into_iter().chain(listed).chain(unused),
+    );
 }
 
 /// Asks which region is meant if one constituency has stations in several. No maslikhat (local council), Senate

@@ -137,7 +137,7 @@ impl Beginning {
             _ => "constituency = \"constituency\"\n".to_owned(),
         };
         format!(
-            "id = {}\ndate = {}\ntitle = {}\n\n[corrections]\nfile = \"corrections.csv\"\n\n[register]\nfile = \"stations.csv\"\n\
+            "id = {}\ndate = {}\ntitle = {}\nrevision = 2\n\n[corrections]\nfile = \"corrections.csv\"\n\n[register]\nfile = \"stations.csv\"\n\
              [register.columns]\nstation = \"station\"\n{constituency}on_list = \"voters\"\n",
             text(&format!("{} {}", self.title, self.date)),
             self.date,

@@ -367,7 +367,9 @@ pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
     // If each file numbers its ballots from 1, the column is not a ballot id.
     let differs =
         |column: &Column| column.more_distinct || column.distinct * 100 >= column.filled * MIN_DISTINCT_ID_PERCENT;
-    let ballot = filled(&BALLOT_ID_HEADERS, &differs).or_else(|| called(Role::Ballot, &differs));
+    // A ballot that was scanned twice gets two record numbers, and keeps the number that was printed on it.
+    let imprinted = filled(&["ImprintedId"], &|column| column.more_distinct || 3 * column.distinct > column.filled);
+    let ballot = imprinted.or_else(|| filled(&BALLOT_ID_HEADERS, &differs)).or_else(|| called(Role::Ballot, &differs));
     // A known header still counts if a batch was sent twice or some cells are empty.
     let numbers = |column: &&Column| {
         let is_headed = UNIQUE_ID_HEADERS.contains(&column.header.as_str())

@@ -103,6 +103,27 @@ pub(crate) fn is_one_slip(one: &str, other: &str) -> bool {
     }
 }
 
+/// Abbreviations of up to this many letters often differ in only one of them.
+const SHORT_ABBREVIATION: usize = 4;
+
+/// Whether two near names differ as those of rivals often do: `Ivanov` and `Ivanova`, or `SPO` and `FPO`.
+pub(crate) fn may_be_rivals(one: &str, other: &str) -> bool {
+    let is_abbreviation = |name: &str| name.chars().count() <= SHORT_ABBREVIATION && !name.contains(char::is_lowercase);
+    let (mine, theirs) = (folded_words(one), folded_words(other));
+    let is_feminine =
+        |word: &String, all: &BTreeSet<String>| word.strip_suffix('a').is_some_and(|stem| all.contains(stem));
+    (is_abbreviation(one) && is_abbreviation(other))
+        || mine.difference(&theirs).any(|word| is_feminine(word, &theirs))
+        || theirs.difference(&mine).any(|word| is_feminine(word, &mine))
+}
+
+/// Whether two names that never stand in the same place may be one, as each clerk keeps to a spelling.
+pub(crate) fn may_be_local_spelling(one: &str, other: &str) -> bool {
+    let is_long = |name: &str| name.chars().count() >= LETTERS_PER_TYPO && !has_digit(name);
+    may_be_same_name(one, other)
+        || (is_long(one) && is_one_slip(one, other) && !differ_by_label(one, other) && !may_be_rivals(one, other))
+}
+
 /// Whether one name is the other with initials added.
 pub(crate) fn differ_by_initials(one: &str, other: &str) -> bool {
     let (one, other) = (folded_words(one), folded_words(other));

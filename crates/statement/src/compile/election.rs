@@ -122,6 +122,7 @@ impl Toml {
         let comment =
             if election.is_title_proposed { "  # CHECK: the title is the first line of the file" } else { "" };
         self.key("title", &(in_three_languages(|language| visible(election.title.get(language))) + comment));
+        self.key("revision", "2");
         for Assumed { why, about } in election.caveats.assumed.iter().cloned() {
             self.check_about("", why, about);
         }

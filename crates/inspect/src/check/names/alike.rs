@@ -10,7 +10,8 @@ use super::{Doubt, Names, Origin, ask_if_same, counted_apart, list_pairs};
 use crate::ask::ledger::Ledger;
 use crate::words::choices::role;
 use crate::words::near::{
-    differ_by_initials, differ_by_label, folded_words, in_brackets, is_cut, is_one_slip, may_be_same_name,
+    differ_by_initials, differ_by_label, folded_words, in_brackets, is_cut, is_one_slip, may_be_local_spelling,
+    may_be_rivals,
 };
 use crate::words::{answer, has_digit, match_key};
 
@@ -127,7 +128,7 @@ impl Names<'_> {
             let is_like = |other: &&&str| {
                 meant.contains_key(**other)
                     && self.stand_together(name, other)
-                    && may_be_same_name(name, other)
+                    && may_be_local_spelling(name, other)
                     && self.rows.never_meet(name, other)
             };
             let usual = near[name].iter().find(is_like).map_or(name, |other| meant[other]);
@@ -144,8 +145,16 @@ impl Names<'_> {
         }
     }
 
-    /// Warns of a name that is one slip from a more frequent one, or on a single ballot. Unless it is long and rare, or
-    /// differs by initials, only if the outcome depends on it.
+    /// Whether `--same` could make `name` the `meant` one, and the outcome depends on that.
+    pub(super) fn is_deciding_typo(&self, name: &str, meant: &str) -> bool {
+        self.are_cells
+            && self.choices().decides()
+            && !may_be_rivals(name, meant)
+            && self.depends_on(&[(name, Some(meant))])
+    }
+
+    /// Reports a name that is one slip from a more frequent one, or on a single ballot. Unless it is long and rare, or
+    /// differs by initials, only if the outcome depends on it; such a slip is a question.
     pub(super) fn check_slips(&self, near: &BTreeMap<&str, Vec<&str>>, ledger: &mut Ledger) {
         let is_open = |name: &str| self.law.request.hints.same.iter().all(|(_, meant)| meant != name);
         for (at, paper) in self.papers.iter().enumerate().filter(|_| self.origin != Origin::Totals) {
@@ -175,7 +184,12 @@ impl Names<'_> {
                     rivals.any(|other| tried.insert((votes(other), role(other), answer(other))) && decides(&other))
                 };
                 if let Some(meant) = near[name].iter().filter(is_slip).find(decides) {
-                    ledger.warn(counted_apart(name, &say!("it is nearly “{meant}”")));
+                    let why = say!("it is nearly “{meant}”");
+                    if self.is_deciding_typo(name, meant) && !self.is_confirmed(name) {
+                        self.ask(name, &why, &[meant], true, ledger);
+                    } else {
+                        ledger.warn(counted_apart(name, &why));
+                    }
                 } else if votes(name) == 1 && role(name).is_none() && *one_decides.get_or_insert_with(tips_the_scale) {
                     ledger.warn(counted_apart(name, &say!("it is on a single ballot, which could change the outcome")));
                 } else if let Some(meant) = near[name].iter().filter(is_slip).find(is_likely) {

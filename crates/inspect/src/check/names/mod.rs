@@ -135,7 +135,9 @@ impl<'n> Names<'n> {
         let doubts = open.filter_map(|(name, near)| {
             self.variant(name, near, &bracketed).or_else(|| self.typo(name, near)).or_else(|| self.oddity(name, &usual))
         });
-        let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| doubt.is_slight);
+        let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| {
+            doubt.is_slight && !doubt.meant.is_some_and(|meant| self.is_deciding_typo(doubt.name, meant))
+        });
         let short = self.short_names(&near);
         if self.ask_about_short_names(&short, &grave, ledger) {
             return;

@@ -20,7 +20,7 @@ use crate::state::columns::column_word;
 use crate::state::headers::sole_candidate;
 use crate::words::answer;
 use crate::words::choices::{abstains, is_account_name};
-use crate::words::near::{folded_words, may_be_same_name};
+use crate::words::near::{folded_words, may_be_local_spelling, may_be_same_name};
 use crate::words::neighbours::near_names;
 
 impl Rows for Paper<'_> {
@@ -174,7 +174,7 @@ pub(super) fn are_plain(names: &BTreeSet<&str>, meet: impl Fn(&str, &str) -> boo
             && !is_account_name(name)
             && !near
                 .iter()
-                .any(|other| fold(name) == fold(other) || (may_be_same_name(name, other) && !meet(name, other)))
+                .any(|other| fold(name) == fold(other) || (may_be_local_spelling(name, other) && !meet(name, other)))
     })
 }
 

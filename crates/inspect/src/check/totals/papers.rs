@@ -137,6 +137,9 @@ impl<'p> Paper<'p> {
                 }
             }
         }
+        for place in all.iter_mut().flat_map(|paper| &mut paper.places).filter(|place| place.blank > place.invalid) {
+            place.invalid = sum([place.invalid, std::mem::take(&mut place.blank)]);
+        }
         all.retain(|paper| !paper.names.is_empty());
         all
     }

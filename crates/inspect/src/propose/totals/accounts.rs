@@ -11,7 +11,7 @@ use saylau_reading::{Reading, Table, words};
 use saylau_statement::Vote;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
-use saylau_tally::relations::contradictions;
+use saylau_tally::relations::{contradictions, invalid_with_parts};
 
 use super::boxes::{self, MAX_PARTS_PERCENT, MIN_TOTAL_PERCENT};
 use crate::Role;
@@ -393,7 +393,11 @@ pub(crate) fn row_sum(table: &Table, columns: &[usize], row: usize) -> Option<u6
 pub(crate) fn misidentified(stations: &[(&Count, u64)]) -> Vec<Account> {
     let contradicted = |without: &[Account]| {
         let contradicts = |(count, votes_each): &&(&Count, u64)| {
-            !contradictions(&self::without_accounts(count, without), *votes_each).is_ok_and(|found| found.is_empty())
+            let mut count = self::without_accounts(count, without);
+            if let Some(sum) = invalid_with_parts(&count, *votes_each) {
+                count.accounts.insert(Account::Invalid, saylau_tally::count::Figure { sum, stations: 1 });
+            }
+            !contradictions(&count, *votes_each).is_ok_and(|found| found.is_empty())
         };
         stations.iter().step_by(1 + stations.len() / SAMPLE_ROWS).filter(contradicts).count()
     };

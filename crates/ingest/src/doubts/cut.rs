@@ -1,0 +1,79 @@
+//! Warns of a ballot file that may have lost the end of its last line, so that one choice reads as another.
+
+use std::io::{BufRead, BufReader, Read, Seek, SeekFrom};
+use std::sync::Arc;
+
+use saylau_definition::Layout;
+use saylau_sheets::folder::{Folder, ReadFile};
+use saylau_sheets::records::{Record, Records};
+use saylau_tally::count::ContestCount;
+use saylau_tally::election::Election;
+use saylau_tally::finding::{Finding, LaterCode, Place, Severity};
+use saylau_tally::mapping::{Mapping, Meaning};
+
+use crate::inputs::Inputs;
+use crate::scope::Scope;
+
+/// How much of a file's end is searched for its last line.
+const TAIL_BYTES: u64 = 1 << 12;
+
+/// The files of ballots as they were read, each usage with its column mapping.
+pub(crate) struct BallotFiles<'a> {
+    pub folder: &'a Folder,
+    pub inputs: &'a Inputs,
+    pub files: &'a [ReadFile],
+    pub mappings: &'a [Option<Arc<Mapping>>],
+}
+
+impl BallotFiles<'_> {
+    /// Returns a warning for each file whose last line has no line end and ends in the beginning of another choice.
+    pub(crate) fn check(&self, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
+        (0..self.inputs.usages.len()).filter_map(|usage| self.check_usage(usage, scope, election, counts)).collect()
+    }
+
+    fn check_usage(&self, at: usize, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Option<Finding> {
+        let (usage, mapping) = (self.inputs.usages[at], self.mappings[at].as_ref()?);
+        let (source, file) = (&scope.settings.sources[usage.source], &self.files[usage.file]);
+        // An archive or a workbook that is cut short does not open.
+        let (Layout::Choice { choices, .. }, None) = (&source.layout, &file.read_as) else { return None };
+        let path = self.inputs.path(at);
+        let mut text = self.folder.input(path).ok()?.open().ok()?;
+        let row = unfinished_row(&mut text, file.length, source.opening.delimiter)?;
+        let column = |meaning| usize::try_from(mapping.columns.get(&meaning)?.last()?.position?).ok();
+        let cell = |position: usize| Some(str::from_utf8(row.get(position - 1)?).ok()?.trim());
+        let choice = cell(column(Meaning::Choice).filter(|position| *position == row.len())?)?;
+
+        let is_meant = |id| mapping.contest.as_ref().is_none_or(|contest| contest == id);
+        let papers =
+            election.contests.iter().filter(|contest| is_meant(&contest.id)).flat_map(|one| &one.constituencies);
+        let options = papers.flat_map(|paper| &paper.options).map(|option| option.id.as_str());
+        let mut spellings = choices.keys().map(String::as_str).chain(options);
+        spellings.find(|other| other.len() > choice.len() && other.starts_with(choice))?;
+
+        text.rewind().ok()?;
+        let line = BufReader::new(text).split(b'\n').map_while(Result::ok).count() as u64;
+        let place = Place { file: path.to_owned(), line, column: None };
+        let finding = LaterCode::LastLineUnfinished.finding(Severity::Warning).at(place);
+        let name = column(Meaning::Station).and_then(cell);
+        let mut stations = counts
+            .iter()
+            .filter(|count| is_meant(&count.contest))
+            .flat_map(|count| count.stations.iter().map(|station| (&count.contest, &station.station)));
+        Some(match stations.find(|(_, station)| Some(station.as_str()) == name) {
+            Some((contest, station)) => finding.about(contest).station(station),
+            None => finding,
+        })
+    }
+}
+
+/// The last row of a text of `length` bytes, if it follows another line and has no line end.
+fn unfinished_row(text: &mut (impl Read + Seek), length: u64, delimiter: u8) -> Option<Record> {
+    let mut tail = Vec::new();
+    text.seek(SeekFrom::Start(length.saturating_sub(TAIL_BYTES))).ok()?;
+    text.read_to_end(&mut tail).ok()?;
+    let start = tail.iter().rposition(|byte| matches!(byte, b'\n' | b'\r'))? + 1;
+    let mut row = Record::default();
+    Records::new(&tail[start..], delimiter, 1).next(&mut row)?;
+    // A closing quote shows that the cell is whole.
+    (tail.last() != Some(&b'"')).then_some(row)
+}
