@@ -104,6 +104,7 @@ fn put(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failure> {
         // It is there to be read by others, as any new file.
         whole.as_file().set_permissions(fs::Permissions::from_mode(0o644)).map_err(failed)?;
     }
+    whole.as_file().sync_all().map_err(failed)?;
     whole.persist(page).map_err(|error| failed(error.error))?;
-    Ok(())
+    Ok(saylau_record::staging::sync_folder(folder).map_err(failed)?)
 }

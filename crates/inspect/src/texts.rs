@@ -2845,4 +2845,13 @@ saylau_tally::message::texts! {
     "“{name}” is not counted as votes; if it is a candidate or a list, add {option}"
         "«{name}» не учитывается как голоса; если это кандидат или список, добавьте {option}"
         "«{name}» дауыс ретінде саналмайды; егер бұл кандидат немесе тізім болса, {option} қосыңыз"
+    "Blocks, typed lines and minutes are read only in files of up to {size} KiB, and in up to {files} files or blocks. Split the file, or write one table under one header."
+        "Блоки, набранные строки и протоколы собраний читаются только в файлах до {size} КиБ и не более чем в {files} файлах или блоках. Разделите файл или запишите одну таблицу с одним заголовком."
+        "Блоктар, терілген жолдар және жиналыс хаттамалары {size} КиБ-қа дейінгі файлдарда және ең көбі {files} файлда не блокта ғана оқылады. Файлды бөліңіз немесе бір тақырып жолы бар бір кесте жазыңыз."
+    "This is not one table, and there is too much of it to be read in parts."
+        "Это не одна таблица, и данных слишком много, чтобы читать их по частям."
+        "Бұл бір кесте емес, ал деректер бөліп оқу үшін тым көп."
+    "Files with different headers are read only up to {files} files and {size} MiB in all. Give all files one header."
+        "Файлы с разными заголовками читаются, только если их не больше {files} и вместе они занимают до {size} МиБ. Дайте всем файлам один заголовок."
+        "Тақырып жолдары әртүрлі файлдар саны {files} данадан, ал жалпы көлемі {size} МиБ-тан аспаса ғана оқылады. Барлық файлға бірдей тақырып жолын беріңіз."
 }

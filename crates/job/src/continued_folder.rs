@@ -54,7 +54,7 @@ pub(crate) fn keep_with<T>(
         return Err(exists(&place.join(name)));
     }
     new.splice(..0, lacking(place, history.files()));
-    let copies = Copies::new(new, added.is_some_and(|(planned, _)| planned.plan.names_voters));
+    let copies = Copies::new(new, added.map(|(planned, _)| planned));
     let check = || added.and_then(|(_, before)| before.first_changed()).map_or(Ok(()), |file| Err(changed(file)));
     let change = FolderChange::make(staging, place, &copies, check)?;
     let written = write()?;
@@ -80,7 +80,7 @@ pub fn keep_before(place: &Path, texts: &[(&str, &str)]) -> Result<(), Error> {
     let mut history = History::of(&folder)?;
     history.keep(&folder, texts.iter().map(|(name, _)| *name))?;
     history.add(texts.iter().map(|(name, text)| ((*name).to_owned(), sha256(text.as_bytes()))).collect());
-    FolderChange::make(staging, place, &Copies::new(lacking(place, history.files()), false), || Ok(()))
+    FolderChange::make(staging, place, &Copies::new(lacking(place, history.files()), None), || Ok(()))
         .map(FolderChange::keep)
 }
 

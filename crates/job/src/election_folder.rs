@@ -1,6 +1,6 @@
 //! Writes the folder of a drafted election: whole or not at all, and over nothing that is there.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, Read};
 use std::iter;
@@ -20,18 +20,22 @@ use crate::{Error, Planned};
 pub(crate) const TOML: &str = "election.toml";
 
 /// The files that are copied into a folder, each with its name there.
-#[derive(Default)]
 pub(crate) struct Copies {
     files: Vec<(InputPath, String)>,
-    /// Whether they say who voted how.
-    are_private: bool,
+    /// The permissions of those that have no file of their own on the disk.
+    mode: u32,
     /// The copies that the count has made already.
     early: BTreeMap<PathBuf, Arc<EarlyCopy>>,
 }
 
 impl Copies {
-    pub(crate) fn new(files: Vec<(InputPath, String)>, are_private: bool) -> Self {
-        Self { files, are_private, early: BTreeMap::new() }
+    /// What is made in memory from the inputs of a `planned` election is as private as each of them.
+    pub(crate) fn new(files: Vec<(InputPath, String)>, planned: Option<&Planned>) -> Self {
+        let most = if planned.is_some_and(|planned| planned.plan.names_voters) { 0o600 } else { 0o666 };
+        let inputs = planned.map(Planned::inputs).unwrap_or_default();
+        let originals = inputs.iter().filter(|(path, _)| path.is_on_disk());
+        let modes = originals.filter_map(|(path, _)| fs::metadata(&**path).ok()).map(|original| mode(&original));
+        Self { files, mode: modes.fold(most, |all, own| all & own), early: BTreeMap::new() }
     }
 
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
@@ -39,13 +43,13 @@ impl Copies {
     }
 
     pub(crate) fn of(planned: &Planned, files: Vec<(InputPath, String)>) -> Self {
-        Self { files, are_private: planned.plan.names_voters, early: planned.store.take_copies() }
+        Self { early: planned.store.take_copies(), ..Self::new(files, Some(planned)) }
     }
 }
 
 /// Writes a folder that has only these texts, each under its name.
 pub fn put(out: &Path, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
-    put_copies(out, &Copies::default(), texts)
+    put_copies(out, &Copies::new(Vec::new(), None), texts)
 }
 
 /// Writes the folder, and gives the files that were written, `election.toml` first.
@@ -116,6 +120,7 @@ fn put_copies(out: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<Vec
     } else {
         let mut placed = Placed::default();
         others.iter().chain([&TOML]).try_for_each(|name| placed.put(&fresh.join(name), &out.join(name)))?;
+        placed.sync(out)?;
         placed.files.clear();
     }
     // With it, the folder keeps its states wherever its results go. It is whole without it.
@@ -140,7 +145,7 @@ pub(crate) fn fill(fresh: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Res
             let file = File::open(&**from).map_err(unread)?;
             file.metadata().and_then(|original| copy(file, mode(&original), to))
         } else {
-            copy(from.open().map_err(unread)?, if copied.are_private { 0o600 } else { 0o666 }, to)
+            copy(from.open().map_err(unread)?, copied.mode, to)
         };
         done.map_err(|error| cannot(&say!("copy"), from, &error))?;
     }
@@ -209,6 +214,15 @@ impl Placed {
         })?;
         self.files.push(to.to_owned());
         Ok(())
+    }
+
+    /// Flushes the new names to the disk, in each folder from that of a file up to `root`.
+    fn sync(&self, root: &Path) -> Result<(), Error> {
+        let above = self.files.iter().flat_map(|file| file.ancestors().skip(1));
+        let folders: BTreeSet<&Path> = above.filter(|folder| folder.starts_with(root)).collect();
+        folders
+            .iter()
+            .try_for_each(|folder| sync_folder(folder).map_err(|error| cannot(&say!("write"), folder, &error)))
     }
 }
 

@@ -16,6 +16,7 @@ use crate::compile::beginning::to_csv;
 use crate::compile::options::{from_names, name_numbers};
 use crate::compile::originals::Originals;
 use crate::open::folder::name_paths;
+use crate::open::lines::defused;
 use crate::propose::totals::stations::Copied;
 use crate::request::choices::DraftChoices;
 
@@ -58,7 +59,6 @@ pub(crate) fn from_copy(copy: &Figures, blanks: &[Option<usize>], choices: &Draf
             .into_iter()
             .map(|encoding| say!("the letters are read as {encoding}; check the names")),
     );
-    assumed.extend(copy.files.iter().flat_map(|file| file.unseen().remarks()));
     if originals.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
         assumed.push(EmptyVotes::ASSUMED);
     }
@@ -69,7 +69,7 @@ pub(crate) fn from_copy(copy: &Figures, blanks: &[Option<usize>], choices: &Draf
         let region = has_regions.then(|| copy.regions.get(&row[1]).cloned().unwrap_or_default());
         row.into_iter().chain(region)
     };
-    let figures = to_csv(&header, rows.into_iter().map(with_region));
+    let figures = to_csv(&header, rows.into_iter().map(with_region).map(|row| row.map(defused)));
     let layout =
         Layout::Copy { header, has_totals: !misfits.is_empty(), lacks_rows: lack_an_answer(&contests, choices) };
     let digests: BTreeMap<_, _> =

@@ -22,6 +22,7 @@ use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::sheets::{are_places, are_stations, constituencies, have_several_motions, name_contests};
 use crate::request::Request;
+use crate::words::wording::in_sheet;
 
 /// Drafts and counts an election that reads the tables in place; `None` if `election.toml` cannot describe them.
 /// Unless `together`, each table has its own contests. `beside` holds further sources, such as a register.
@@ -140,10 +141,16 @@ pub(crate) fn count_copy(
         );
     }
     let blanks = figures.blanks(&results[0], request);
+    // The engine warns of what a workbook hides only if it reads the workbook itself.
+    let mut caveats = caveats.clone();
+    for file in results.iter().flat_map(|taken| &taken.open.files) {
+        let hidden = file.unseen().remarks().into_iter().map(|remark| in_sheet(&file.public_name(), remark));
+        caveats.warnings.extend(hidden.filter(|warning| !caveats.warnings.contains(warning)).collect::<Vec<_>>());
+    }
     let attempt = Attempt::run(
         &|choices| Ok(from_copy(&figures, &blanks, choices)),
         &request.choices.only_counting(),
-        caveats,
+        &caveats,
         DraftHints::NONE,
         request,
     )?;

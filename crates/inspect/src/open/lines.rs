@@ -71,6 +71,18 @@ impl Line {
     }
 }
 
+/// Whether a spreadsheet would run a cell. A signed number and a quoted text such as `="017"` are only values.
+pub(super) fn is_formula(cell: &str) -> bool {
+    let Some(rest) = cell.strip_prefix(['=', '+', '-', '@']) else { return false };
+    let quoted = rest.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
+    !rest.bytes().all(|byte| byte.is_ascii_digit()) && quoted.is_none_or(|text| text.contains('"'))
+}
+
+/// A cell of a copy, with a space in front of a formula. Readers trim the space.
+pub(crate) fn defused(cell: String) -> String {
+    if is_formula(&cell) { format!(" {cell}") } else { cell }
+}
+
 /// Writes so many cells of each row, on the line that it has in the sheet.
 pub(super) fn write<'l>(rows: impl Iterator<Item = (&'l Line, usize)>, delimiter: u8) -> Vec<u8> {
     let (mut text, mut next) = (Vec::new(), 1);
@@ -80,7 +92,7 @@ pub(super) fn write<'l>(rows: impl Iterator<Item = (&'l Line, usize)>, delimiter
             line.number + 1 + line.cells.iter().take(cells).map(|cell| cell.matches('\n').count() as u64).sum::<u64>();
         let mut writer = csv::WriterBuilder::new().delimiter(delimiter).from_writer(&mut text);
         // Writing to memory cannot fail.
-        _ = writer.write_record((0..cells).map(|at| line.cell(at)));
+        _ = writer.write_record((0..cells).map(|at| defused(line.cell(at).to_owned())));
     }
     text
 }

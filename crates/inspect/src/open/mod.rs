@@ -9,7 +9,7 @@ pub(crate) mod folder;
 pub(crate) mod grids;
 mod headless;
 pub(crate) mod heads;
-mod lines;
+pub(crate) mod lines;
 pub(crate) mod lists;
 pub(crate) mod long;
 pub(crate) mod members;

@@ -39,7 +39,7 @@ use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::state::OpenTable;
-use crate::words::choices::heads_status;
+use crate::words::choices::{heads_status, is_personal_name};
 
 /// Larger files are not sampled a second time.
 const MAX_TYPED_BYTES: u64 = 1 << 20;
@@ -309,7 +309,12 @@ fn scanned_files(grouped: Option<&Grouped>) -> Vec<(PathBuf, String)> {
 }
 
 fn names_voters(BallotSet { files, .. }: &BallotSet) -> bool {
-    files.hints.iter().chain(&files.told).any(|role| *role == Some(Role::Voter))
+    // No header says that a typed roll call begins with the voters.
+    let names: BTreeSet<&String> = files.rows.iter().filter(|row| row.len() > 1).map(|row| &row[0]).collect();
+    let is_roll_call = files.dialects.iter().all(|dialect| !dialect.has_header)
+        && names.len() == files.rows.len()
+        && names.iter().all(|name| is_personal_name(name));
+    is_roll_call || files.hints.iter().chain(&files.told).any(|role| *role == Some(Role::Voter))
 }
 
 fn assumed_of_rows(all: &[BallotSet], has_all_contests: bool) -> impl Iterator<Item = Assumed> {

@@ -134,7 +134,7 @@ pub(crate) fn name_lines(statement: &Statement, table: &mut Table, choices: &Dra
     let is_person = |at: &usize| statement.basis(*at) == Some(Basis::Header);
     let has_lines = |at: &usize| {
         choices.decides()
-            && table.rows() <= MAX_TYPED_ROWS
+            && table.columns[*at].distinct <= MAX_TYPED_ROWS
             && table.columns[*at].texts.iter().any(|text| choices::is_protocol_line(text))
     };
     let people = statement.columns(Role::Beside).into_iter().find(is_person);

@@ -5,6 +5,11 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::is_control;
 
+/// A remark with the name of the sheet that it is about.
+pub(crate) fn in_sheet(name: &str, remark: Message) -> Message {
+    joined([Message::same(format!("“{}”", visible(name))), remark], ": ")
+}
+
 /// Formats the first few names in quotes, with an ellipsis if there are more.
 pub(crate) fn quoted_names<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
     const SHOWN: usize = 4;

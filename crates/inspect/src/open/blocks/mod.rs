@@ -27,6 +27,9 @@ use crate::words::{
 /// Fewer than one ballot in this many has a name twice.
 pub(crate) const REPEATS_ONE_IN: usize = 8;
 
+/// How much of a long file shows its layout.
+const BEGINNING_BYTES: u64 = 8 << 10;
+
 /// A file, or a sheet of a workbook, that is short enough to be typed by hand.
 #[derive(Clone)]
 pub(crate) struct Sheet {
@@ -70,9 +73,30 @@ impl Sheet {
         })
     }
 
+    /// The first lines of a file or sheet of any length, without a digest; `None` if it is damaged.
+    pub(crate) fn beginning(path: &InputPath, wanted: &Wanted) -> Option<Self> {
+        let (text, opened) = read_lines("", path, wanted, BEGINNING_BYTES).ok()?;
+        let text = String::from_utf8(text).ok().filter(|text| !is_markup(text.as_bytes()))?;
+        let is_worksheet = is_workbook(opened.read_as.as_ref());
+        let delimiter = if is_worksheet { wanted.delimiter } else { grid::delimiter(text.as_bytes()) };
+        let blocks = layout::blocks(&lines::read(text.as_bytes(), delimiter)?).unwrap_or_default();
+        let (name, sha256, encoding, unseen) = Default::default();
+        Some(Self { path: path.clone(), name, sha256, encoding, unseen, text, delimiter, blocks })
+    }
+
     /// The same sheet with another `text`, which is not cut into blocks.
     pub(super) fn with_text(&self, text: String) -> Self {
         Self { text, blocks: Vec::new(), ..self.clone() }
+    }
+
+    /// Its text as a copy has it, with no cell that a spreadsheet would run.
+    pub(crate) fn copy(&self) -> String {
+        let lines = lines::read(self.text.as_bytes(), self.delimiter).unwrap_or_default();
+        if !lines.iter().flat_map(Line::texts).any(lines::is_formula) {
+            return self.text.clone();
+        }
+        let text = lines::write(lines.iter().map(|line| (line, line.cells.len())), self.delimiter);
+        String::from_utf8_lossy(&text).into_owned()
     }
 
     pub(crate) fn label(&self) -> String {

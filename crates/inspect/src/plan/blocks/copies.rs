@@ -16,7 +16,7 @@ use crate::open::blocks::Sheet;
 use crate::plan::parts::plan_request;
 use crate::request::Request;
 use crate::request::hints::Hints;
-use crate::words::wording::sanitized;
+use crate::words::wording::{in_sheet, sanitized};
 
 /// The most letters of a title in the name of a file, which may have 255 bytes.
 const MAX_NAME: usize = 80;
@@ -69,7 +69,7 @@ impl Sheets<'_> {
             rounds[usize::from(arrangement.runoff.contains(&at))].push((path, block.text(sheet.delimiter)));
         }
         let whole = |sheet: &Sheet, folder: &str| {
-            (Path::join(&sheet.path, folder).join(file_name(&sheet.label()) + ".csv"), sheet.text.clone())
+            (Path::join(&sheet.path, folder).join(file_name(&sheet.label()) + ".csv"), sheet.copy())
         };
         rounds[0].extend(self.others.iter().map(|sheet| whole(sheet, "")));
         for sheet in self.runoff.iter().filter(|sheet| sheet.blocks.is_empty()) {
@@ -126,8 +126,11 @@ impl Sheets<'_> {
             election.assume(sanitized(&say!("the ballots stand in blocks, which are counted from copies: {names}")))?;
         }
         let encodings = encodings.iter().map(|encoding| say!("the letters are read as {encoding}; check the names"));
-        for assumed in encodings.chain(sheets().flat_map(|sheet| sheet.unseen.clone())).chain(self.left_out.clone()) {
+        for assumed in encodings.chain(self.left_out.clone()) {
             election.assume(assumed)?;
+        }
+        for sheet in sheets() {
+            sheet.unseen.iter().for_each(|hidden| election.remark(in_sheet(&sheet.label(), hidden.clone()).into()));
         }
         election.finished()
     }

@@ -3,6 +3,7 @@
 //! A sheet is counted where it is if that gives the figures of its blocks. Otherwise each block is read as a file.
 
 pub(super) mod copies;
+mod limits;
 mod relation;
 mod roll_calls;
 mod rounds;
@@ -15,7 +16,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 
 use self::relation::Relation;
-use self::sheets::{Sheets, open_sheets, prepare_blocks};
+use self::sheets::{Sheets, are_too_many, open_sheets, prepare_blocks};
 use self::votes::Vote;
 use super::classify::are_minutes;
 use super::parts;
@@ -25,7 +26,7 @@ use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone, leave_ou
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::totals::sheets::kept_apart;
-use crate::open::blocks::Block;
+use crate::open::blocks::{Block, Sheet};
 use crate::request::Request;
 use crate::request::choices::is_one_contest;
 use crate::words::has;
@@ -42,11 +43,13 @@ pub(super) fn plan(request: &Request) -> Result<Plan, TallyError> {
 /// Plans a request, by blocks if its ballots have several.
 fn by_blocks(request: &Request) -> Result<Plan, TallyError> {
     let whole = || parts::plan_request(request);
-    let Some(mut rounds) = open_sheets(request) else { return whole() };
+    let Some(mut rounds) = open_sheets(request) else { return limits::plan_uncut(request) };
     if let Some(plan) = typed::plan(&mut rounds, request)? {
         return Ok(plan);
     } else if request.choices.reading.is_some() {
         return whole();
+    } else if are_too_many(rounds.iter().flatten()) && rounds.iter().flatten().any(Sheet::is_side_by_side) {
+        return limits::plan_uncut(request);
     }
     let [mut all, runoff] = rounds;
     if !prepare_blocks(&mut all, &runoff, request) || are_minutes(request) {

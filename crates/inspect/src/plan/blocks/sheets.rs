@@ -13,6 +13,7 @@ use crate::Role;
 use crate::check::named_votes::names_vote;
 use crate::open;
 use crate::open::blocks::{Block, Sheet};
+use crate::open::typed::in_cells;
 use crate::plan::classify::not_counted;
 use crate::plan::files::files_by_round;
 use crate::plan::{ballots, members};
@@ -23,19 +24,26 @@ use crate::words::is_named;
 use crate::words::votes::names_place;
 
 /// More files or blocks than this were written by a program.
-const MAX_BLOCKS: usize = 200;
+pub(super) const MAX_BLOCKS: usize = 200;
+
+/// Whether the request leaves the layout of its files open, and wants an outcome.
+pub(super) fn may_be_cut(request: &Request) -> bool {
+    request.choices.decides() && !matches!(request.profile, ByProfile::Named(_))
+}
 
 /// The sheets of both rounds; `None` unless all may have been typed by hand.
 pub(super) fn open_sheets(request: &Request) -> Option<[Vec<Sheet>; 2]> {
     open_up_to(0, request)
 }
 
+/// Whether there are more blocks than can be cut.
+pub(super) fn are_too_many<'s>(sheets: impl Iterator<Item = &'s Sheet>) -> bool {
+    sheets.map(|sheet| sheet.blocks.len()).sum::<usize>() > MAX_BLOCKS
+}
+
 /// The same with longer files too, as long as each keeps to its share of so many `bytes`.
 pub(super) fn open_up_to(bytes: u64, request: &Request) -> Option<[Vec<Sheet>; 2]> {
-    if !request.choices.decides() || matches!(request.profile, ByProfile::Named(_)) {
-        return None;
-    }
-    let wanted = open::wanted("", &request.look).ok()?;
+    let wanted = open::wanted("", &request.look).ok().filter(|_| may_be_cut(request))?;
     let of_file = |path: &InputPath, files: usize| -> Option<Vec<Sheet>> {
         let bytes = open::cut::MAX_BYTES.max(bytes / files as u64);
         path.length().filter(|length| *length <= bytes)?;
@@ -50,7 +58,10 @@ pub(super) fn open_up_to(bytes: u64, request: &Request) -> Option<[Vec<Sheet>; 2
         sheets.filter(has_cells).map(|sheet| Sheet::open(path, &sheet, 2 * bytes)).collect()
     };
     let [first, second] = files_by_round(request).ok()?.map(|(paths, _)| {
-        let sheets = (paths.len() <= MAX_BLOCKS)
+        // Typed lines have no other reader, so any number of such files is opened.
+        let is_typed = |sheet: &Sheet| in_cells(sheet, request.choices.answers()).is_some();
+        let are_typed = || of_file(&paths[0], paths.len()).is_some_and(|sheets| sheets.iter().all(is_typed));
+        let sheets = (paths.len() <= MAX_BLOCKS || are_typed())
             .then(|| paths.iter().map(|path| of_file(path, paths.len())).collect::<Option<Vec<_>>>())??;
         Some(sheets.into_iter().flatten().collect::<Vec<_>>())
     });
@@ -62,7 +73,7 @@ pub(super) fn prepare_blocks(first: &mut [Sheet], second: &[Sheet], request: &Re
     let blocks = || first.iter().chain(second).map(|sheet| &sheet.blocks);
     // Beside a column headed `file`, no option could speak of the blocks.
     let has_file_column = blocks().flatten().flat_map(Block::headers).any(|header| header == "file");
-    if blocks().all(|own| own.len() < 2) || blocks().flatten().count() > MAX_BLOCKS || has_file_column {
+    if blocks().all(|own| own.len() < 2) || are_too_many(first.iter().chain(second)) || has_file_column {
         return false;
     }
     for sheet in first.iter_mut().filter(|sheet| sheet.blocks.len() == 1 && lists_members(sheet, request)) {

@@ -44,10 +44,32 @@ const MAX_BYTES: u64 = 1 << 20;
 /// The files of a request, if there are several with different headers, answers or sheets, and an outcome is wanted.
 fn heads(request: &Request) -> Option<Vec<Head>> {
     let [(paths, _), _] = files_by_round(request).ok().filter(|_| request.choices.decides())?;
-    if !(2..=MAX_FILES).contains(&paths.len()) || paths.iter().map(InputPath::length).sum::<Option<u64>>()? > MAX_BYTES
-    {
+    if paths.len() < 2 || exceed_limit(&paths) {
         return None;
     }
+    unlike_heads(&paths, request)
+}
+
+fn exceed_limit(paths: &[InputPath]) -> bool {
+    paths.len() > MAX_FILES
+        || paths.iter().map(InputPath::length).sum::<Option<u64>>().is_none_or(|all| all > MAX_BYTES)
+}
+
+/// Names the limit, if it is all that keeps the files of a request from being read each alone.
+fn limit(request: &Request) -> Option<Answer> {
+    let [(paths, _), _] = files_by_round(request).ok().filter(|_| request.choices.decides())?;
+    let step = 1 + paths.len() / MAX_FILES;
+    let sample: Vec<_> =
+        (paths.len() > 1 && exceed_limit(&paths)).then(|| paths.iter().step_by(step))?.cloned().collect();
+    let (files, size) = (MAX_FILES, MAX_BYTES >> 20);
+    unlike_heads(&sample, request).map(|_| {
+        Answer::advice(say!(
+            "Files with different headers are read only up to {files} files and {size} MiB in all. Give all files one header."
+        ))
+    })
+}
+
+fn unlike_heads(paths: &[InputPath], request: &Request) -> Option<Vec<Head>> {
     let wanted = wanted("", &request.look).ok()?;
     let head = |path| match Head::open(path, &wanted) {
         Err(error) if wanted.sheet.is_none() => {
@@ -91,7 +113,7 @@ pub(super) fn plan(request: &Request, mut together: Result<Plan, TallyError>) ->
     let asks = |option| matches!(&together, Err(TallyError::Draft(error)) if error.offers(option));
     let is_told = request.choices.told().any(|told| told.names_sheets()) && !asks("keep");
     let Some(heads) = is_told.then(|| heads(request)).flatten() else {
-        return with_repeated_voters(together?, request);
+        return with_repeated_voters(together.map_err(|error| error.offering(limit(request).as_slice()))?, request);
     };
     let counted = together.as_ref().ok().filter(|plan| is_countable(&plan.draft) && plan.count.is_ok());
     let mut alone = match Alone::read(&heads, request) {

@@ -10,7 +10,7 @@ use super::Motions;
 use crate::Role;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::ColumnOption;
-use crate::state::MAX_TYPED_ROWS;
+use crate::state::MAX_ROWS;
 use crate::state::cells::column;
 use crate::words::choices::{bare_name, has_capitals, is_personal_name, is_protocol_line};
 use crate::words::figures::is_figure;
@@ -44,7 +44,7 @@ struct Motion<'g> {
 
 /// The table of such minutes, with a row for each motion; `None` for any other sheet.
 pub(crate) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<Table> {
-    if !choices.may_have_minutes() || choices.reading.is_some() || grid.lines().len() > MAX_TYPED_ROWS {
+    if !choices.may_have_minutes() || choices.reading.is_some() || grid.lines().len() > MAX_ROWS {
         return None;
     }
     let all = motions(grid)?;

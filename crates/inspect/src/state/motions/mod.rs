@@ -34,7 +34,7 @@ impl Motions {
     /// `None` unless every column with figures is explained, in a way that agrees with what is `stated`.
     pub(super) fn find(table: &mut Table, stated: &Statement) -> Option<Self> {
         let is_plain = !table.turned && !table.grouped && table.title_column().is_none();
-        if !is_plain || table.rows() > MAX_TYPED_ROWS {
+        if !is_plain {
             return None;
         }
         let (yes, no) = answers(table)?;
@@ -89,8 +89,8 @@ impl Motions {
 /// The last line with votes, if it has no title and adds up those of different motions. Such a sum decides nothing, and
 /// would pass for more votes on the last motion.
 pub(super) fn total_line(grid: &Grid) -> Option<u64> {
-    let mut rows = (grid.lines().len() <= MAX_TYPED_ROWS).then(|| grid.lines())?;
-    let (titles, answers) = rows.find_map(|(_, cells)| {
+    let mut rows = grid.lines();
+    let (titles, answers) = rows.by_ref().take(MAX_TYPED_ROWS).find_map(|(_, cells)| {
         let [yes, no] = [true, false].map(|side| cells.iter().rposition(|cell| answer(cell) == Some(side)));
         let is_headed = |cell: &&str| heads_motions(cell) || documented(cell) == Some(Role::Contest);
         Some((cells[..yes.min(no)?].iter().rposition(is_headed)?, [yes?, no?]))

@@ -10,7 +10,7 @@ use saylau_statement::{Role, Statement, says_total};
 use super::Motions;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::{ColumnOption, HEADER};
-use crate::state::MAX_TYPED_ROWS;
+use crate::state::MAX_ROWS;
 use crate::state::cells::column;
 use crate::words::figures::{is_figure, is_nil};
 use crate::words::tallies::{is_spoken_of, outcome};
@@ -23,7 +23,7 @@ pub(crate) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<Table> {
     // `--strict` asks to confirm the first column of the copy.
     let agrees = |told: ColumnOption| told.names_files() || (told.role, told.columns) == (Role::Contest, "1");
     let is_open = choices.may_have_minutes() && choices.reading.is_none() && choices.told().all(agrees);
-    if !(choices.answers() && (is_told || is_open)) || grid.lines().len() > MAX_TYPED_ROWS {
+    if !(choices.answers() && (is_told || is_open)) || grid.lines().len() > MAX_ROWS {
         return None;
     }
     let rows: Vec<_> = grid.lines().filter(|(_, cells)| cells.iter().any(|cell| !cell.is_empty())).collect();

@@ -104,9 +104,12 @@ fn has(xml: &[u8], word: &str) -> bool {
     memmem::find(xml, word.as_bytes()).is_some()
 }
 
+/// The content of a part. The names of parts do not depend on case.
 fn member(book: &mut Book, name: &str) -> Option<Vec<u8>> {
+    let in_any_case = || book.file_names().position(|own| own.is_ok_and(|own| own.eq_ignore_ascii_case(name)));
+    let index = book.index_for_name(name).or_else(in_any_case)?;
     let mut xml = Vec::new();
-    book.by_name(name).ok()?.read_to_end(&mut xml).ok()?;
+    book.by_index(index).ok()?.read_to_end(&mut xml).ok()?;
     Some(xml)
 }
 

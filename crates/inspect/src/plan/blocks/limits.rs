@@ -1,0 +1,73 @@
+//! Plans files that are too long or too many to be cut, and names that limit where their beginning would need cutting.
+
+use std::path::Path;
+
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::Wanted;
+use saylau_tally::message::say;
+
+use super::sheets::{MAX_BLOCKS, may_be_cut};
+use crate::Role;
+use crate::amend::plan::Plan;
+use crate::ask::Answer;
+use crate::ask::error::{DraftError, TallyError};
+use crate::open;
+use crate::open::blocks::Sheet;
+use crate::open::cut::MAX_BYTES;
+use crate::open::typed::in_cells;
+use crate::plan::classify::has_minutes;
+use crate::plan::files::files_by_round;
+use crate::plan::parts;
+use crate::request::Request;
+
+/// The beginnings of so many files or sheets are looked at.
+const MAX_SAMPLED: usize = 40;
+
+/// Plans the files as they are. Stops if that would lose a table beside the first, or count minutes as ballots.
+pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
+    let limit = || {
+        let (files, size) = (MAX_BLOCKS, MAX_BYTES >> 10);
+        Answer::advice(say!(
+            "Blocks, typed lines and minutes are read only in files of up to {size} KiB, and in up to {files} files or blocks. Split the file, or write one table under one header."
+        ))
+    };
+    let names_votes = request.choices.tells(&[Role::Beside, Role::Choice, Role::Option, Role::Votes, Role::Rank]);
+    let beginnings = beginnings(request).unwrap_or_default();
+    let is_misread = |sheet: &&Sheet| has_ballots_side_by_side(sheet) || begins_with_minutes(sheet, request);
+    if let Some(sheet) = beginnings.iter().filter(|_| !names_votes).find(is_misread) {
+        let question = say!("This is not one table, and there is too much of it to be read in parts.");
+        return Err(DraftError::ask(sheet.path.display().to_string(), question, [limit()]).into());
+    }
+    parts::plan_request(request).map_err(|error| {
+        let needs_cutting =
+            |sheet: &Sheet| sheet.blocks.len() > 1 || in_cells(sheet, request.choices.answers()).is_some();
+        error.offering(beginnings.iter().any(needs_cutting).then(limit).as_slice())
+    })
+}
+
+/// The first lines of the first files or sheets; `None` where no file would be cut in any case.
+fn beginnings(request: &Request) -> Option<Vec<Sheet>> {
+    let wanted = &open::wanted("", &request.look).ok().filter(|_| may_be_cut(request))?;
+    let of_file = |path: &InputPath| -> Vec<Sheet> {
+        let names = if wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
+        let mut all: Vec<_> = names.into_iter().map(|name| Wanted { sheet: Some(name), ..wanted.clone() }).collect();
+        all.extend(all.is_empty().then(|| wanted.clone()));
+        all.iter().take(MAX_SAMPLED).filter_map(|sheet| Sheet::beginning(path, sheet)).collect()
+    };
+    let [(first, _), (second, _)] = files_by_round(request).ok()?;
+    Some([first, second].iter().flat_map(|paths| paths.iter().flat_map(of_file).take(MAX_SAMPLED)).collect())
+}
+
+fn has_ballots_side_by_side(sheet: &Sheet) -> bool {
+    let mut columns = sheet.blocks.iter().filter(|block| block.holds_ballots()).map(|block| block.column);
+    columns.next().is_some_and(|first| columns.any(|other| other != first))
+}
+
+/// Whether the beginning of a file is read as minutes, and the whole file is not.
+fn begins_with_minutes(sheet: &Sheet, request: &Request) -> bool {
+    let path = Path::new("beginning.csv");
+    let beginning = || request.store.with(path, sheet.text.clone().into_bytes()).at(path);
+    request.choices.may_have_minutes()
+        && sheet.path.length() > Some(MAX_BYTES)
+        && has_minutes(&beginning(), false, request)
+}
