@@ -14,6 +14,8 @@ mod changing;
 #[cfg(unix)]
 mod copies;
 #[cfg(unix)]
+mod flushed;
+#[cfg(unix)]
 mod hindered;
 #[cfg(unix)]
 mod history;

@@ -3,6 +3,7 @@
 mod added_files;
 mod answers;
 mod apart;
+mod arithmetic;
 mod blocks;
 mod boxes;
 mod coincidences;
@@ -10,11 +11,13 @@ mod columns;
 mod constituencies;
 mod continued;
 mod controls;
+mod copies;
 mod cut;
 mod damage;
 mod declarations;
 mod documents;
 mod doubts;
+mod dropped_names;
 mod electors;
 mod elsewhere;
 mod figures;
@@ -24,6 +27,7 @@ mod habits;
 mod headings;
 mod law;
 mod layouts;
+mod limits;
 mod literal;
 mod marks;
 mod meetings;
@@ -39,9 +43,12 @@ mod other_figures;
 mod overlooked;
 mod paper;
 mod parts;
+#[cfg(unix)]
+mod pasted;
 mod proposed;
 mod protocols;
 mod rankings;
+mod roles;
 mod roll_calls;
 mod rounds;
 mod rulings;
@@ -331,7 +338,7 @@ fn no_more_people_vote_than_may() {
     let table =
         "station,registered,Ash,Elm,invalid\n11,840,301,352,6\n12,910,322,371,4\n13,415,512,88,3\n14,770,280,333,7\n";
     Election::of(&PRESIDENT, table).asks(&[], "“13” has 603 ballots and 415 voters");
-    Election::of(&MAJORITY, table).finds(&[], ",13,The station has more ballots (603) than voters on the list (415)");
+    Election::of(&MAJORITY, table).finds(&[], ",13,Station 13 has more ballots (603) than voters on the list (415)");
     let table =
         "region,electors,candidate,votes\nNorth,24,Ash,61\nNorth,24,Elm,32\nSouth,190,Fir,99\nSouth,190,Oak,50\n";
     Election::of(&SENATE, table).asks(&[], "93 ballots and 24 voters");

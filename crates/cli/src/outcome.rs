@@ -8,6 +8,7 @@ use saylau_ingest::Loaded;
 use saylau_inspect::DraftKind;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, guards};
+use saylau_record::staging::sync_folder;
 use saylau_report::{Documents, Summary};
 use saylau_tally::message::{Message, say};
 use tempfile::NamedTempFile;
@@ -106,5 +107,5 @@ fn put(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failure> {
     }
     whole.as_file().sync_all().map_err(failed)?;
     whole.persist(page).map_err(|error| failed(error.error))?;
-    Ok(saylau_record::staging::sync_folder(folder).map_err(failed)?)
+    sync_folder(folder).map_err(failed)
 }

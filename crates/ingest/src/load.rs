@@ -231,7 +231,6 @@ fn run_pipeline(
     let columns: Vec<_> = readings.iter().map(|reading| reading.mapping.clone()).collect();
     let selected: Vec<Option<Vec<bool>>> = readings.iter().map(|reading| reading.selected.clone()).collect();
     let ranked = ranked(&scope, &inputs, &readings);
-    let by_first = || ranked.iter().copied().filter(|at| settings.election.contests[*at].ranked_reading().is_none());
     findings.extend(skipped::findings(&inputs, &readings));
     let unused = unused::merge_across_files(&scope, &inputs, &readings);
     findings.extend(selection::findings(&inputs, &readings));
@@ -261,10 +260,7 @@ fn run_pipeline(
     findings.extend(lists::enter(file, &mut election)?);
     findings.extend(days::findings(&settings, corrections.as_deref().unwrap_or_default()));
     let rankings = assembled.rankings.finish(&scope, &ranked);
-    for contest in by_first() {
-        findings.push(Finding::new(Code::FirstPreferences, Severity::Warning).about(scope.contest_id(contest)));
-        election.contests[contest].ranked = !scope.settings.contests[contest].first_preferences;
-    }
+    findings.extend(mark_first_preferences(&scope, &ranked, &mut election));
     let (incomplete, alike) = rayon::join(
         || completeness::check(&scope, &election, &counts, &assembled.aside),
         || alike::check(&scope, &election, &counts),
@@ -336,6 +332,16 @@ fn ranked(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> BTreeSet<u
     let counted =
         |reading: &&SourceRows| scope.settings.sources[inputs.usages[reading.usage].source].purpose == Purpose::Count;
     readings.iter().filter(counted).flat_map(|reading| reading.ranked.iter().copied()).collect()
+}
+
+/// Marks the `ranked` contests whose rule counts only first preferences, and returns a warning for each.
+fn mark_first_preferences(scope: &Scope, ranked: &BTreeSet<usize>, election: &mut Election) -> Vec<Finding> {
+    let by_first = ranked.iter().copied().filter(|at| scope.settings.election.contests[*at].ranked_reading().is_none());
+    let mark = |contest: usize| {
+        election.contests[contest].ranked = !scope.settings.contests[contest].first_preferences;
+        Finding::new(Code::FirstPreferences, Severity::Warning).about(scope.contest_id(contest))
+    };
+    by_first.map(mark).collect()
 }
 
 /// Fails if a multi-seat contest has ballots with several marks but no `votes_each`, since they may be valid.

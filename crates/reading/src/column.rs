@@ -207,12 +207,7 @@ impl Column {
             cells,
             texts,
         };
-        if column.header.is_none() && ratio(distinct, filled) <= HALF && column.holds_offices() {
-            column.header = Some(Header::Contest);
-        }
-        if kind == Kind::Share && column.above.contains('%') {
-            column.header = None;
-        }
+        column.revise_header(ratio(distinct, filled) <= HALF);
         if kind == Kind::Figure {
             column.revise_numeric_role();
             let unknown = column.header.is_none() && column.account.is_none();
@@ -224,6 +219,15 @@ impl Column {
                 || column.is_constant();
         }
         column
+    }
+
+    /// Offices that `recur` make a column of contests. Percentages under their own heading have no role.
+    fn revise_header(&mut self, recur: bool) {
+        if self.kind == Kind::Share && self.above.contains('%') {
+            self.header = None;
+        } else if self.header.is_none() && recur && self.holds_offices() {
+            self.header = Some(Header::Contest);
+        }
     }
 
     /// Revises the role of a numeric column, since some headers mean something else above numbers.

@@ -227,7 +227,7 @@ finding-more-ballots-than-present = There { $ballots-plural ->
 } present.
     .heading = More ballots than electors present
     .help = Compare both figures with the minutes of the sitting, and correct the one that is wrong.
-finding-station-over-voters = The station has more ballots ({ $ballots }) than voters on the list ({ $voters }).
+finding-station-over-voters = Station { $station } has more ballots ({ $ballots }) than voters on the list ({ $voters }).
     .heading = A station with more ballots than voters
     .help = Compare the figures with the signed protocol. A voter who registers on polling day is added to the list.
 finding-last-line-unfinished = The file may be cut short: its last line has no line end, and the choice there is the beginning of another choice.

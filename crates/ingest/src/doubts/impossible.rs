@@ -75,7 +75,8 @@ fn at_station(contest: &Contest, station: &StationCount) -> Option<Finding> {
     let voters = on_list([station]).filter(|_| station.count.account(Account::InBoxes).is_none());
     let ballots = voters.map(|_| ballots(contest, [station]));
     let finding = check_at_most(LaterCode::StationOverVoters, ("ballots", ballots), ("voters", voters))?;
-    Some(Finding { severity: Severity::Warning, ..finding }.station(&station.station))
+    let finding = finding.station(&station.station).with("station", Value::Text(station.station.to_string()));
+    Some(Finding { severity: Severity::Warning, ..finding })
 }
 
 fn in_constituency(contest: &Contest, stations: &[StationCount], voters: Option<u64>) -> impl Iterator<Item = Finding> {

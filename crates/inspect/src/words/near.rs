@@ -111,7 +111,7 @@ pub(crate) fn may_be_rivals(one: &str, other: &str) -> bool {
     let is_abbreviation = |name: &str| name.chars().count() <= SHORT_ABBREVIATION && !name.contains(char::is_lowercase);
     let (mine, theirs) = (folded_words(one), folded_words(other));
     let is_feminine =
-        |word: &String, all: &BTreeSet<String>| word.strip_suffix('a').is_some_and(|stem| all.contains(stem));
+        |word: &String, all: &BTreeSet<String>| word.strip_suffix(&fold("a")).is_some_and(|stem| all.contains(stem));
     (is_abbreviation(one) && is_abbreviation(other))
         || mine.difference(&theirs).any(|word| is_feminine(word, &theirs))
         || theirs.difference(&mine).any(|word| is_feminine(word, &mine))

@@ -65,10 +65,7 @@ impl TotalsLayout {
         let TableReading { table, reading, .. } = taken;
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
-        let share_row = |pair: &[Fact]| pair[0].row == pair[1].row && pair[0].contest != pair[1].contest;
-        let side_by_side = taken.open.is_rearranged
-            || (roles.contests.is_empty() && reading.facts.contests.len() > 1)
-            || reading.facts.list.windows(2).any(share_row);
+        let side_by_side = taken.open.is_rearranged || has_contests_side_by_side(reading);
         // The columns of file names and titles are virtual, so no skip rule can refer to them.
         let skips_files = table
             .file_column()
@@ -318,6 +315,12 @@ impl TotalsLayout {
     pub(crate) fn listed(self) -> Self {
         Self { listed: true, says: Vec::new(), ..self }
     }
+}
+
+/// Whether no column names the contests of a table, or one row has several of them.
+fn has_contests_side_by_side(Reading { roles, facts, .. }: &Reading) -> bool {
+    let share_row = |pair: &[Fact]| pair[0].row == pair[1].row && pair[0].contest != pair[1].contest;
+    (roles.contests.is_empty() && facts.contests.len() > 1) || facts.list.windows(2).any(share_row)
 }
 
 /// Whether the header of a page interrupts a merged cell. The engine would fill the rows below with that header.

@@ -6,6 +6,7 @@ use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
 use saylau_tally::message::say;
 
+use super::figures;
 use super::sheets::{MAX_BLOCKS, may_be_cut};
 use crate::Role;
 use crate::amend::plan::Plan;
@@ -19,9 +20,13 @@ use crate::plan::classify::has_minutes;
 use crate::plan::files::files_by_round;
 use crate::plan::parts;
 use crate::request::Request;
+use crate::request::hints::Hints;
 
 /// The beginnings of so many files or sheets are looked at.
 const MAX_SAMPLED: usize = 40;
+
+/// A title, three sides, an outcome and an empty line.
+const LINES_OF_MOTION: usize = 6;
 
 /// Plans the files as they are. Stops if that would lose a table beside the first, or count minutes as ballots.
 pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
@@ -33,7 +38,7 @@ pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
     };
     let names_votes = request.choices.tells(&[Role::Beside, Role::Choice, Role::Option, Role::Votes, Role::Rank]);
     let beginnings = beginnings(request).unwrap_or_default();
-    let is_misread = |sheet: &&Sheet| has_ballots_side_by_side(sheet) || begins_with_minutes(sheet, request);
+    let is_misread = |sheet: &&Sheet| loses_block(sheet, request) || begins_with_minutes(sheet, request);
     if let Some(sheet) = beginnings.iter().filter(|_| !names_votes).find(is_misread) {
         let question = say!("This is not one table, and there is too much of it to be read in parts.");
         return Err(DraftError::ask(sheet.path.display().to_string(), question, [limit()]).into());
@@ -58,16 +63,33 @@ fn beginnings(request: &Request) -> Option<Vec<Sheet>> {
     Some([first, second].iter().flat_map(|paths| paths.iter().flat_map(of_file).take(MAX_SAMPLED)).collect())
 }
 
-fn has_ballots_side_by_side(sheet: &Sheet) -> bool {
+/// Whether a beginning has ballots side by side, and other figures when it is cut than when it is read as one table.
+fn loses_block(sheet: &Sheet, request: &Request) -> bool {
     let mut columns = sheet.blocks.iter().filter(|block| block.holds_ballots()).map(|block| block.column);
-    columns.next().is_some_and(|first| columns.any(|other| other != first))
+    if columns.next().is_none_or(|first| columns.all(|other| other == first)) {
+        return false;
+    } else if sheet.path.length() == Some(sheet.text.len() as u64) {
+        // There is no shorter part to compare.
+        return true;
+    }
+    let (paths, hints) =
+        ([in_memory(&sheet.text, request)], Hints { second_round: Vec::new(), ..request.hints.clone() });
+    let mut short = Request { paths: &paths, store: paths[0].store().clone(), hints: &hints, ..request.clone() };
+    (short.choices.encoding, short.choices.member, short.choices.sheet) = (None, None, None);
+    (short.look.encoding, short.look.member, short.look.sheet) = (None, None, None);
+    let [cut, whole] = [super::by_blocks, parts::plan_request].map(|plan| plan(&short).ok().map(|plan| figures(&plan)));
+    cut.is_none() || cut != whole
+}
+
+fn in_memory(text: &str, request: &Request) -> InputPath {
+    let path = Path::new("beginning.csv");
+    request.store.with(path, text.as_bytes().to_vec()).at(path)
 }
 
 /// Whether the beginning of a file is read as minutes, and the whole file is not.
 fn begins_with_minutes(sheet: &Sheet, request: &Request) -> bool {
-    let path = Path::new("beginning.csv");
-    let beginning = || request.store.with(path, sheet.text.clone().into_bytes()).at(path);
-    request.choices.may_have_minutes()
-        && sheet.path.length() > Some(MAX_BYTES)
-        && has_minutes(&beginning(), false, request)
+    let is_minutes = |end: usize| has_minutes(&in_memory(&sheet.text[..end], request), false, request);
+    // The beginning may end in the middle of a motion.
+    let mut ends = sheet.text.rmatch_indices('\n').map(|(at, _)| at + 1).take(LINES_OF_MOTION);
+    request.choices.may_have_minutes() && sheet.path.length() > Some(MAX_BYTES) && ends.any(is_minutes)
 }

@@ -118,6 +118,14 @@ pub(crate) struct FileSet {
 /// For each `--column` option, whether any files have its columns, or else the error; `None` before any were checked.
 pub(crate) type ColumnMatches = Vec<Option<Result<(), DraftError>>>;
 
+/// Whether files that look like these `records` of a voting system are ordinary ballots.
+fn are_misread(records: &Described, heads: &[Head], asking: &BallotContext) -> bool {
+    // The reader of typed lists would take the first ballot for their header, and refuse a longer row.
+    let is_uneven = || heads[0].first_ballot.is_some() || heads.iter().any(Head::has_spare_cells);
+    has_stated_choice(records.system, &records.contests, &heads[0].headers, asking.choices.tells(&[Role::Choice]))
+        || (records.system == System::List && is_uneven())
+}
+
 impl FileSet {
     /// Describes files with the same header. Returns `None` if their rows are not ballots, or are in a voting system's
     /// own format.
@@ -127,13 +135,7 @@ impl FileSet {
         met: &mut ColumnMatches,
     ) -> Result<Option<Self>, Stop> {
         let first = &heads[0];
-        // The reader of typed lists would take the first ballot for their header, and refuse a longer row.
-        let is_misread = |records: &Described| {
-            let is_told = asking.choices.tells(&[Role::Choice]);
-            has_stated_choice(records.system, &records.contests, &first.headers, is_told)
-                || (records.system == System::List
-                    && (first.first_ballot.is_some() || heads.iter().any(Head::has_spare_cells)))
-        };
+        let is_misread = |records: &Described| are_misread(records, heads, asking);
         let records = first.as_records().map(|records| records.filter(|records| !is_misread(records)));
         let system = records.as_ref().ok().and_then(|records| Some(records.as_ref()?.system));
         let glance = first.first_rows(SMALL_SAMPLE_ROWS)?;

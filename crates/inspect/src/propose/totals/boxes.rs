@@ -55,7 +55,7 @@ impl TableReading<'_> {
         let options = self.reading.contests.iter().flat_map(|contest| &contest.options);
         let votes: u128 = options.map(|(.., votes)| u128::from(*votes)).sum();
         let each = self.table.told.votes_each.unwrap_or(1).max(1);
-        let invalid: u128 = self.figures_of(Account::Invalid).iter().map(|(_, invalid)| invalid).sum();
+        let invalid: u128 = self.figures_of(Account::Invalid).values().sum();
         let differ = each > 1 || invalid > 0;
         let (mut others, mut parts): (Vec<_>, Vec<_>) =
             labels.into_iter().partition(|(label, figure)| differ && *figure == votes && may_count_votes(label));

@@ -97,8 +97,30 @@ impl<'t> TableReading<'t> {
         };
         taken.are_side_by_side = taken.is_wide() && accounts::are_side_by_side(&taken.reading);
         taken.pick_ballots();
+        taken.take_sum_of_votes_as_valid();
         taken.withdraw_mistaken_accounts();
         taken
+    }
+
+    /// A column that was guessed to hold the ballots has only the valid ones, if it equals the votes beside blank or
+    /// overvoted ballots.
+    fn take_sum_of_votes_as_valid(&mut self) {
+        let has =
+            |account| self.accounts.contains_key(&account) || self.account_rows.values().any(|own| *own == account);
+        let is_open = has(Account::InBoxes)
+            && !self.is_stated(Account::InBoxes)
+            && !has(Account::Invalid)
+            && !has(Account::Valid);
+        if !is_open || !(has(Account::Blank) || has(Account::Overvoted)) {
+            return;
+        }
+        let contests = Copied::of_table(self);
+        let mut counts = contests.iter().flat_map(|contest| &contest.stations).map(|(_, count)| count);
+        if counts.all(|count| count.account(Account::InBoxes) == count.votes_cast().ok())
+            && let Some(columns) = self.accounts.remove(&Account::InBoxes)
+        {
+            self.accounts.insert(Account::Valid, columns);
+        }
     }
 
     /// Whether an option or a documented header says where an account stands.
