@@ -269,7 +269,7 @@ fn run_pipeline(
     findings.extend(check_election_date(file, &settings)?);
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
     counts.iter().try_for_each(check_no_overflow)?;
-    findings.extend(impossible::check(&election, &counts));
+    findings.extend(impossible::check(&election, &counts, file.premises().revision));
     let ballot_files = cut::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
     findings.extend(ballot_files.check(&scope, &election, &counts));
     findings.extend(invalid::check(&scope, &election, &counts, &filled));

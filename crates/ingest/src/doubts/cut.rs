@@ -26,9 +26,12 @@ pub(crate) struct BallotFiles<'a> {
 }
 
 impl BallotFiles<'_> {
-    /// Returns a warning for each file whose last line has no line end and ends in the beginning of another choice.
+    /// From revision 2, warns of each file whose last line has no line end and ends in the beginning of another choice.
     pub(crate) fn check(&self, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
-        (0..self.inputs.usages.len()).filter_map(|usage| self.check_usage(usage, scope, election, counts)).collect()
+        (0..self.inputs.usages.len())
+            .filter(|_| scope.file.premises().revision > 1)
+            .filter_map(|usage| self.check_usage(usage, scope, election, counts))
+            .collect()
     }
 
     fn check_usage(&self, at: usize, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Option<Finding> {

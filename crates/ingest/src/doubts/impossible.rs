@@ -14,8 +14,8 @@ use saylau_tally::text::Id;
 use crate::doubts::completeness::stations_of;
 use crate::unstated;
 
-/// Returns a finding for each station, constituency or region with impossible totals.
-pub(crate) fn check(election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
+/// Returns a finding for each constituency or region with impossible totals, and from `revision` 2 for each station.
+pub(crate) fn check(election: &Election, counts: &[ContestCount], revision: u64) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (contest, count) in election.contests.iter().zip(counts) {
         let mut found = Vec::new();
@@ -28,7 +28,7 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount]) -> Vec<Finding
         if !matches!(contest.kind, ContestKind::Custom(_)) {
             found.extend(in_regions(contest, count, &found));
         }
-        found.extend(count.stations.iter().filter_map(|station| at_station(contest, station)));
+        found.extend(count.stations.iter().filter(|_| revision > 1).filter_map(|station| at_station(contest, station)));
         findings.extend(found.into_iter().map(|finding| finding.about(&contest.id)));
     }
     findings
