@@ -95,7 +95,7 @@ fn grouped(cell: &str) -> Option<(Written, Option<u64>)> {
     let first = groups.next()?;
     let fits = (1..=3).contains(&first.len()) && groups.clone().all(|group| group.len() == 3);
     let digits: String = std::iter::once(first).chain(groups).collect();
-    if !fits || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+    if !fits || !has_only_digits(&digits) {
         return None;
     }
     let number = whole_number(digits.as_bytes())?;
@@ -126,8 +126,7 @@ fn is_date(cell: &str) -> bool {
     let day = cell.split(['T', ' ']).next().unwrap_or(cell);
     let Some(separator) = day.chars().find(|c| matches!(c, '-' | '.' | '/')) else { return false };
     let parts: Vec<&str> = day.split(separator).collect();
-    let digits =
-        parts.iter().all(|part| (1..=4).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit()));
+    let digits = parts.iter().all(|part| (1..=4).contains(&part.len()) && has_only_digits(part));
     digits && parts.len() == 3 && (parts[0].len() == 4 || parts[2].len() == 4)
 }
 
@@ -169,6 +168,13 @@ pub fn says_when<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
 fn is_hour(cell: &str) -> bool {
     cell.split_once(':')
         .is_some_and(|(hour, minute)| minute.len() == 2 && [hour, minute].iter().all(|part| part.parse::<u8>().is_ok()))
+}
+
+/// Whether a text has nothing but ASCII digits. An empty one has.
+#[doc(hidden)]
+#[inline]
+pub fn has_only_digits(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 #[cfg(test)]

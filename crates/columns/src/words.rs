@@ -9,6 +9,7 @@ use saylau_tally::count;
 pub use self::folding::{key, norm};
 use self::vocabulary::WORDS;
 pub use self::vocabulary::Word;
+use crate::cell::has_only_digits;
 use crate::headers::{self, Says};
 
 /// The role of a column according to its header.
@@ -66,7 +67,7 @@ const MAX_ACCOUNT_BYTES: usize = 120;
 /// The line of the ballot account that a whole cell names, such as [`Account::Invalid`] for `spoilt`, `spoilt votes` or
 /// `bulletins nuls`.
 pub fn account(text: &str) -> Option<Account> {
-    if text.is_empty() || text.len() > MAX_ACCOUNT_BYTES || text.bytes().all(|byte| byte.is_ascii_digit()) {
+    if text.is_empty() || text.len() > MAX_ACCOUNT_BYTES || has_only_digits(text) {
         return None;
     }
     // A star would vanish in normalisation, so it cannot be looked up.
@@ -323,9 +324,7 @@ pub fn is_way(text: &str) -> bool {
     }
     let said = bare(text);
     // Ignore numbers, as in `Advance in Person 2`.
-    let around = |word: &&str| {
-        !matches!(*word, "vote" | "votes" | "voting" | "total") && !word.bytes().all(|byte| byte.is_ascii_digit())
-    };
+    let around = |word: &&str| !matches!(*word, "vote" | "votes" | "voting" | "total") && !has_only_digits(word);
     let said = said.split(' ').filter(around).collect::<Vec<_>>().join(" ");
     let is_known = |way: &str| Word::Way.has(way);
     // Two methods may be combined: `Advance in person`.
@@ -387,9 +386,7 @@ pub fn election_of(header: &str) -> Option<String> {
 
 /// Whether a word is a year, with or without a month: `2016`, `201603`.
 fn is_year(word: &str) -> bool {
-    matches!(word.len(), 4 | 6)
-        && word.bytes().all(|byte| byte.is_ascii_digit())
-        && ["18", "19", "20"].contains(&&word[..2])
+    matches!(word.len(), 4 | 6) && has_only_digits(word) && ["18", "19", "20"].contains(&&word[..2])
 }
 
 /// Ranks a version label: 1 for preliminary results, 2 for final ones, `None` if the label is unknown.

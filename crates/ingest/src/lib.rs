@@ -52,3 +52,5 @@ pub use load::{Loaded, Options, load, load_by_profile, load_files};
 pub use load::{load_folder, load_inputs_by_profile};
 /// The ballot file counter, re-exported for compatibility with earlier releases.
 pub use saylau_ballots as ballots;
+#[doc(hidden)]
+pub use unstated::ballots as ballots_cast;

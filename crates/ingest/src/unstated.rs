@@ -105,7 +105,7 @@ pub(crate) fn fill_in_invalid(scope: &Scope, assembled: &mut Assembled, correcti
 }
 
 /// A station's number of ballots: those in its boxes, or else the minimum that its other figures imply.
-pub(crate) fn ballots(count: &Count, votes_each: u64) -> u64 {
+pub fn ballots(count: &Count, votes_each: u64) -> u64 {
     count.account(Account::InBoxes).unwrap_or_else(|| {
         let line = |account| count.account(account).unwrap_or(0);
         let valid = count.account(Account::Valid).filter(|_| votes_each > 1);

@@ -22,6 +22,7 @@ pub mod ask;
 mod check;
 mod compile;
 mod count;
+mod distinct;
 mod explain;
 mod open;
 mod plan;

@@ -4,6 +4,7 @@ mod groups;
 mod written;
 
 use rustc_hash::FxHashMap;
+use saylau_columns::cell::has_only_digits;
 
 pub use self::groups::Groups;
 use self::written::{NumberFormat, holds_year, is_time, parse_number};
@@ -558,7 +559,7 @@ fn same_names(texts: &[Box<str>], written: &[NumberFormat], nothing: &[bool]) ->
     for (code, text) in texts.iter().enumerate() {
         let number = index(code);
         // Plain digits have only one spelling.
-        let plain = matches!(written[code], NumberFormat::Whole(_)) && text.bytes().all(|byte| byte.is_ascii_digit());
+        let plain = matches!(written[code], NumberFormat::Whole(_)) && has_only_digits(text);
         let first = if plain || nothing[code] { number } else { *keys.entry(words::key(text)).or_insert(number) };
         same.push(if nothing[code] { 0 } else { first });
     }

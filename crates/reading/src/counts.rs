@@ -85,14 +85,11 @@ fn last_report(table: &Table) -> Option<Selection> {
     let mut order: Vec<usize> = (0..table.rows()).collect();
     order.sort_by_key(|&row| (whom.of[row], &times[hours.cells[row] as usize]));
     let (mut all, mut fell, mut grew) = (0_usize, 0_usize, 0_usize);
-    let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
+    let figures = || table.of_kind(Kind::Figure).filter(|column| !column.coded());
     let votes = |column: &&Column| column.header == Some(Header::Votes);
     let headed = figures().any(|column| votes(&column));
     // A report has all its candidates at one time; a ballot has a time of its own.
-    if !headed
-        && ratio(hours.distinct, table.rows()) > HALF
-        && table.columns.iter().any(|column| column.header == Some(Header::Choice))
-    {
+    if !headed && ratio(hours.distinct, table.rows()) > HALF && table.headed(Header::Choice).next().is_some() {
         return None;
     }
     for column in figures().filter(|column| !headed || votes(column)) {

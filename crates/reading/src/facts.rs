@@ -155,6 +155,18 @@ pub struct Facts<'t> {
 }
 
 impl Facts<'_> {
+    /// Whether one row has figures of several contests.
+    #[doc(hidden)]
+    pub fn share_rows(&self) -> bool {
+        self.list.windows(2).any(|pair| pair[0].row == pair[1].row && pair[0].contest != pair[1].contest)
+    }
+
+    /// Each run of facts with the same contest and place.
+    #[doc(hidden)]
+    pub fn by_place(&self) -> impl Iterator<Item = &[Fact]> {
+        self.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place))
+    }
+
     /// Whether a fact holds votes for a real choice rather than an account line such as spoilt ballots.
     pub fn is_choice(&self, fact: &Fact) -> bool {
         self.choices[fact.choice as usize].account.is_none()

@@ -17,7 +17,7 @@ fn unknown(table: &Table) -> impl Iterator<Item = &Column> {
     let named = |column: &&Column| {
         column.header.is_none() && column.account.is_none() && !column.coded() && !column.time && !column.holds_links()
     };
-    table.columns.iter().filter(|column| column.kind == Kind::Text).filter(named)
+    table.of_kind(Kind::Text).filter(named)
 }
 
 /// Finds the columns that name each row's choice: candidates, or else lists, or else parties. Empty if there are none.
@@ -114,7 +114,7 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     if table.named(Header::Choice).is_empty() && !table.told.says_votes() {
         found.splice(second..second, place_a_row(table));
     }
-    let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
+    let figures = || table.of_kind(Kind::Figure).filter(|column| !column.coded());
     let counts = |column: &Column| column.header == Some(Header::Votes) || column.account == Some(Account::Valid);
     let votes = figures().any(counts) || (table.head.is_empty() && figures().count() == 1);
     if votes && !found.iter().any(|proposal| proposal.proof == Proof::Sums) {

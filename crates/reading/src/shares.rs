@@ -64,7 +64,7 @@ fn agreement_of(shares: &Column, figures: &Column) -> usize {
 
 /// The highest [`agreement_of`] between `figures` and any percentage column of the table.
 pub(crate) fn agreement(table: &Table, figures: &Column) -> usize {
-    let shares = table.columns.iter().filter(|column| column.kind == Kind::Share);
+    let shares = table.of_kind(Kind::Share);
     shares.map(|shares| agreement_of(shares, figures)).max().unwrap_or(0)
 }
 
@@ -103,7 +103,7 @@ pub(crate) fn is_part_of(table: &Table, part: &Column, whole: &Column) -> bool {
         let both = Share::parse(part.number(row), shares.text(row)).zip(Share::parse(whole.number(row), "100.00"));
         both.is_some_and(|(part, whole)| part.fits(whole))
     };
-    let mut shares = table.columns.iter().filter(|column| column.kind == Kind::Share);
+    let mut shares = table.of_kind(Kind::Share);
     shares.any(|shares| ratio((0..rows).filter(|row| fits(shares, *row)).count(), rows) > NEARLY_ALL)
 }
 

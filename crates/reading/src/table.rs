@@ -227,6 +227,24 @@ impl Table {
         positions.iter().map(|at| &self.columns[*at]).collect()
     }
 
+    /// The columns with cells of this kind.
+    #[doc(hidden)]
+    pub fn of_kind(&self, kind: Kind) -> impl DoubleEndedIterator<Item = &Column> + Clone {
+        self.columns.iter().filter(move |column| column.kind == kind)
+    }
+
+    /// The numbers of the lines of this class that are no rows of the table.
+    #[doc(hidden)]
+    pub fn lines_of(&self, class: Class) -> impl Iterator<Item = u64> {
+        self.others.iter().filter(move |(_, own)| *own == class).map(|(line, _)| *line)
+    }
+
+    /// The columns whose header has this meaning.
+    #[doc(hidden)]
+    pub fn headed(&self, header: Header) -> impl Iterator<Item = &Column> + Clone {
+        self.columns.iter().filter(move |column| column.header == Some(header))
+    }
+
     /// The columns that hold this account line, such as valid ballots.
     pub fn counting(&self, account: Account) -> impl Iterator<Item = &Column> {
         self.columns.iter().filter(move |column| column.account == Some(account))

@@ -192,7 +192,7 @@ fn no_reading_question(table: &Table) -> Message {
         let cell = (0..table.rows()).map(|row| column.text(row)).find(|cell| !cell.is_empty()).unwrap_or_default();
         cell.chars().take(30).collect::<String>()
     };
-    let broken = table.columns.iter().find(|one| one.kind == Kind::Share && one.header == Some(Header::Votes));
+    let broken = table.of_kind(Kind::Share).find(|one| one.header == Some(Header::Votes));
     if let Some(column) = broken {
         return say!(
             "“{}” holds no whole numbers ({}). Votes are counted one by one. Which column holds them?",

@@ -1,5 +1,6 @@
 //! Normalises texts for comparison.
 
+use crate::cell::has_only_digits;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
@@ -62,7 +63,7 @@ fn space(words: &mut String) {
 /// The key for comparing names, which ignores case, width and punctuation but keeps accents: `CLERK`, `Clerk.` and
 /// `Ｃｌｅｒｋ` have the same key.
 pub fn key(text: &str) -> String {
-    if text.bytes().all(|byte| byte.is_ascii_digit()) {
+    if has_only_digits(text) {
         return text.to_owned();
     }
     let folded: String = if text.is_ascii() {

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use saylau_columns::words::account;
 use saylau_ingest::Loaded;
 use saylau_statement::compile::visible;
-use saylau_tally::count::{Account, ContestCount, Count};
+use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::{Code, LaterCode};
 use saylau_tally::mapping::{Layout, Meaning};
@@ -44,13 +44,6 @@ impl Election<'_> {
         self.ledger = ledger;
         Ok(())
     }
-}
-
-/// The number of ballots cast: the stated figure, or else a lower bound from the votes and invalid ballots.
-pub(super) fn ballots_cast(count: &Count, contest: &Contest) -> u64 {
-    let valid = || count.votes_cast().unwrap_or(u64::MAX).div_ceil(contest.votes_each.max(1));
-    let summed = || valid().saturating_add(count.account(Account::Invalid).unwrap_or(0));
-    count.account(Account::InBoxes).unwrap_or_else(summed)
 }
 
 /// The question about places with more ballots than voters. Each entry is (name, ballots, voters).

@@ -5,7 +5,7 @@ mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_ingest::Loaded;
+use saylau_ingest::{Loaded, ballots_cast};
 use saylau_statement::Vote;
 use saylau_statement::compile::visible;
 use saylau_tally::count::{Account, ContestCount, StationCount};
@@ -15,7 +15,7 @@ use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Item, Table, value};
 
 use self::table::{VoterCounts, VoterTable};
-use super::impossible::{ballots_cast, excess_ballots_question};
+use super::impossible::excess_ballots_question;
 use super::plan::Plan;
 use super::text::{ElectionText, number};
 use super::{Election, is_second};
@@ -94,7 +94,7 @@ impl Election<'_> {
                 let lines = if lines.len() == 1 { lines.values().next() } else { lines.get(id.as_str()) }?;
                 let voters = *lines
                     .get(&Account::OnList)
-                    .filter(|voters| *is_stated || **voters > ballots_cast(&sum, contest))?;
+                    .filter(|voters| *is_stated || **voters > ballots_cast(&sum, contest.votes_each))?;
                 let present = lines.get(&Account::Present).copied().filter(|_| contest.kind == ContestKind::Senate);
                 Some((id, VoterCounts { voters: Some(voters), present }))
             };
@@ -217,7 +217,7 @@ impl Election<'_> {
             let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
             for (id, VoterCounts { voters, present }) in entitled {
                 let voters = voters.map(|voters| voters.saturating_mul(unit));
-                let cast = sums.get(&id).map_or(0, |sum| ballots_cast(sum, contest));
+                let cast = sums.get(&id).map_or(0, |sum| ballots_cast(sum, contest.votes_each));
                 if let Some(voters) = voters.filter(|voters| cast > *voters) {
                     let (place, ballots) = (visible(id.as_str()), cast);
                     let why = if contest.constituencies.len() > 1 {
@@ -310,7 +310,7 @@ fn voters_by_constituency<'c>(
         let (_, constituencies, cast) =
             places.entry(area_key(place(station))).or_insert((place(station), BTreeSet::new(), 0));
         constituencies.insert(&station.constituency);
-        *cast = cast.saturating_add(ballots_cast(&station.count, contest));
+        *cast = cast.saturating_add(ballots_cast(&station.count, contest.votes_each));
     }
     let (mut entitled, mut above) = (BTreeMap::<Id, VoterCounts>::new(), Vec::new());
     for (key, (name, constituencies, cast)) in &places {

@@ -5,7 +5,7 @@ use saylau_tally::message::{Message, say};
 
 use super::{Answer, Argument, Remark};
 use crate::Role;
-use crate::words::wording::{range, sanitized};
+use crate::words::wording::range;
 
 /// The answer that a file is the runoff of the others.
 pub(crate) fn is_the_runoff(file: &str) -> Answer {
@@ -213,12 +213,6 @@ pub(crate) fn is_not_counted(name: &str, rivals: Option<&[&str]>) -> Remark {
         None => Argument::new("candidates", "FILE").with_placeholder(),
     };
     Remark::new(&say!("“{name}” is not counted as votes; if it is a candidate or a list, add {option}"), [option])
-}
-
-pub(crate) fn may_be_on_the_paper(label: &str) -> Message {
-    sanitized(&say!(
-        "“{label}” is not counted as votes; if it is a candidate or a list, give the ballot paper with --candidates"
-    ))
 }
 
 /// The warning that the column with the zero-based index `at` gives each of its values a result.

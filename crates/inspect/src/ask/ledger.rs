@@ -97,6 +97,11 @@ impl Ledger {
         self.warnings.extend(Some(remark.into()).filter(|remark| !self.warnings.contains(remark)));
     }
 
+    /// Records such a warning, with the option that its text names.
+    pub(crate) fn suggest(&mut self, text: &Message, option: Argument) {
+        self.remark(Remark::new(text, [option]));
+    }
+
     /// Records a doubt about the number of ballots. It is a question if it `decides` an outcome, and else a warning.
     pub(crate) fn doubt(&mut self, file: &str, doubt: Message, decides: bool, ways: impl IntoIterator<Item = Answer>) {
         if decides {

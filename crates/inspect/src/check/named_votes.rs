@@ -15,6 +15,7 @@ use crate::ask::common::{
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::copies::both_counted;
+use crate::distinct::count_distinct;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
@@ -170,7 +171,7 @@ pub(crate) fn names_vote(heading: &str, choices: &DraftChoices) -> bool {
 pub(crate) fn name_different_votes(labels: &[String], choices: &DraftChoices) -> bool {
     let vote = |label: &String| By::ALL.map(|by| by.vote(label, choices));
     let named = labels.iter().map(vote).filter(|keys| keys.iter().any(Option::is_some));
-    named.collect::<BTreeSet<_>>().len() == labels.len()
+    count_distinct(named) == labels.len()
 }
 
 /// Whether the labels of these `parts` name more than one round, constituency, question or office.
@@ -240,7 +241,7 @@ impl<'n> Added<'n> {
             return false;
         };
         let parts = || votes.iter().map(|vote| &self.parts[vote.parts[0]]);
-        let are_sheets = parts().map(|part| part.path).collect::<BTreeSet<_>>().len() < votes.len();
+        let are_sheets = count_distinct(parts().map(|part| part.path)) < votes.len();
         let are_named_apart =
             || votes.len() == self.parts.len() && repeated(self.parts.iter().map(Part::file)).is_empty();
         let together = |meaning| self.together(are_sheets, meaning);

@@ -4,8 +4,8 @@ use saylau_sheets::alike::fold;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
+use crate::ask::Argument;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Argument, Remark};
 use crate::request::filters::RowFilter;
 use crate::request::hints::Hints;
 
@@ -36,6 +36,6 @@ pub(super) fn check_left_out(filters: &[&RowFilter], cell: &str, ledger: &mut Le
         also.value = visible(cell);
         let option = also.option();
         let text = say!("the rows with “{}” are left out; to count them too, add {option}", also.value);
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }

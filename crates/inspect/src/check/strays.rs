@@ -234,8 +234,7 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
     for head in searched(files.collect(), request) {
         doubt_header(&head, |cell| open.headers.iter().any(|header| header == cell), ledger);
     }
-    let has_people =
-        || reading.contests.iter().flat_map(|contest| &contest.options).any(|(_, name, _)| is_personal_name(name));
+    let has_people = || reading.options().any(|(_, name, _)| is_personal_name(name));
     if let Some(name) = last_of_people(&open.headers).filter(|_| reading.facts.ballots && has_people()) {
         ledger.remark(taken_for_heading(name));
     }

@@ -12,6 +12,7 @@ use super::law::{Law, sum};
 use crate::ask::Answer;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
+use crate::distinct::count_distinct;
 use crate::propose::totals::sheets::is_summary;
 use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{counts_invalid, is_personal_name};
@@ -86,7 +87,7 @@ impl<'h> Uncounted<'h> {
             found.extend(
                 totals
                     .is_empty()
-                    .then(|| self.ballots(at, &choices, label, keys.values().flatten().collect::<BTreeSet<_>>().len()))
+                    .then(|| self.ballots(at, &choices, label, count_distinct(keys.values().flatten())))
                     .flatten(),
             );
             found.extend(totals);

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use jiff::civil::Date;
+use saylau_columns::cell::has_only_digits;
 use saylau_statement::compile::text;
 use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
@@ -216,7 +217,7 @@ impl NewContest {
         for constituency in self.constituencies() {
             let _ = write!(toml, "\n[[contest.constituency]]\nid = {}\n", text(constituency));
             // A bare number would mean nothing to a reader of the result.
-            if constituency.bytes().all(|byte| byte.is_ascii_digit()) {
+            if has_only_digits(constituency) {
                 let _ = writeln!(
                     toml,
                     "name = {{ kk = \"№ {constituency} округ\", ru = \"Округ № {constituency}\", en = \"Constituency {constituency}\" }}"

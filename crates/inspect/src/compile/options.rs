@@ -5,13 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_columns::headers::{self};
 use saylau_statement::compile::{BallotOption, visible};
 
+use crate::distinct::are_distinct;
 use crate::words::choices::{can_be_id, role};
 
 /// Builds an option for each column header. If all headers start with distinct ballot positions, those become the ids.
 pub(super) fn from_headers(names: &[&str]) -> Vec<BallotOption> {
     let mut options = from_names(names.iter().copied());
     let numbers: Option<Vec<&str>> = names.iter().map(|name| headers::ballot_number(name)).collect();
-    let numbers = numbers.filter(|numbers| numbers.iter().collect::<BTreeSet<_>>().len() == numbers.len());
+    let numbers = numbers.filter(|numbers| are_distinct(numbers));
     options
         .iter_mut()
         .zip(numbers.into_iter().flatten())

@@ -28,7 +28,7 @@ use super::roles::{Layout, Roles, Why};
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
-use crate::request::columns::ColumnOption;
+use crate::request::columns::{ColumnOption, plain_headers};
 use crate::words::choices::{heads_status, names_the_choice};
 use crate::words::{header_role, is_all, is_flag, whole_number};
 
@@ -245,7 +245,7 @@ impl Export {
         let mut roles = roles(self, &columns);
         let names: Vec<[&str; 2]> = columns.iter().map(|column| [column.name.as_str(); 2]).collect();
         let mut picked = Vec::new();
-        let sheet: Vec<[&str; 2]> = self.parts[0].sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        let sheet = plain_headers(&self.parts[0].sums.headers);
         for told in choices.told() {
             let positions = told.find(&sheet).ok();
             let headers = positions.iter().flatten().map(|at| sheet[*at][0]);

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use saylau_columns::cell::has_only_digits;
 use saylau_sheets::records::{Record, Records};
 
 /// The rows of a text, with one for each run of empty lines; `None` if a quotation mark is never closed.
@@ -75,7 +76,7 @@ impl Line {
 pub(super) fn is_formula(cell: &str) -> bool {
     let Some(rest) = cell.strip_prefix(['=', '+', '-', '@']) else { return false };
     let quoted = rest.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
-    !rest.bytes().all(|byte| byte.is_ascii_digit()) && quoted.is_none_or(|text| text.contains('"'))
+    !has_only_digits(rest) && quoted.is_none_or(|text| text.contains('"'))
 }
 
 /// A cell of a copy, with a space in front of a formula. Readers trim the space.

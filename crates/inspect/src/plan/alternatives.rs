@@ -115,7 +115,7 @@ fn each_column_alone(open: &OpenTable, offered: &[&Reading]) -> Vec<Answer> {
 
 /// Where each column is taken for a place and none is named like one, the answers that count one alone.
 fn each_place_alone(OpenTable { table, .. }: &OpenTable) -> Vec<Answer> {
-    let labels = table.columns.iter().find(|column| column.kind == Kind::Text && column.filled == table.rows());
+    let labels = table.of_kind(Kind::Text).find(|column| column.filled == table.rows());
     let Some((names, labels)) = table.head_line.zip(labels) else { return Vec::new() };
     if table.rows() > MAX_OFFERED || labels.texts.iter().any(|label| names_station(label)) {
         return Vec::new();
@@ -258,7 +258,7 @@ fn with_named_place(open: &OpenTable, offered: &[&Reading]) -> Option<Answer> {
 
 /// Where the same few names or codes recur beside figures that nothing calls votes, the answers that each row is a ballot.
 fn ballots_in_rows(open: &OpenTable, offered: &[&Reading], choices: &DraftChoices) -> Vec<Answer> {
-    if open.table.columns.iter().any(|column| column.kind == Kind::Figure && column.header == Some(Header::Votes)) {
+    if open.table.of_kind(Kind::Figure).any(|column| column.header == Some(Header::Votes)) {
         return Vec::new();
     }
     let is_vote = |column: &Column| {

@@ -26,6 +26,7 @@ use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys
 use crate::compile::ballots::{Ballots, from_ballots};
 use crate::compile::source::{self, Source};
 use crate::count::Attempt;
+use crate::distinct::are_distinct;
 use crate::open::export::Export;
 use crate::open::files::expand;
 use crate::open::heads::Head;
@@ -310,10 +311,9 @@ fn scanned_files(grouped: Option<&Grouped>) -> Vec<(PathBuf, String)> {
 
 fn names_voters(BallotSet { files, .. }: &BallotSet) -> bool {
     // No header says that a typed roll call begins with the voters.
-    let names: BTreeSet<&String> = files.rows.iter().filter(|row| row.len() > 1).map(|row| &row[0]).collect();
     let is_roll_call = files.dialects.iter().all(|dialect| !dialect.has_header)
-        && names.len() == files.rows.len()
-        && names.iter().all(|name| is_personal_name(name));
+        && files.rows.iter().all(|row| row.len() > 1 && is_personal_name(&row[0]))
+        && are_distinct(files.rows.iter().map(|row| &row[0]));
     is_roll_call || files.hints.iter().chain(&files.told).any(|role| *role == Some(Role::Voter))
 }
 

@@ -27,6 +27,7 @@ use crate::open::{self, files};
 use crate::propose::sample::{ColumnMatches, FileSet};
 use crate::propose::{BallotContext, Stop};
 use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::columns::plain_headers;
 use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
 use crate::words::choices::names_station;
@@ -351,7 +352,7 @@ impl DescribedFiles {
 
     /// Whether `--skip` names this file or sheet, which is then noted. A column headed `file` or `sheet` goes first.
     fn skip(&mut self, head: &Head, filters: &[RowFilter]) -> bool {
-        let headers: Vec<[&str; 2]> = head.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        let headers = plain_headers(&head.headers);
         let names_it = |filter: &&RowFilter| {
             filter.skips_file(&head.path) || head.dialect.sheet.as_ref().is_some_and(|sheet| filter.skips_sheet(sheet))
         };

@@ -19,12 +19,13 @@ use crate::open::members::MemberList;
 use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::columns::plain_headers;
 use crate::words::choices::counts_invalid;
 use crate::words::{is_unknown_name, repeated, whole_number};
 
 /// What kind of list all these files or sheets are, unless `--column` says that they have votes.
 pub(super) fn list(heads: &[Head], choices: &DraftChoices) -> Option<MemberList> {
-    let names: Vec<[&str; 2]> = heads[0].headers.iter().map(|header| [header.as_str(); 2]).collect();
+    let names = plain_headers(&heads[0].headers);
     let mut votes = choices.told().filter(|told| matches!(told.role, Role::Choice | Role::Option | Role::Votes));
     let is_open = choices.decides() && votes.all(|told| told.find(&names).is_err());
     let list = is_open.then(|| MemberList::of(&heads[0]))??;

@@ -164,7 +164,7 @@ fn is_confirmed(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
     let is_wide = reading.roles.votes.is_empty();
     let all: Vec<&str> = match (&open.table.at(&reading.roles.choices)[..], &reading.contests[..]) {
         (columns, _) if is_wide => columns.iter().map(|column| column.name.as_str()).collect(),
-        (_, [only]) if open.table.columns.iter().filter(|column| column.kind == Kind::Figure).count() == 1 => {
+        (_, [only]) if open.table.of_kind(Kind::Figure).count() == 1 => {
             only.options.iter().map(|(_, name, _)| name.as_str()).collect()
         }
         _ => return false,
@@ -317,6 +317,6 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
 /// Whether a reading is worth offering: somebody has votes, and few rows are set aside.
 fn is_plausible(open: &OpenTable, reading: &Reading) -> bool {
     let aside = reading.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(_))).count();
-    let mut options = reading.contests.iter().flat_map(|contest| &contest.options);
+    let mut options = reading.options();
     options.any(|(.., votes)| *votes > 0) && aside <= (open.table.rows() / ROWS_PER_SET_ASIDE).max(2)
 }

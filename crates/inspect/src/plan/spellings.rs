@@ -12,6 +12,7 @@ use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::check::names::Rows;
 use crate::check::totals::papers::{Paper, PlaceResult};
+use crate::distinct::are_distinct;
 use crate::open::lists::facts::Withdrawal;
 use crate::open::lists::{Candidate, List};
 use crate::propose::totals::reading::TableReading;
@@ -44,7 +45,7 @@ pub(super) fn propose(
 pub(super) fn in_other_case(results: &[TableReading], request: &Request) -> Spellings {
     let (mut firsts, mut all) = (BTreeMap::new(), Spellings::new());
     for (at, taken) in results.iter().enumerate().filter(|_| results.len() > 1 && request.choices.decides()) {
-        for (_, name, _) in taken.contests().flat_map(|contest| &contest.options) {
+        for (_, name, _) in taken.reading.options() {
             let (table, first) = *firsts.entry(name.to_lowercase()).or_insert((at, name));
             if table != at && first != name && !request.hints.explains(name) {
                 all.insert(name.clone(), first.clone());
@@ -68,7 +69,7 @@ fn look_alikes(papers: &[Paper], request: &Request) -> Spellings {
     let mut all = BTreeMap::new();
     // Merge nothing under `--reading`: its numbers refer to the readings of the names as written.
     for paper in papers.iter().filter(|paper| paper.has_plain_names() && request.choices.reading.is_none()) {
-        if paper.names.iter().map(|name| fold(name)).collect::<BTreeSet<_>>().len() == paper.names.len() {
+        if are_distinct(paper.names.iter().map(|name| fold(name))) {
             continue;
         }
         let mut places = vec![0_usize; paper.names.len()];

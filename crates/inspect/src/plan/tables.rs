@@ -358,7 +358,7 @@ pub(super) fn plan_as_table(request: &Request) -> Result<Plan, TallyError> {
 
 /// Whether a table is a blank protocol form: several of its named columns are still empty.
 fn is_blank_form(open: &OpenTable) -> bool {
-    open.table.columns.iter().filter(|column| column.kind == Kind::Empty && !column.name.is_empty()).count() > 1
+    open.table.of_kind(Kind::Empty).filter(|column| !column.name.is_empty()).count() > 1
 }
 
 fn no_votes_yet(open: &OpenTable) -> Error {
@@ -613,7 +613,7 @@ impl Plan {
 /// Whether tables with different columns are parts of the same contests: the contests have titles, or the same choices,
 /// or are constituencies under the law.
 fn belong_together(results: &[TableReading], choices: &DraftChoices) -> bool {
-    let are_sheets = results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path);
+    let are_sheets = TableReading::share_file(results);
     let have_titles = results.iter().flat_map(TableReading::contests).all(|contest| !contest.title.is_empty());
     let have_districts = choices.kind.in_constituencies() && results.iter().all(|taken| taken.district().is_some());
     let are_alike = results.iter().all(|taken| taken.contests().count() == 1) && papers(results).len() == 1;

@@ -72,7 +72,7 @@ pub(crate) fn are_marks(table: &Table, verdict: &Verdict) -> bool {
         column.texts.len() > 1 && (column.kind == Kind::Empty || marks())
     };
     let crosses = table.columns.iter().filter(has_crosses).count();
-    let has_numbers = table.columns.iter().any(|column| column.header == Some(Header::Ballot));
+    let has_numbers = table.headed(Header::Ballot).next().is_some();
     let is_marked = |Reading { facts, roles, .. }: &Reading| {
         let rows = || facts.list.chunk_by(|one, next| one.row == next.row);
         let several = || rows().filter(|row| row.iter().filter(|fact| fact.figure > 0).count() > 1).count();

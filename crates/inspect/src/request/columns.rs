@@ -117,3 +117,8 @@ pub(super) fn resolve_positions(names: &[[&str; 2]], given: &str, columns: &str)
 fn by_header(names: &[[&str; 2]], name: &str) -> Option<usize> {
     names.iter().position(|both| both.contains(&name.trim())).filter(|at| !names[*at][0].is_empty()).map(|at| at + 1)
 }
+
+/// Headers in the form in which options search them, where no column has a second name.
+pub(crate) fn plain_headers(headers: &[String]) -> Vec<[&str; 2]> {
+    headers.iter().map(|header| [header.as_str(); 2]).collect()
+}

@@ -122,9 +122,7 @@ fn headed(table: &Table, given: &[AssignedRole], choices: &DraftChoices) -> Opti
 fn have_own_candidates(table: &Table, area: impl Fn(usize) -> Option<u64>) -> bool {
     let rows = || (0..table.rows()).filter_map(|row| Some((row, area(row)?)));
     let mut homes: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
-    if let Some(names) =
-        table.columns.iter().find(|column| column.header == Some(Header::Choice) && column.kind == Kind::Text)
-    {
+    if let Some(names) = table.headed(Header::Choice).find(|column| column.kind == Kind::Text) {
         rows().for_each(|(row, area)| _ = homes.entry(names.name_of(row)).or_default().insert(area));
     } else {
         for votes in table.columns.iter().filter(|column| column.header.is_none() && column.account.is_none()) {

@@ -34,12 +34,11 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
         column.kind == Kind::Figure && column.header.is_none() && column.account.is_none() && !column.coded()
     };
     let rivals = table.columns.iter().filter(is_open).filter(|column| !counts_voting_method(&column.name)).count();
-    let is_long = table.columns.iter().any(|column| column.kind == Kind::Text && is_choice_column(column));
-    let has_contests = table.columns.iter().any(|column| column.header == Some(Header::Contest));
+    let is_long = table.of_kind(Kind::Text).any(is_choice_column);
+    let has_contests = table.headed(Header::Contest).next().is_some();
     let names = table
-        .columns
-        .iter()
-        .filter(|column| column.kind == Kind::Text && is_choice_column(column))
+        .of_kind(Kind::Text)
+        .filter(|column| is_choice_column(column))
         .max_by_key(|column| column.filled)
         .filter(|_| choices.decides() && !choices.answers());
     let has_votes =
@@ -135,9 +134,9 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
 /// The column that names the rows of a table with a column for each candidate, where no header speaks of places. Without
 /// it, a total would be added like any other row.
 fn names_of_places(table: &Table) -> Option<usize> {
-    let people = table.columns.iter().filter(|column| column.kind == Kind::Figure && is_personal_name(&column.name));
+    let people = table.of_kind(Kind::Figure).filter(|column| is_personal_name(&column.name));
     let has_people = || people.filter(|column| column.account.is_none() && column.header.is_none()).count() > 1;
-    let labels = table.columns.iter().find(|column| column.kind == Kind::Text && column.distinct == table.rows())?;
+    let labels = table.of_kind(Kind::Text).find(|column| column.distinct == table.rows())?;
     let has_places = table.columns.iter().any(|column| matches!(column.header, Some(Header::Place | Header::Contest)));
     let are_people = 2 * labels.texts.iter().filter(|label| is_personal_name(label)).count() > labels.distinct;
     (!has_places && table.rows() > 2 && (table.turned || (labels.at == 0 && !are_people && has_people())))
@@ -183,7 +182,7 @@ fn holds_occupations(column: &Column, names: &Column, choices: &DraftChoices) ->
 fn has_votes_for(table: &Table, choices: &DraftChoices) -> bool {
     choices.answers()
         && !choices.describe_votes()
-        && table.columns.iter().any(|column| column.header == Some(Header::Votes) && role(&column.name) == Some("yes"))
+        && table.headed(Header::Votes).any(|column| role(&column.name) == Some("yes"))
 }
 
 /// Whether a column that passes for votes has the ballots issued. In Kazakh, one word means both cast and issued.

@@ -14,6 +14,7 @@ use super::cells::column;
 use super::columns;
 use super::rows::RowOptions;
 use crate::Role;
+use crate::distinct::are_distinct;
 use crate::open::File;
 use crate::request::choices::DraftChoices;
 use crate::words::votes::{heads_motions, heads_units, may_name_vote};
@@ -116,7 +117,7 @@ fn without_gaps(table: &Table, own: &Column, is_contest: bool) -> Option<Column>
     let is_named = |row: usize| names.name_code(row) > 0 && !says_total(names.text(row));
     let rows: Vec<usize> = (0..table.rows()).filter(|row| is_named(*row)).collect();
     let is_list = |run: &[usize]| {
-        let is_once = || run.iter().map(|row| names.name_code(*row)).collect::<BTreeSet<_>>().len() == run.len();
+        let is_once = || are_distinct(run.iter().map(|row| names.name_code(*row)));
         // A note between the candidates may head another contest.
         let is_within =
             |(line, _): &(u64, Class)| (table.lines[run[0]]..table.lines[run[run.len() - 1]]).contains(line);

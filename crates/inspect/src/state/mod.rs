@@ -347,7 +347,7 @@ impl OpenTable {
     /// For each file, the filled cells of each title and note, and of each line that stands beside the table or across
     /// two notes.
     pub(crate) fn notes(&self) -> Vec<Vec<Vec<String>>> {
-        let lines = self.table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
+        let lines = self.table.lines_of(Class::Note);
         let beside = self.lines_beside.into_iter().flat_map(|at| {
             let rows = self.rows(self.table.head_line.iter().chain(&self.table.lines).copied()).into_iter();
             rows.map(move |(line, row)| (line, row.cells.into_iter().skip(at).collect()))

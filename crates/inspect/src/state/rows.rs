@@ -217,8 +217,8 @@ impl<'s> RowOptions<'s> {
             [own, _] if invalid.contains(&own) => Some("spoilt".to_owned()),
             _ => meant(text).or_else(|| Some(text.to_owned())),
         };
-        let has_people = table.columns.iter().any(|column| column.header == Some(Header::Choice));
-        let has_votes = choices.decides() && table.columns.iter().any(|column| column.header == Some(Header::Votes));
+        let has_people = table.headed(Header::Choice).next().is_some();
+        let has_votes = choices.decides() && table.headed(Header::Votes).next().is_some();
         for column in &mut table.columns {
             let chooses = match column.header {
                 Some(Header::Party | Header::List) => !has_people || column.kind == Kind::Text,
@@ -289,9 +289,8 @@ impl<'s> RowOptions<'s> {
     pub(crate) fn for_and_against(self, table: &mut Table, given: &mut Vec<AssignedRole>, choices: &DraftChoices) {
         let headed = |is_yes| {
             table
-                .columns
-                .iter()
-                .filter(|column| column.kind == Kind::Figure && answer(&column.name) == Some(is_yes))
+                .of_kind(Kind::Figure)
+                .filter(|column| answer(&column.name) == Some(is_yes))
                 .map(|column| column.at)
                 .collect::<Vec<_>>()
         };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_columns::cell::is_spreadsheet_error;
+use saylau_columns::cell::{has_only_digits, is_spreadsheet_error};
 use saylau_columns::words::{Word, norm};
 use saylau_sheets::form::{Position, Weight};
 use saylau_statement::says_total;
@@ -37,7 +37,7 @@ pub(crate) fn is_figure(cell: &str) -> bool {
 
 /// Whether a cell is a percentage, or a number below 100 with decimals that are neither zeros nor thousands.
 pub(crate) fn is_share(cell: &str) -> bool {
-    let are_digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    let are_digits = |text: &str| !text.is_empty() && has_only_digits(text);
     let is_fraction = |(whole, decimals): (&str, &str)| {
         (are_digits(whole) && whole.len() < 3 && are_digits(decimals))
             && !decimals.trim_matches('0').is_empty()

@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use rustc_hash::FxHashMap;
-use saylau_columns::cell::{self, Written};
+use saylau_columns::cell::{self, Written, has_only_digits};
 use saylau_columns::headers::{self, Says};
 use saylau_columns::words::{self, Word, norm};
 use saylau_cvr::ballot::is_write_in;
@@ -241,7 +241,7 @@ fn serial_letters(name: &str) -> String {
 
 /// Strips the `.0` that some programs append to a whole number.
 pub(crate) fn whole(cell: &str) -> &str {
-    cell.strip_suffix(".0").filter(|number| number.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(cell)
+    cell.strip_suffix(".0").filter(|number| has_only_digits(number)).unwrap_or(cell)
 }
 
 /// Parses a boolean as databases write it: `t`, `true`, `y` or `1`, and their opposites.

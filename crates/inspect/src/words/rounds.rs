@@ -8,6 +8,7 @@ use super::times::has_date;
 use super::votes::without_ending;
 use super::{has, has_digit, header_role, is_all, words_of_name};
 use crate::Role;
+use crate::distinct::count_distinct;
 
 /// Whether a text that is known to be about a round means the second (`true`) or the first (`false`).
 pub(crate) fn is_second(text: &str) -> Option<bool> {
@@ -47,7 +48,7 @@ impl Days {
 
 /// Whether some of these texts name the first round, and some the second.
 pub(crate) fn name_both<'t>(texts: impl Iterator<Item = &'t str>) -> bool {
-    texts.filter_map(round_named).collect::<BTreeSet<_>>().len() == 2
+    count_distinct(texts.filter_map(round_named)) == 2
 }
 
 /// The round that the word `at` is numbered as. Of two numbers around it, one belongs to a place or a day.

@@ -1,5 +1,7 @@
 //! Parses numbers and dates in the formats that publishers use.
 
+use saylau_columns::cell::has_only_digits;
+
 /// The numeric format of a cell.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum NumberFormat {
@@ -90,7 +92,7 @@ fn plain_digit(letter: char) -> char {
 const LARGEST: u64 = 1 << 54;
 
 fn digits(text: &str) -> Option<u64> {
-    let number = (!text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())).then(|| text.parse().ok());
+    let number = (!text.is_empty() && has_only_digits(text)).then(|| text.parse().ok());
     number.flatten().filter(|number| *number <= LARGEST)
 }
 
@@ -118,7 +120,7 @@ fn parse_lakhs(text: &str) -> Option<u64> {
 /// Parses scientific notation, given mantissa and exponent, if the value is a whole number: `1.1289335E7`.
 fn parse_scientific(number: &str, power: &str) -> Option<u64> {
     let (whole, behind) = number.split_once('.').unwrap_or((number, ""));
-    let power: usize = power.parse().ok().filter(|_| power.bytes().all(|byte| byte.is_ascii_digit()))?;
+    let power: usize = power.parse().ok().filter(|_| has_only_digits(power))?;
     let behind = behind.trim_end_matches('0');
     (behind.len() <= power && power < 16).then(|| digits(&format!("{whole}{behind:0<power$}"))).flatten()
 }
@@ -126,8 +128,7 @@ fn parse_scientific(number: &str, power: &str) -> Option<u64> {
 /// Splits a decimal into the digits before and after its decimal point or comma.
 fn split_decimal(text: &str) -> Option<(&str, &str)> {
     let (whole, behind) = text.split_once(['.', ','])?;
-    let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
-    (is_digits(whole) && !behind.is_empty() && is_digits(behind)).then_some((whole, behind))
+    (has_only_digits(whole) && !behind.is_empty() && has_only_digits(behind)).then_some((whole, behind))
 }
 
 /// Rounds a decimal that is a whole number but for floating-point noise: `12.0`, `640743.0000000001`,

@@ -33,7 +33,7 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     let rows = table.rows();
     let unknown = |column: &Column| column.header.is_none() && !column.coded();
     // A text column headed `vote` holds the choices, whatever unknown numeric columns there are.
-    let votes = table.columns.iter().any(|column| column.kind == Kind::Text && column.header == Some(Header::Votes));
+    let votes = table.of_kind(Kind::Text).any(|column| column.header == Some(Header::Votes));
     let counts = |column: &Column| match column.kind {
         Kind::Figure => {
             column.header == Some(Header::Votes)
@@ -60,7 +60,7 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     {
         return Vec::new();
     }
-    let texts: Vec<&'t Column> = table.columns.iter().filter(|column| column.kind == Kind::Text).collect();
+    let texts: Vec<&'t Column> = table.of_kind(Kind::Text).collect();
     let is_question = |column: &Column| {
         let answers = || {
             let is_answer: Vec<bool> = column.texts.iter().map(|text| words::is_answer(text)).collect();
@@ -186,7 +186,7 @@ fn split_multiple_votes(facts: &mut Facts, ranked: bool) -> Option<Message> {
 /// A note if a few ballots duplicate an earlier one's number and every other column, apart from the choice.
 fn duplicate_ballots_note(table: &Table, choice: &Column) -> Option<Message> {
     let rows = table.rows();
-    table.columns.iter().find(|column| column.header == Some(Header::Ballot) && column.filled == rows)?;
+    table.headed(Header::Ballot).find(|column| column.filled == rows)?;
     let others: Vec<&Column> = table.columns.iter().filter(|column| column.at != choice.at).collect();
     let again = rows - Groups::by(&others, rows).count();
     (again > 0 && ratio(again, rows) <= FEW)
@@ -230,7 +230,7 @@ fn read_ballots<'t>(
         list.push(Fact { row: number, place: number, contest, choice, part: 0, figure: 1 });
     }
     // Without ballot numbers or yes/no answers, choices must repeat; otherwise this is a list of names.
-    let numbered = table.columns.iter().any(|column| column.header == Some(Header::Ballot));
+    let numbered = table.headed(Header::Ballot).next().is_some();
     let answers = column.header == Some(Header::Votes) && (0..rows).all(|row| words::is_answer(column.text(row)));
     let votes = (0..rows).filter(|row| column.name_code(*row) != 0).count();
     if !numbered && !answers && ratio(votes, choices.with(&contests).count()) < MIN_BALLOTS_PER_CHOICE {

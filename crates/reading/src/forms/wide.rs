@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
+use saylau_columns::cell::has_only_digits;
 use saylau_columns::headers::{self, Says};
 use saylau_tally::message::say;
 
@@ -415,10 +416,7 @@ fn place_and_contest_columns<'t>(
                 && !single(column)
                 && ratio(Groups::by(&[*column, district], rows).count(), rows) > NEARLY_ALL
         };
-        let numbers = district
-            .texts
-            .iter()
-            .all(|text| text.len() < DISTRICT_DIGITS_LIMIT && text.bytes().all(|byte| byte.is_ascii_digit()));
+        let numbers = district.texts.iter().all(|text| text.len() < DISTRICT_DIGITS_LIMIT && has_only_digits(text));
         // A district's region comes in an earlier column; later columns may be its stations.
         let labels = district.texts[1..].iter().all(|text| text.contains(char::is_numeric));
         if labels && words::is_constituency(&district.name) && !single(district) {

@@ -54,8 +54,7 @@ fn second_vote(table: &Table, proposal: &Proposal) -> Option<Message> {
 
 /// Warns that votes were added up by party list although candidates are named: which of them wins depends on the law.
 fn counted_by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
-    let people =
-        table.columns.iter().filter(|column| column.header == Some(Header::Choice) && column.kind == Kind::Text);
+    let people = table.headed(Header::Choice).filter(|column| column.kind == Kind::Text);
     let people = people.map(|column| (column.at + 1).to_string()).collect::<Vec<_>>().join(",");
     let votes = proposal.roles.votes.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join(",");
     (!people.is_empty()

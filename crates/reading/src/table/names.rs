@@ -3,6 +3,7 @@
 use crate::column::{Column, Kind};
 use crate::tolerance::{HALF, THIRD, ratio};
 use crate::words::{self, Account, Header, Word};
+use saylau_columns::cell::has_only_digits;
 
 /// The top header row is a title if each of its cells spans more than this many names.
 const NAMES_PER_TITLE: usize = 3;
@@ -70,7 +71,7 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
 
 /// Strips the suffix that programs add to duplicate headers: `Election Day.1`.
 fn unnumbered(name: &str) -> &str {
-    let numbered = name.rsplit_once('.').filter(|(_, number)| number.bytes().all(|byte| byte.is_ascii_digit()));
+    let numbered = name.rsplit_once('.').filter(|(_, number)| has_only_digits(number));
     numbered.map_or(name, |(name, _)| name)
 }
 

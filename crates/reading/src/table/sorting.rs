@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use rayon::prelude::*;
-use saylau_columns::cell::is_date_line;
+use saylau_columns::cell::{has_only_digits, is_date_line};
 use saylau_columns::column::is_mark;
 use saylau_columns::headers::{self, Says};
 use saylau_tally::titles::titled;
@@ -297,7 +297,7 @@ impl<'g> RowClassifier<'g> {
         let Some(last) = self.width.checked_sub(1).filter(only_last) else { return };
         let beyond = |row: &usize| {
             let text = self.grid.stores[last].text(*row);
-            !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+            !text.is_empty() && has_only_digits(text)
         };
         let wider = body.iter().filter(|row| beyond(row)).count();
         if ratio(wider, body.len()) > FEW && ratio(wider, body.len()) < ALL_BUT_NEGLIGIBLE {

@@ -64,6 +64,18 @@ impl Contest {
 }
 
 impl<'t> Reading<'t> {
+    /// The options of all contests.
+    #[doc(hidden)]
+    pub fn options(&self) -> impl Iterator<Item = &(u32, String, u64)> {
+        self.contests.iter().flat_map(|contest| &contest.options)
+    }
+
+    /// Their names.
+    #[doc(hidden)]
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.options().map(|(_, name, _)| name.as_str())
+    }
+
     /// The reading that results from one answer to a doubt; `judged` holds the figures after that answer.
     pub(super) fn for_answer(table: &Table, proposal: &Proposal<'t>, judged: Judged<'t>, answer: Message) -> Self {
         let classes = proposal.judged.classes.iter().chain(&judged.classes).copied().collect();
@@ -151,7 +163,7 @@ impl<'t> Reading<'t> {
     #[doc(hidden)]
     pub fn percentages(&self, table: &'t Table) -> Option<&'t Column> {
         let [votes] = self.roles.votes[..] else { return None };
-        table.columns.iter().find(|column| column.kind == Kind::Share && shares::are_of(column, &table.columns[votes]))
+        table.of_kind(Kind::Share).find(|column| shares::are_of(column, &table.columns[votes]))
     }
 
     /// A one-line summary of the top two choices in the first few contests.

@@ -15,6 +15,7 @@ use crate::Role;
 use crate::amend::text::number;
 use crate::ask::ledger::Ledger;
 use crate::check::law::sum;
+use crate::distinct::count_distinct;
 use crate::open::lists::List;
 use crate::open::roll;
 use crate::words::choices::counts_invalid;
@@ -177,10 +178,10 @@ impl VoterTable {
         // The stations of one vote may be named with their constituency, and those of the other without it.
         let depth = |name: &str| name.split('/').count();
         let own_names = stations.iter().map(|one| (depth(one.station.as_str()), name_suffix(one, 1)));
-        let is_enough = own_names.collect::<BTreeSet<_>>().len() == names.len();
+        let is_enough = count_distinct(own_names) == names.len();
         let is_mixed = names.iter().any(|name| depth(name) < parts);
         let all: Option<Vec<usize>> = (0..parts).rev().map(part).collect();
-        let all = all.filter(|all| all.iter().collect::<BTreeSet<_>>().len() == parts && !(is_mixed && is_enough));
+        let all = all.filter(|all| count_distinct(all) == parts && !(is_mixed && is_enough));
         all.or_else(|| part(0).filter(|_| is_enough).map(|at| vec![at]))
     }
 

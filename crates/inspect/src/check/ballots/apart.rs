@@ -10,9 +10,9 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::Role;
+use crate::ask::Answer;
 use crate::ask::common::{add_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Remark};
 use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
 use crate::check::totals::sheets::kept_apart;
 use crate::check::uncounted::{Tally, Uncounted};
@@ -134,7 +134,7 @@ fn check_headless(election: &Election, all: &[BallotSet], ledger: &mut Ledger) {
         let skip = read.files.without(0).and_then(|mut answer| answer.arguments.pop());
         if let Some(skip) = skip.filter(|_| !read.files.is_second && election.contests.iter().any(is_own)) {
             let text = say!("a table without a header is counted as a vote of its own; {skip} leaves it out");
-            ledger.remark(Remark::new(&text, [skip]));
+            ledger.suggest(&text, skip);
         }
     }
 }

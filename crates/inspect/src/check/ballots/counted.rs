@@ -12,6 +12,7 @@ use crate::Role;
 use crate::ask::common::each_sheet_alone;
 use crate::ask::{Answer, Argument};
 use crate::compile::Draft;
+use crate::distinct::count_distinct;
 use crate::propose::ballots::BallotSet;
 use crate::propose::{BallotContext, Stop, typed_lists};
 use crate::request::choices::DraftKind;
@@ -142,7 +143,7 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
     let may_be_votes = asking.choices.kind == DraftKind::Custom
         && all.iter().any(|read| {
             let files = read.files.paths.iter().map(|path| path.file_stem());
-            files.zip(read.files.dialects.iter().map(|dialect| &dialect.sheet)).collect::<BTreeSet<_>>().len() > 1
+            count_distinct(files.zip(read.files.dialects.iter().map(|dialect| &dialect.sheet))) > 1
         })
         && !asking.choices.told().any(|told| told.names_files());
     let apart =

@@ -183,7 +183,7 @@ impl LooseEnds<'_> {
         let option = Argument::invalid("");
         let text = say!("A voter who left a question empty has no ballot in it; to count a blank one, add {option}");
         if self.request.counts_blank_ballots() {
-            ledger.remark(Remark::new(&text, [option]));
+            ledger.suggest(&text, option);
         } else {
             ledger.tell(Remark::new(&text, [option]));
         }

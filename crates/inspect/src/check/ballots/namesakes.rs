@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::propose::ballots::table::Column;
 use crate::words::choices::{is_full_name, role};
 use crate::words::near::is_sure_spelling;
@@ -115,7 +115,7 @@ impl LooseEnds<'_> {
             if is_guess && match_key(name) == match_key(usual) && !is_sure_spelling(name, usual) {
                 let option = Argument::same(name, name);
                 let text = say!("“{name}” counts as “{usual}”; if it is another candidate, add {option}");
-                ledger.remark(Remark::new(&text, [option]));
+                ledger.suggest(&text, option);
             }
         }
     }

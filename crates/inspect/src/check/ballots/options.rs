@@ -6,7 +6,7 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::check::options::{check_chains, check_left_out};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::names::Meaning;
@@ -36,7 +36,7 @@ impl LooseEnds<'_> {
                 let (name, option) = (visible(name), option(name));
                 let text =
                     say!("“{name}” is counted as a choice of its own; if it means “{}”, add {option}", visible(word));
-                ledger.remark(Remark::new(&text, [option]));
+                ledger.suggest(&text, option);
             }
             if !self.is_found(word.trim()) {
                 let option = option(word);

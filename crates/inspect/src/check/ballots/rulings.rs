@@ -140,7 +140,7 @@ impl LooseEnds<'_> {
             let text = say!(
                 "ballots with a note under “{header}” are counted, and the outcome depends on them; if no note makes a ballot invalid, add {option}"
             );
-            ledger.remark(Remark::new(&text, [option]));
+            ledger.suggest(&text, option);
         } else {
             let is_ruling = |note: &String| {
                 words::has(note, "defect")

@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 
 use crate::ask::common::{counted_as_vote, parts_ballots};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::check::law::sum;
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
@@ -228,7 +228,7 @@ pub(super) fn check_uncontested(
         let all: Vec<usize> = (0..table.file()).filter(|own| *own == at || roles.choices.contains(own)).collect();
         let (title, option) = (column.display_name(), Argument::column("choice", range(&all)));
         let text = say!("“{title}” has one name on all ballots, and is not counted; if it is a vote, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }
 

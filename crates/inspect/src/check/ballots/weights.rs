@@ -6,7 +6,7 @@ use super::LooseEnds;
 use crate::Role;
 use crate::ask::common::{are_weights, may_be_weights};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::propose::ballots::BallotSet;
 use crate::propose::sample::grids::may_have_thousands_separator;
 use crate::words;
@@ -47,7 +47,7 @@ impl LooseEnds<'_> {
             let text = say!(
                 "the ballots are weighted by “{name}”, and the outcome depends on it; if each ballot is one vote, add {unused}"
             );
-            ledger.remark(Remark::new(&text, [unused]));
+            ledger.suggest(&text, unused);
         }
     }
 }

@@ -14,6 +14,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::ballots::copies::are_the_same_bytes;
 use crate::check::law::sum;
+use crate::distinct::count_distinct;
 use crate::propose::ballots::groups::DUPLICATE_BYTES;
 use crate::propose::joined::{FileCount, options};
 use crate::propose::totals::sheets::is_summary;
@@ -210,7 +211,7 @@ impl Parts<'_> {
 
     /// Whether each file has a name of its own, and none is named as the protocol or the summary of others.
     pub(crate) fn have_own_names(&self) -> bool {
-        self.files.iter().filter_map(|file| self.place(file)).collect::<BTreeSet<_>>().len() == self.files.len()
+        count_distinct(self.files.iter().filter_map(|file| self.place(file))) == self.files.len()
     }
 
     /// Asks about files that may count the votes of others again.

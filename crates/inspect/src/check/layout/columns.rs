@@ -151,7 +151,7 @@ impl Layout<'_> {
             let (title, option) = (visible(&self.headers[at]), Argument::column("choice", at + 1));
             let text =
                 say!("“{title}” names the candidates too, and is not counted; to count it instead, add {option}");
-            ledger.remark(Remark::new(&text, [option]));
+            ledger.suggest(&text, option);
         }
     }
 
@@ -193,7 +193,7 @@ impl Layout<'_> {
             let (name, option) = (visible(&self.headers[at]), Argument::column("option", range(&all)));
             let text =
                 say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
-            ledger.remark(Remark::new(&text, [option]));
+            ledger.suggest(&text, option);
         }
     }
 

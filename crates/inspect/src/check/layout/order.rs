@@ -12,6 +12,7 @@ use crate::ask::Answer;
 use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
 use crate::check::law::Law;
+use crate::distinct::count_distinct;
 use crate::propose::runoff::Runoff;
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
@@ -76,7 +77,7 @@ impl Layout<'_> {
             if let Some(file) = &self.long
                 && let Some(end) = file.last_rows().map(|rows| self.order(columns, &rows))
                 && [&order, &end].iter().any(|own| own.has_two_names())
-                && order.names.keys().chain(end.names.keys()).collect::<BTreeSet<_>>().len() > 2
+                && count_distinct(order.names.keys().chain(end.names.keys())) > 2
             {
                 order = Order::default();
                 file.for_each_row(|row| self.extend(&mut order, columns, row));

@@ -13,6 +13,7 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
+use crate::distinct::count_distinct;
 use crate::request::choices::DraftChoices;
 use crate::words::choices::{is_one_name, is_personal_name, is_position};
 use crate::words::figures::opening_figure;
@@ -85,9 +86,7 @@ impl Layout<'_> {
     fn is_headed_by_answer(&self) -> bool {
         let lines = || self.cells(0).chain([self.headers[0].as_str()]);
         let all = || lines().filter_map(|line| line.split([':', '-', '–', '—']).next()).map(str::trim);
-        !self.settled.contains(&0)
-            && all().all(is_position)
-            && all().map(choice_key).collect::<BTreeSet<_>>().len() == all().count()
+        !self.settled.contains(&0) && all().all(is_position) && count_distinct(all().map(choice_key)) == all().count()
     }
 
     /// The uncounted one of two columns of figures under `For` and `Against`, if a remark stands among its figures.

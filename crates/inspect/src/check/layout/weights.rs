@@ -123,7 +123,7 @@ impl Layout<'_> {
             let text = say!(
                 "the ballots are weighted by “{name}” alone, and not by “{other}”; confirm that with {option}, or name the column that has each voter's whole weight"
             );
-            ledger.remark(Remark::new(&text, [option]));
+            ledger.suggest(&text, option);
         }
     }
 

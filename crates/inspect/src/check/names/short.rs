@@ -6,6 +6,7 @@ use saylau_tally::message::say;
 
 use super::{Doubt, MAX_REPORTED, Names, Origin, counted_apart, list_pairs, same_or_apart};
 use crate::ask::ledger::Ledger;
+use crate::distinct::count_distinct;
 use crate::words::choices::{bare_name, is_personal_name, role};
 use crate::words::is_all;
 use crate::words::near::{differ_by_initials, folded_words, is_short_for};
@@ -29,7 +30,7 @@ impl Names<'_> {
     /// Asks about all `pairs` at once, and returns whether it did. One pair may be two people, but several show the
     /// habit of a clerk. The options of a poll can look the same, so there has to be a further reason.
     pub(super) fn ask_about_short_names(&self, pairs: &[(&str, &str)], grave: &[Doubt], ledger: &mut Ledger) -> bool {
-        let is_habit = pairs.iter().map(|(_, full)| full).collect::<BTreeSet<_>>().len() > 1;
+        let is_habit = count_distinct(pairs.iter().map(|(_, full)| full)) > 1;
         let is_doubted = |(short, full): &(&str, &str)| grave.iter().any(|doubt| [*short, *full].contains(&doubt.name));
         let have_initials = || pairs.iter().all(|(short, full)| differ_by_initials(short, full) && full.contains('.'));
         let asks = is_habit

@@ -11,7 +11,7 @@ use super::papers::{Figure, Paper, PlaceResult};
 use crate::Role;
 use crate::ask::common::{add_constituencies, count_apart};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::check::column::is_other_day;
 use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
 use crate::check::{rivals, twins};
@@ -124,7 +124,7 @@ pub(super) fn check_stations(taken: &TableReading, column: &Column, ledger: &mut
     }
     let option = option("station");
     let text = say!("each station has a result of its own; if they vote together, add {option}");
-    ledger.remark(Remark::new(&text, [option]));
+    ledger.suggest(&text, option);
 }
 
 /// Warns if the days of one vote each have a result.
@@ -138,7 +138,7 @@ pub(super) fn check_days(taken: &TableReading, column: &Column, request: &Reques
     if column.time && divides() && column.texts[1..].iter().all(|cell| is_voting_day(cell)) {
         let option = Argument::column("place", column_word(taken.open, column.at));
         let text = say!("each day has a result of its own; if one vote took several days, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }
 

@@ -14,7 +14,7 @@ use super::{apart, dropped, slips, titles};
 use crate::Role;
 use crate::ask::common::counted_in_favour;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::check::column::LooseColumn;
 use crate::check::law::sum;
 use crate::check::options::check_left_out;
@@ -179,11 +179,11 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     if role == Role::Option && may_name_rows {
         let option = Argument::column("station", column_word(taken.open, column.at));
         let text = say!("“{name}” is counted as votes; if it has the numbers of the places, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     } else if role == Role::Option && is_code {
         let option = Argument::column("none", column_word(taken.open, column.at));
         let text = say!("“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     } else if has_statement
         && role.is_place()
         && taken.is_wide()
@@ -272,7 +272,7 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
     } else {
         let text =
             say!("each “{name}” has a result of its own; if this column only describes the candidates, add {unused}");
-        ledger.remark(Remark::new(&text, [unused]));
+        ledger.suggest(&text, unused);
     }
 }
 

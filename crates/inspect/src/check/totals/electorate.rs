@@ -72,7 +72,7 @@ fn check_larger(taken: &TableReading, notes: &[Vec<String>], papers: &[Paper], l
     } else {
         let text =
             say!("the quorum rests on fewer voters than “{}” has; if these may all vote, add {option}", visible(line));
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }
 

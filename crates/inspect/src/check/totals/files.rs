@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use saylau_columns::cell::has_only_digits;
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
@@ -55,7 +56,7 @@ pub(super) fn check(
             taken.table.head.last().is_some_and(|head| head.iter().all(|name| cells.contains(&name.as_str())))
         };
         let name = open.files[0].sheet().unwrap_or(&open.files[0].name);
-        let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
+        let figures = || table.of_kind(Kind::Figure).filter(|column| !column.coded());
         let has_slip = |column| decides && (0..table.rows()).any(|row| reading::is_damaged(column, row));
         let is_twin = || results.iter().any(|taken| is_damaged_twin(open, taken));
         if table.rows() <= open.files.len() && results.iter().any(is_header) {
@@ -180,7 +181,7 @@ fn has_deciding_invalid(OpenTable { table, .. }: &OpenTable, papers: &[Paper]) -
 
 /// Asks about a sheet whose only choice is "against all". Its candidates are on another one.
 fn ask_about_lines(taken: &TableReading, ledger: &mut Ledger) {
-    let mut options = taken.contests().flat_map(|contest| &contest.options);
+    let mut options = taken.reading.options();
     if let (Some(sheet), Some((_, only, _)), None) = (taken.open.files[0].sheet(), options.next(), options.next())
         && role(only) == Some("against-all")
     {
@@ -197,7 +198,7 @@ fn is_damaged_twin(open: &OpenTable, taken: &TableReading) -> bool {
     let (&[labels], &[votes, ..]) = (&roles.choices[..], &roles.votes[..]) else { return false };
     let (Some(labels), Some(votes)) = (columns.get(labels), columns.get(votes)) else { return false };
     let has_label = |name: &str| labels.name == name || labels.texts.iter().any(|text| **text == *name);
-    taken.contests().flat_map(|contest| &contest.options).filter(|(_, name, _)| has_label(name)).count() > 1
+    taken.reading.options().filter(|(_, name, _)| has_label(name)).count() > 1
         && (open.headers == taken.open.headers || taken.table.head.is_empty() || taken.open.is_rearranged)
         && (votes.kind != Kind::Figure || (0..open.table.rows()).any(|row| reading::is_damaged(votes, row)))
         && votes.texts.iter().any(|text| whole_number(text).is_some())
@@ -238,8 +239,7 @@ fn truncation_warning(taken: &TableReading, file: &File, last: usize) -> Option<
         table.others.iter().map(|(other, _)| *other).filter(|other| table.place(*other).0 == table.place(line).0);
     let end = taken.open.rows(below.chain([line]).max()).pop_last()?.1.text;
     let is_begun = table.others.contains(&(line + 1, Class::Note))
-        && (end.bytes().all(|byte| byte.is_ascii_digit())
-            || table.columns[0].texts.iter().any(|text| text.starts_with(&end)));
+        && (has_only_digits(&end) || table.columns[0].texts.iter().any(|text| text.starts_with(&end)));
     let votes = &table.columns[*roles.votes.last().or(roles.choices.last())?];
     let is_same = |row: &usize| {
         taken.is_wide() || table.at(&roles.choices).iter().all(|name| name.name_code(*row) == name.name_code(last))
@@ -296,14 +296,9 @@ pub(super) fn check_single_contest(
     }
     let mut ways: Vec<Answer> = if together {
         titles.iter().filter(|title| !title.is_empty()).map(|title| count_only("contest", title)).collect()
-    } else if results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path) {
-        let names = |taken: &TableReading| {
-            taken
-                .contests()
-                .flat_map(|contest| &contest.options)
-                .map(|(_, name, _)| name.clone())
-                .collect::<BTreeSet<_>>()
-        };
+    } else if TableReading::share_file(results) {
+        let names =
+            |taken: &TableReading| taken.reading.options().map(|(_, name, _)| name.clone()).collect::<BTreeSet<_>>();
         let is_odd = |taken: &&TableReading| {
             results.len() > 2 && results.iter().filter(|other| names(other) == names(taken)).count() == 1
         };

@@ -27,8 +27,7 @@ use crate::words::wording::sanitized;
 pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: &mut Ledger) {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let (&[names], votes @ [_, ..]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) else { return };
-    let counted: BTreeSet<&str> =
-        taken.contests().flat_map(|contest| &contest.options).map(|(_, name, _)| name.as_str()).collect();
+    let counted: BTreeSet<&str> = taken.reading.names().collect();
     let may_stand = |name: &str| {
         name.contains(char::is_uppercase)
             && has_capitals(name)
@@ -75,7 +74,7 @@ pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: 
     let mut empty = empty.filter(|(line, name)| touches_candidate(line) && is_unseen(name));
     // A name alone in its row looks like a note.
     let among_notes = || {
-        let notes = table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
+        let notes = table.lines_of(Class::Note);
         let is_in_table = |line: &u64| table.head_line.or(table.lines.first().copied()) < Some(table.place(*line).1);
         let rows = taken.open.rows(notes.filter(is_in_table).filter(touches_candidate));
         let mut labels = rows.into_iter().filter_map(|(line, row)| Some((line, row.cells.get(names.at)?.clone())));
@@ -105,7 +104,7 @@ pub(crate) fn lost_in_copy(taken @ TableReading { open, table, reading, .. }: &T
     let (line, at) = reading.missing.1?;
     let (row, votes) = (table.lines.binary_search(&line).ok()?, &table.columns[at]);
     let name = if taken.is_wide() { &votes.name } else { table.columns[*reading.roles.choices.first()?].name_of(row) };
-    let stands = taken.contests().flat_map(|contest| &contest.options).any(|(_, own, _)| own == name);
+    let stands = taken.reading.options().any(|(_, own, _)| own == name);
     (stands && votes.text(row).is_empty()).then(|| no_figure(name, &open.line_called(line)))
 }
 

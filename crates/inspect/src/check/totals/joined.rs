@@ -20,7 +20,7 @@ const MAX_OFFERED: usize = 12;
 /// exactly the duplicates.
 pub(crate) fn skip_duplicates_advice(open: &OpenTable) -> Option<Answer> {
     let table = &open.table;
-    let has_figures = table.columns.iter().any(|column| column.kind == Kind::Figure && !column.coded());
+    let has_figures = table.of_kind(Kind::Figure).any(|column| !column.coded());
     if !has_figures || table.rows() * table.columns.len() * table.columns.len() > MAX_SEARCH_COST {
         return None;
     }
@@ -37,5 +37,5 @@ pub(crate) fn skip_duplicates_advice(open: &OpenTable) -> Option<Answer> {
             values.iter().map(|value| RowFilter::skip(&column_word(open, column.at), value).option()).collect();
         tells.then(|| Answer::new(options, say!("leave out the rows that repeat others but for “{}”", column.name)))
     };
-    table.columns.iter().filter(|column| column.kind == Kind::Text && column.header.is_none()).find_map(way)
+    table.of_kind(Kind::Text).filter(|column| column.header.is_none()).find_map(way)
 }

@@ -1,7 +1,5 @@
 //! Checks whether the label of a place says that its figures are no further votes.
 
-use std::collections::BTreeSet;
-
 use saylau_reading::column::Kind;
 use saylau_reading::words::{self};
 use saylau_statement::compile::visible;
@@ -13,6 +11,7 @@ use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::notes::not_applied;
+use crate::distinct::count_distinct;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
@@ -159,7 +158,7 @@ fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
         return;
     }
     let end = &paper.places[paper.places.len() - 1];
-    let are_days = first.texts.iter().flat_map(|text| days_in(text)).collect::<BTreeSet<_>>().len() > 2;
+    let are_days = count_distinct(first.texts.iter().flat_map(|text| days_in(text))) > 2;
     if request.is_unreconciled() && (is_said || !are_days) && paper.changes_outcome(&last, end.invalid) {
         let only = place_option(paper, end, RowFilter::only).map_or_else(
             || Answer::advice(say!("If so, keep only the last ones.")),

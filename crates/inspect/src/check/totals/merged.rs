@@ -11,7 +11,7 @@ use super::papers::{Figure, Paper};
 use crate::Role;
 use crate::ask::common::may_name_votes;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::check::column::is_harmless;
 use crate::open::cut;
 use crate::propose::totals::reading::TableReading;
@@ -113,7 +113,7 @@ fn check_headings(
     {
         let option = Argument::column("contest", "file");
         let text = say!("the rows below {names} count as one vote; if each heads a vote of its own, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }
 
@@ -137,7 +137,7 @@ fn check_upper_header(
         let text = say!(
             "the columns below {names} count as one vote; if each heads a vote of its own, {option} counts the first"
         );
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }
 

@@ -16,6 +16,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::copies::both_counted;
 use crate::check::law::sum;
+use crate::distinct::count_distinct;
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::are_places;
 use crate::request::Request;
@@ -220,12 +221,7 @@ pub(super) fn check_everywhere(results: &[TableReading], papers: &[Paper], reque
                     && (open.has_motions || column.header == Some(Header::Place))
             });
             let places = Groups::by(&columns, table.rows());
-            papers
-                .iter()
-                .flat_map(|paper| &paper.places)
-                .map(|place| places.of[place.row])
-                .collect::<BTreeSet<_>>()
-                .len()
+            count_distinct(papers.iter().flat_map(|paper| &paper.places).map(|place| places.of[place.row]))
         }
         _ if are_places(results, &request.choices) => results.len(),
         _ => return,

@@ -181,7 +181,7 @@ pub(super) fn are_plain(names: &BTreeSet<&str>, meet: impl Fn(&str, &str) -> boo
 /// Whether the names of these tables [are plain](are_plain), as far as the first place of each contest shows.
 pub(super) fn are_all_plain(results: &[TableReading]) -> bool {
     let [only] = results else {
-        let options = results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options);
+        let options = results.iter().flat_map(|taken| taken.reading.options());
         return are_plain(&options.map(|(_, name, _)| name.as_str()).collect(), |_, _| false);
     };
     let facts = &only.reading.facts;

@@ -10,8 +10,8 @@ use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
 use crate::Role;
+use crate::ask::Argument;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Argument, Remark};
 use crate::check::notes::{Notes, not_applied};
 use crate::open::Row;
 use crate::propose::totals::reading::TableReading;
@@ -56,7 +56,7 @@ struct Annotated<'a> {
 impl Annotated<'_> {
     fn check_lines(&self, request: &Request, ledger: &mut Ledger) {
         let TableReading { open, table, .. } = self.taken;
-        for column in table.columns.iter().filter(|column| column.kind == Kind::Empty && column.name.contains(' ')) {
+        for column in table.of_kind(Kind::Empty).filter(|column| column.name.contains(' ')) {
             self.notes.check(&column.name, None, &open.files[0].public_name(), ledger);
         }
         let stations = LazyCell::new(|| self.stations());
@@ -172,7 +172,7 @@ impl Annotated<'_> {
             let text = say!(
                 "the outcome depends on votes that have a note in column {at}; if no note changes them, add {option}"
             );
-            ledger.remark(Remark::new(&text, [option]));
+            ledger.suggest(&text, option);
         }
     }
 }

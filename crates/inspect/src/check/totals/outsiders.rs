@@ -13,7 +13,7 @@ use saylau_tally::message::say;
 use super::names::exclude_option;
 use super::papers::{Figure, Paper, PlaceResult};
 use super::places::has_ballots;
-use crate::ask::common::{is_on_the_paper, may_be_on_the_paper};
+use crate::ask::common::{is_not_counted, is_on_the_paper};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
@@ -44,7 +44,7 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
         let text = say!(
             "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
         );
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader)
         || (is_open && may_be_voters(paper, at, request))
     {
@@ -56,7 +56,7 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
         let text = say!(
             "“{name}” leads in every place and is unlike the other candidates; if it counts voters or ballots, {option} leaves it out"
         );
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }
 
@@ -136,7 +136,7 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
                     "“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out",
                     option
                 );
-                ledger.remark(Remark::new(&text, [option]));
+                ledger.suggest(&text, option);
             }
         }
     }
@@ -180,7 +180,7 @@ pub(super) fn check_people_as_places(paper: &Paper, request: &Request, ledger: &
     let has_people = |column: &&Column| {
         let is_person = |place: &PlaceResult| is_personal_name(column.text(place.row));
         let is_headed = has(&column.name, "candidates") || has(&column.name, "person");
-        is_headed && paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken)).all(is_person)
+        is_headed && paper.places_of(taken).all(is_person)
     };
     let is_yes = |column: &&Column| answer(&column.name) == Some(true);
     if choices.decides()
@@ -236,7 +236,7 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
     if taken.is_wide() {
         let is_open = |column: &&Column| role_of(&taken.open.given, column.at).is_none() && may_be_name(&column.name);
         for column in table.columns.iter().filter(is_open) {
-            let own = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
+            let own = paper.places_of(taken);
             let all = sum(own.map(|place| column.number(place.row)));
             let unused = Argument::column("none", column_word(taken.open, column.at));
             labels.insert(&column.name, (column.number(place.row), all, unused, column.at));
@@ -262,7 +262,7 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
                 [is_on_the_paper(), Answer::new([unused], say!("no votes of its own"))],
             );
         } else {
-            ledger.remark(may_be_on_the_paper(label));
+            ledger.remark(is_not_counted(label, None));
         }
     }
 }

@@ -74,7 +74,7 @@ fn check_names_above(taken @ TableReading { open, table, reading, .. }: &TableRe
     }
     let counted = table.at(&reading.roles.choices);
     let mut headings: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for column in table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.above.is_empty()) {
+    for column in table.of_kind(Kind::Figure).filter(|column| !column.above.is_empty()) {
         headings.entry(&column.name).or_default().insert(&column.above);
     }
     let recurring = |column: &&Column| headings.get(column.name.as_str()).filter(|above| above.len() > 1);
@@ -104,7 +104,7 @@ pub(super) fn as_read(taken: &TableReading) -> Answer {
     let roles = &taken.reading.roles;
     let names = Argument::column(if taken.is_wide() { "option" } else { "choice" }, range(&roles.choices));
     let votes = (!taken.is_wide()).then(|| Argument::column("votes", range(&roles.votes)));
-    let options = taken.contests().flat_map(|contest| &contest.options).map(|(_, name, _)| name.as_str());
+    let options = taken.reading.names();
     Answer::new(
         [names].into_iter().chain(votes),
         say!("the votes are those of {}", quoted_names(options.collect::<BTreeSet<_>>())),

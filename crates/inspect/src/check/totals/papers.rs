@@ -77,7 +77,7 @@ impl<'p> Paper<'p> {
                 (FxHashMap::default(), FxHashMap::default(), FxHashMap::default());
             // Most choices stand on one paper only, and are found here without a search.
             let mut last_names = vec![None; facts.choices.len()];
-            for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+            for run in facts.by_place() {
                 let (Some(contest), row) = (contests.get(&run[0].contest), run[0].row as usize) else { continue };
                 let at = *papers.entry((contest.number, district.map(|column| column.name_code(row)))).or_insert_with(
                     || {
@@ -146,7 +146,12 @@ impl<'p> Paper<'p> {
 
     /// Those of `all` papers that have figures from this table.
     pub(crate) fn of_table<'a>(all: &'a [Self], taken: &'a TableReading) -> impl Iterator<Item = &'a Self> {
-        all.iter().filter(move |paper| paper.places.iter().any(|place| std::ptr::eq(place.taken, taken)))
+        all.iter().filter(move |paper| paper.places_of(taken).next().is_some())
+    }
+
+    /// Its places in this table.
+    pub(crate) fn places_of(&self, taken: &TableReading) -> impl Iterator<Item = &PlaceResult<'p>> + Clone {
+        self.places.iter().filter(move |place| std::ptr::eq(place.taken, taken))
     }
 
     fn add(&mut self, name: &'p str) -> usize {

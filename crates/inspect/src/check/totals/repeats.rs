@@ -8,6 +8,7 @@ use saylau_tally::message::say;
 use super::papers::{Figure, Paper, PlaceResult, differ_by_slips};
 use crate::ask::common::may_be_summary;
 use crate::ask::ledger::Ledger;
+use crate::distinct::are_distinct;
 use crate::propose::totals::sheets::is_summary;
 use crate::propose::totals::stations::station_in_title;
 use crate::words::choices::role;
@@ -83,8 +84,7 @@ fn check_rows(paper: &Paper, ledger: &mut Ledger) {
 }
 
 fn has_repeated_name(PlaceResult { figures, .. }: &PlaceResult) -> bool {
-    !figures.is_sorted_by(|one, next| one.name < next.name)
-        && figures.iter().map(|figure| figure.name).collect::<BTreeSet<_>>().len() < figures.len()
+    !figures.is_sorted_by(|one, next| one.name < next.name) && !are_distinct(figures.iter().map(|figure| figure.name))
 }
 
 fn check_summaries(paper: &Paper, ledger: &mut Ledger) {

@@ -1,5 +1,6 @@
 //! Finds votes that a lost or a stray separator has turned into a note.
 
+use saylau_columns::cell::has_only_digits;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Word};
 use saylau_statement::compile::visible;
@@ -29,9 +30,8 @@ pub(super) fn check(taken: &TableReading, ledger: &mut Ledger) {
 fn run_together(taken @ TableReading { open, table, reading, .. }: &TableReading) -> Option<u64> {
     let figures = if taken.is_wide() { reading.roles.choices.len() } else { reading.roles.votes.len() };
     let follows_row = |line: &u64| table.lines.binary_search(&line.saturating_sub(1)).is_ok();
-    let notes = table.others.iter().filter(|(_, class)| *class == Class::Note).map(|(line, _)| *line);
-    let have_full_names =
-        || taken.contests().flat_map(|contest| &contest.options).take(2).all(|(_, name, _)| name.contains(' '));
+    let notes = table.lines_of(Class::Note);
+    let have_full_names = || taken.reading.options().take(2).all(|(_, name, _)| name.contains(' '));
     let is_row = |text: &str| {
         let text =
             text.trim_end().rsplit_once(' ').filter(|(_, unit)| is_all(unit, "of-votes")).map_or(text, |(own, _)| own);
@@ -65,6 +65,6 @@ fn split_figure(TableReading { open, table, reading, .. }: &TableReading) -> Opt
     let last = *reading.roles.votes.last().or(reading.roles.choices.last())?;
     let mut columns = open.remarks.iter().chain(&table.columns).filter(|own| role_of(&open.given, own.at).is_none());
     let remarks = columns.find(|column| column.at == last + 1 && Word::Notes.heads(&column.name))?;
-    let is_group = |cell: &str| cell.len() == 3 && cell.bytes().all(|byte| byte.is_ascii_digit());
+    let is_group = |cell: &str| cell.len() == 3 && has_only_digits(cell);
     (0..table.rows()).find(|row| is_group(remarks.text(*row))).map(|row| table.lines[row])
 }

@@ -16,6 +16,7 @@ use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::named_votes::name_different_votes;
 use crate::count::totals::expected_votes;
+use crate::distinct::count_distinct;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::sheets::{self, may_be_parts, papers};
@@ -122,7 +123,7 @@ pub(crate) fn ways_to_count(results: &[TableReading], choices: &DraftChoices) ->
     let labels = || results.iter().map(label);
     let mut ways = vec![add_up()];
     ways.extend((!is_one_contest(choices)).then(each_sheet_alone));
-    let has_runoff = labels().map(|label| round_named(&label) == Some(true)).collect::<BTreeSet<_>>().len() > 1;
+    let has_runoff = count_distinct(labels().map(|label| round_named(&label) == Some(true))) > 1;
     ways.extend((has_runoff && choices.may_have_runoff()).then(with_runoff));
     ways.extend(labels().take(MAX_OFFERED).map(|sheet| count_only("sheet", &sheet)));
     ways.extend(labels().take(MAX_OFFERED).filter(|_| results.len() > 2).map(|sheet| leave_out("sheet", &sheet)));

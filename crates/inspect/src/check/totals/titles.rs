@@ -7,7 +7,7 @@ use saylau_tally::message::say;
 
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument};
 use crate::check::named_votes::names_vote;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -25,7 +25,7 @@ pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: 
     {
         let option = Argument::new("only", format_args!("{called}={last}"));
         let text = say!("the tables are added up as places; if they are repeated votes, {option} counts the last");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     } else if elect && are_stations(titles, request) {
         let ways = [("place", say!("yes, add them up")), ("constituency", say!("no, each stands alone"))];
         ledger.ask(
@@ -46,7 +46,7 @@ pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: 
             );
         } else {
             let text = say!("each heading has a result of its own; if all candidates stand in one vote, add {unused}");
-            ledger.remark(Remark::new(&text, [unused]));
+            ledger.suggest(&text, unused);
         }
     }
 }
@@ -57,7 +57,7 @@ pub(super) fn check_files(files: &Column, role: Role, request: &Request, ledger:
     if matches!(role, Role::Contest | Role::Constituency) && are_stations(files, request) {
         let option = Argument::column("place", "file");
         let text = say!("each file elects its own deputy; if they are stations of one constituency, add {option}");
-        ledger.remark(Remark::new(&text, [option]));
+        ledger.suggest(&text, option);
     }
 }
 
@@ -76,7 +76,7 @@ fn has_sequel(titles: &Column) -> bool {
 
 /// Whether the groups of names may be one list: they have one header or one numbering, and not each its own ballots.
 fn may_be_one_list(taken @ TableReading { table, .. }: &TableReading) -> bool {
-    let headers = table.others.iter().filter(|(_, class)| *class == Class::Header).count();
+    let headers = table.lines_of(Class::Header).count();
     let numbers = (0..table.rows()).map(|row| table.columns[0].number(row)).filter(|number| *number > 0);
     (headers == table.head.len() || numbers.zip(1..).filter(|(number, next)| number == next).count() == standing(taken))
         && taken.contests().any(|contest| contest.accounts.is_empty())

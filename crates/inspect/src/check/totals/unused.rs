@@ -15,6 +15,7 @@ use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
+use crate::distinct::count_distinct;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::MAX_TYPED_ROWS;
@@ -135,14 +136,13 @@ fn check_corrections(taken: &TableReading, column: &Column, papers: &[Paper], le
     let places = || papers.iter().flat_map(|paper| &paper.places).filter(|place| std::ptr::eq(place.taken, taken));
     let is_own = || {
         places().any(|place| {
-            place
-                .figures
-                .iter()
-                .map(|figure| column.text(figure.row))
-                .filter(|cell| !cell.is_empty() || !has(name, "spoilt"))
-                .collect::<BTreeSet<_>>()
-                .len()
-                > 1
+            count_distinct(
+                place
+                    .figures
+                    .iter()
+                    .map(|figure| column.text(figure.row))
+                    .filter(|cell| !cell.is_empty() || !has(name, "spoilt")),
+            ) > 1
         })
     };
     if (has(name, "spoilt") || has(name, "annulled") || is_all(name, "correction"))
@@ -165,7 +165,7 @@ fn check_against_all(taken: &TableReading, column: &Column, papers: &[Paper], re
         return;
     }
     let decides = |paper: &Paper| {
-        let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
+        let places = paper.places_of(taken);
         let votes = places.filter_map(|place| place.figures.iter().map(|figure| column.number(figure.row)).max());
         paper.changes_outcome(&paper.votes, sum(votes.chain([paper.invalid()])))
     };

@@ -89,7 +89,7 @@ pub(super) fn check_counted_totals(paper: &Paper, ledger: &mut Ledger) {
     if !taken.is_wide() || !labels.texts.iter().any(|label| says_total(label)) {
         return;
     }
-    let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, taken));
+    let places = paper.places_of(taken);
     let figures = places.flat_map(|place| &place.figures).map(|figure| (labels.text(figure.row), figure.votes));
     let (totals, others): (Vec<_>, Vec<_>) = figures.partition(|(label, _)| says_total(label));
     let [in_totals, in_others] = [&totals, &others].map(|figures| sum(figures.iter().map(|(_, votes)| *votes)));

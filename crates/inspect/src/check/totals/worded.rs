@@ -42,7 +42,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         *own = own.saturating_add(figure);
     }
     for paper in Paper::of_table(papers, taken) {
-        let place = paper.places.iter().find(|place| std::ptr::eq(place.taken, taken));
+        let place = paper.places_of(taken).next();
         for (label, own) in place.and_then(|place| sums.get(&contests.of[place.row])).into_iter().flatten() {
             let is_open =
                 !paper.names.contains(&label.text) && !request.hints.invalid.iter().any(|word| word == label.text);
@@ -78,8 +78,7 @@ fn figures<'t>(taken @ TableReading { open, table, reading, .. }: &'t TableReadi
     let labels: Vec<Option<Label>> = names.texts.iter().map(|text| label(text, words::account(text))).collect();
     let figure = |row: usize| {
         let own = labels[names.cells[row] as usize]?;
-        let has_share = is_no_vote(own.text)
-            && table.columns.iter().any(|column| column.kind == Kind::Share && column.cells[row] > 0);
+        let has_share = is_no_vote(own.text) && table.of_kind(Kind::Share).any(|column| column.cells[row] > 0);
         let figure = sum(votes.iter().map(|votes| votes.number(row)));
         (has_share || may_be_nominee(own.text)).then_some((row, Label { has_share, ..own }, figure))
     };

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 use saylau_columns::cell::is_spreadsheet_error;
-use saylau_reading::facts::{Fact, NAMELESS};
+use saylau_reading::facts::NAMELESS;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
@@ -64,7 +64,7 @@ impl TotalsLayout {
     pub(crate) fn from_reading(taken: &TableReading, choices: &DraftChoices) -> Option<Self> {
         let TableReading { table, reading, .. } = taken;
         let roles = &reading.roles;
-        let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
+        let several_counts = table.lines_of(Class::OtherCount).next().is_some();
         let side_by_side = taken.open.is_rearranged || has_contests_side_by_side(reading);
         // The columns of file names and titles are virtual, so no skip rule can refer to them.
         let skips_files = table
@@ -202,8 +202,7 @@ impl TotalsLayout {
         let written = |headers| TableFormat { headers, ..TableFormat::default() };
         // The titles of stacked tables form a virtual column.
         if let (Some(head), Some(titles)) = (table.head.last(), table.title_column())
-            && table.others.iter().filter(|(_, class)| *class == Class::Header).count()
-                > table.head.len() * table.files.len()
+            && table.lines_of(Class::Header).count() > table.head.len() * table.files.len()
         {
             let unnamed = (1..).zip(head).filter(|(_, name)| name.is_empty());
             headers.extend(unnamed.map(|(at, _)| (at, format!("column {at}"))));
@@ -319,8 +318,7 @@ impl TotalsLayout {
 
 /// Whether no column names the contests of a table, or one row has several of them.
 fn has_contests_side_by_side(Reading { roles, facts, .. }: &Reading) -> bool {
-    let share_row = |pair: &[Fact]| pair[0].row == pair[1].row && pair[0].contest != pair[1].contest;
-    (roles.contests.is_empty() && facts.contests.len() > 1) || facts.list.windows(2).any(share_row)
+    (roles.contests.is_empty() && facts.contests.len() > 1) || facts.share_rows()
 }
 
 /// Whether the header of a page interrupts a merged cell. The engine would fill the rows below with that header.

@@ -83,7 +83,7 @@ pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_ta
     };
     let stays = |row: usize| counted[row] || aside[row] || (lacks(row) && !is_heading(row));
     let mut cells = skip_markers(table, reading, |row| !stays(row) && !totals[row], stays)?;
-    let headers = table.others.iter().filter(|(_, class)| *class == Class::Header).count();
+    let headers = table.lines_of(Class::Header).count();
     if let [head] = &table.head[..]
         && one_table
         && headers > table.files.len()

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::layout::MAX_TITLE_ROWS;
 use super::{Block, Line, REPEATS_ONE_IN};
 use crate::Role;
+use crate::distinct::count_distinct;
 use crate::open::strays::MIN_BALLOTS;
 use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::figures::is_figure;
@@ -73,12 +74,9 @@ pub(super) fn with_own_names(lines: &[Line]) -> Option<Vec<Block>> {
     };
     let ends = starts.iter().skip(1).copied().chain([lines.len()]);
     // Sorted piles have one name each.
-    let has_rivals = cells()
-        .filter(|at| starts.first() < Some(at) && starts.binary_search(at).is_err())
-        .map(text)
-        .collect::<BTreeSet<_>>()
-        .len()
-        > starts.len();
+    let has_rivals =
+        count_distinct(cells().filter(|at| starts.first() < Some(at) && starts.binary_search(at).is_err()).map(text))
+            > starts.len();
     (starts.len() > 1 && is_first && has_names && has_rivals && homes.len() == names.len())
         .then(|| starts.iter().zip(ends).map(block).collect())
 }

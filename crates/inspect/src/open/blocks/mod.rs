@@ -10,7 +10,7 @@ use std::io::{self, Read};
 use saylau_columns::words::{begins_total, key};
 use saylau_reading::grid;
 use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::{Unseen, Wanted, is_workbook};
+use saylau_sheets::opening::{Opened, Unseen, Wanted, is_workbook};
 use saylau_sheets::sheet::one_line;
 use saylau_tally::message::Message;
 
@@ -18,6 +18,7 @@ use super::lines::{self, Line};
 use super::strays::{MIN_BALLOTS, signatures};
 use super::{HEAD_BYTES, is_markup, read_lines};
 use crate::Role;
+use crate::distinct::count_distinct;
 use crate::words::choices::role;
 use crate::words::votes::{may_name_vote, names_part};
 use crate::words::{
@@ -50,38 +51,35 @@ pub(crate) struct Sheet {
 impl Sheet {
     /// `None` if it is damaged, or its text has `most` bytes. Its reader then says what is wrong.
     pub(crate) fn open(path: &InputPath, wanted: &Wanted, most: u64) -> Option<Self> {
-        let (text, opened) = read_lines("", path, wanted, most).ok()?;
-        let text = String::from_utf8(text).ok().filter(|text| !is_markup(text.as_bytes()))?;
+        let (sheet, opened) = Self::read(path, wanted, most)?;
         let length = io::copy(&mut opened.text.take(most), &mut io::sink()).ok()?;
         let sha256 = opened.stamp.take().filter(|_| length < most)?.sha256;
-        let worksheet = opened
-            .read_as
-            .as_ref()
-            .filter(|read_as| is_workbook(Some(read_as)))
-            .and_then(|read_as| read_as.part.as_ref());
-        let delimiter = if worksheet.is_some() { wanted.delimiter } else { grid::delimiter(text.as_bytes()) };
-        Some(Self {
-            path: path.clone(),
-            name: wanted.sheet.clone(),
-            unseen: worksheet.map(|sheet| Unseen::of(path, &sha256, sheet).remarks()).unwrap_or_default(),
-            encoding: opened.read_as.and_then(|read_as| read_as.encoding).filter(|name| !name.starts_with("utf-")),
-            blocks: if length < HEAD_BYTES { layout::blocks(&lines::read(text.as_bytes(), delimiter)?) } else { None }
-                .unwrap_or_default(),
-            sha256,
-            text,
-            delimiter,
-        })
+        let worksheet = opened.read_as.filter(|read_as| is_workbook(Some(read_as))).and_then(|read_as| read_as.part);
+        let unseen = worksheet.map(|sheet| Unseen::of(path, &sha256, &sheet).remarks()).unwrap_or_default();
+        let sheet = Self { sha256, unseen, ..sheet };
+        if length < HEAD_BYTES { sheet.with_blocks() } else { Some(sheet) }
     }
 
     /// The first lines of a file or sheet of any length, without a digest; `None` if it is damaged.
     pub(crate) fn beginning(path: &InputPath, wanted: &Wanted) -> Option<Self> {
-        let (text, opened) = read_lines("", path, wanted, BEGINNING_BYTES).ok()?;
+        Self::read(path, wanted, BEGINNING_BYTES)?.0.with_blocks()
+    }
+
+    /// The lines within the first `bytes` bytes, and the stream of the whole text.
+    fn read(path: &InputPath, wanted: &Wanted, bytes: u64) -> Option<(Self, Opened)> {
+        let (text, opened) = read_lines("", path, wanted, bytes).ok()?;
         let text = String::from_utf8(text).ok().filter(|text| !is_markup(text.as_bytes()))?;
-        let is_worksheet = is_workbook(opened.read_as.as_ref());
-        let delimiter = if is_worksheet { wanted.delimiter } else { grid::delimiter(text.as_bytes()) };
-        let blocks = layout::blocks(&lines::read(text.as_bytes(), delimiter)?).unwrap_or_default();
-        let (name, sha256, encoding, unseen) = Default::default();
-        Some(Self { path: path.clone(), name, sha256, encoding, unseen, text, delimiter, blocks })
+        let read_as = opened.read_as.as_ref();
+        let delimiter = if is_workbook(read_as) { wanted.delimiter } else { grid::delimiter(text.as_bytes()) };
+        let encoding = read_as.and_then(|read_as| read_as.encoding.clone()).filter(|name| !name.starts_with("utf-"));
+        let (sha256, unseen, blocks) = Default::default();
+        let name = wanted.sheet.clone();
+        Some((Self { path: path.clone(), name, sha256, encoding, unseen, text, delimiter, blocks }, opened))
+    }
+
+    fn with_blocks(self) -> Option<Self> {
+        let blocks = layout::blocks(&lines::read(self.text.as_bytes(), self.delimiter)?).unwrap_or_default();
+        Some(Self { blocks, ..self })
     }
 
     /// The same sheet with another `text`, which is not cut into blocks.
@@ -308,5 +306,5 @@ fn recur(cells: &[&str]) -> bool {
 
 /// Whether nearly `all` ballots have one of these `keys` to themselves. A few that stand twice are for the count to report.
 pub(crate) fn are_nearly_all<'k>(keys: impl Iterator<Item = &'k str>, all: usize) -> bool {
-    all > 0 && 10 * keys.collect::<BTreeSet<_>>().len() >= 9 * all
+    all > 0 && 10 * count_distinct(keys) >= 9 * all
 }

@@ -1,12 +1,12 @@
 //! Finds the lines that were numbered in advance and never used. They look like blank ballots.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use saylau_statement::documented;
 
 use super::Row;
 use super::looks::{filled, is_alone, is_empty, is_numbered};
+use crate::distinct::count_distinct;
 use crate::words::figures::first_number;
 
 /// More blank ballots than this seldom come last by chance.
@@ -30,8 +30,7 @@ pub(super) fn lines(headers: &[String], rows: &[Row]) -> Range<usize> {
     };
     let start = end - (1..end).rev().take_while(is_bare).count();
     let choices = || rows[..start].iter().map(|row| filled(row).skip(1).collect::<Vec<_>>());
-    let are_piles =
-        || choices().collect::<Vec<_>>().chunk_by(PartialEq::eq).count() == choices().collect::<BTreeSet<_>>().len();
+    let are_piles = || choices().collect::<Vec<_>>().chunk_by(PartialEq::eq).count() == count_distinct(choices());
     let are_ballots = || {
         rows[end..].iter().all(|row| is_empty(row))
             && (headers.iter().all(|header| documented(header).is_some()) || are_piles())

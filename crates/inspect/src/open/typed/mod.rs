@@ -4,7 +4,6 @@
 mod divisions;
 mod tables;
 
-use std::collections::BTreeSet;
 use std::iter::repeat;
 use std::slice::from_ref;
 
@@ -13,6 +12,7 @@ use saylau_statement::says_total;
 use super::blocks::Sheet;
 use super::lines::{self, Line};
 use super::strays::looks::signs;
+use crate::distinct::{are_distinct, count_distinct};
 use crate::words::choices::{bare_name, is_personal_name, is_position, is_written_as_name, may_be_line, role};
 use crate::words::figures::{label_and_value, labelled_figure, without_words};
 use crate::words::votes::may_name_vote;
@@ -174,10 +174,10 @@ fn figures<'t>(texts: &[&'t str], split: fn(&str) -> Option<[&str; 2]>) -> Optio
     let has_several = |label: &str| label.split([',', ';']).any(|part| labelled_figure(part).is_some());
     let choices = || all.iter().flatten().filter(|[label, _]| !is_line(label));
     let lines = texts.iter().filter(|text| !text.is_empty());
-    let are_totals = choices().map(|[label, _]| label).collect::<BTreeSet<_>>().len() > 1
-        && all.split(Option::is_none).all(|list| list.iter().collect::<BTreeSet<_>>().len() == list.len())
+    let are_totals = count_distinct(choices().map(|[label, _]| label)) > 1
+        && all.split(Option::is_none).all(are_distinct)
         && !all.iter().flatten().any(|[label, _]| has_several(label) || texts.contains(label))
-        && 2 * lines.clone().collect::<BTreeSet<_>>().len() > lines.count();
+        && 2 * count_distinct(lines.clone()) > lines.count();
     are_totals.then_some(all)
 }
 

@@ -1,9 +1,9 @@
 //! Finds the cells of a table that is laid out in a text: drawn with bars and rules, or lined up with spaces or tabs.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::{BULLETS, MAX_COLUMNS, is_line};
+use crate::distinct::count_distinct;
 use crate::words::choices::is_position;
 use crate::words::figures::{is_figure, labelled_figure};
 use crate::words::{has_digit, repeated, whole_number};
@@ -128,7 +128,7 @@ fn has_delimiter(text: &str, columns: usize) -> bool {
         })
     };
     let full = || text.lines().filter(|line| line.contains('\t') && between_gaps(line).len() == columns);
-    let are_tabs_gaps = full().map(|line| line.matches('\t').count()).collect::<BTreeSet<_>>().len() > 1
+    let are_tabs_gaps = count_distinct(full().map(|line| line.matches('\t').count())) > 1
         && !full().any(|line| line.starts_with('\t') || line.ends_with('\t'));
     text.lines().any(divides) || (text.contains('\t') && !are_tabs_gaps)
 }

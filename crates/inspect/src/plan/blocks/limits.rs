@@ -3,11 +3,10 @@
 use std::path::Path;
 
 use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::Wanted;
 use saylau_tally::message::say;
 
 use super::figures;
-use super::sheets::{MAX_BLOCKS, may_be_cut};
+use super::sheets::{MAX_BLOCKS, may_be_cut, sheets_of};
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::ask::Answer;
@@ -53,14 +52,9 @@ pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
 /// The first lines of the first files or sheets; `None` where no file would be cut in any case.
 fn beginnings(request: &Request) -> Option<Vec<Sheet>> {
     let wanted = &open::wanted("", &request.look).ok().filter(|_| may_be_cut(request))?;
-    let of_file = |path: &InputPath| -> Vec<Sheet> {
-        let names = if wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
-        let mut all: Vec<_> = names.into_iter().map(|name| Wanted { sheet: Some(name), ..wanted.clone() }).collect();
-        all.extend(all.is_empty().then(|| wanted.clone()));
-        all.iter().take(MAX_SAMPLED).filter_map(|sheet| Sheet::beginning(path, sheet)).collect()
-    };
     let [(first, _), (second, _)] = files_by_round(request).ok()?;
-    Some([first, second].iter().flat_map(|paths| paths.iter().flat_map(of_file).take(MAX_SAMPLED)).collect())
+    let of_file = |path| sheets_of(path, wanted).into_iter().filter_map(move |sheet| Sheet::beginning(path, &sheet));
+    Some([&first, &second].into_iter().flat_map(|paths| paths.iter().flat_map(of_file).take(MAX_SAMPLED)).collect())
 }
 
 /// Whether a beginning has ballots side by side, and other figures when it is cut than when it is read as one table.

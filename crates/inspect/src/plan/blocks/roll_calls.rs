@@ -14,6 +14,7 @@ use crate::open::blocks::Sheet;
 use crate::open::blocks::roll_calls::RollCall;
 use crate::plan::parts::plan_request;
 use crate::request::Request;
+use crate::request::columns::plain_headers;
 use crate::words;
 use crate::words::wording::{range, sanitized};
 
@@ -27,7 +28,7 @@ pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, Tally
     let Some((sheet, roll)) = sheets.find_map(|sheet| Some((sheet, RollCall::find(sheet)?))) else {
         return plan_request(request);
     };
-    let headers: Vec<[&str; 2]> = roll.headers().iter().map(|header| [header.as_str(); 2]).collect();
+    let headers = plain_headers(roll.headers());
     let told = choices.told().filter(|told| told.role == Role::Voter);
     let members: Vec<usize> = told.flat_map(|told| told.find(&headers)).flatten().collect();
     if all.len() == 1 && members.iter().any(|at| roll.members.contains(at)) {

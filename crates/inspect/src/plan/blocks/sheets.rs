@@ -47,15 +47,12 @@ pub(super) fn open_up_to(bytes: u64, request: &Request) -> Option<[Vec<Sheet>; 2
     let of_file = |path: &InputPath, files: usize| -> Option<Vec<Sheet>> {
         let bytes = open::cut::MAX_BYTES.max(bytes / files as u64);
         path.length().filter(|length| *length <= bytes)?;
-        let names = if wanted.sheet.is_none() { open::sheets(path, &wanted) } else { Vec::new() };
-        if names.is_empty() {
-            return Some(vec![Sheet::open(path, &wanted, 2 * bytes)?]);
-        }
-        let sheets = names.into_iter().map(|name| Wanted { sheet: Some(name), ..wanted.clone() });
-        let has_cells = |sheet: &Wanted| {
-            open::read_head("", path, sheet).err().is_none_or(|error| error.kind() != ErrorKind::Empty)
+        let sheets = sheets_of(path, &wanted);
+        let has_cells = |sheet: &&Wanted| {
+            sheets.len() == 1
+                || open::read_head("", path, sheet).err().is_none_or(|error| error.kind() != ErrorKind::Empty)
         };
-        sheets.filter(has_cells).map(|sheet| Sheet::open(path, &sheet, 2 * bytes)).collect()
+        sheets.iter().filter(has_cells).map(|sheet| Sheet::open(path, sheet, 2 * bytes)).collect()
     };
     let [first, second] = files_by_round(request).ok()?.map(|(paths, _)| {
         // Typed lines have no other reader, so any number of such files is opened.
@@ -66,6 +63,15 @@ pub(super) fn open_up_to(bytes: u64, request: &Request) -> Option<[Vec<Sheet>; 2
         Some(sheets.into_iter().flatten().collect::<Vec<_>>())
     });
     Some([first?, second?])
+}
+
+/// How to open each sheet of a workbook of which none is named, or else the file.
+pub(super) fn sheets_of(path: &InputPath, wanted: &Wanted) -> Vec<Wanted> {
+    let names = if wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
+    if names.is_empty() {
+        return vec![wanted.clone()];
+    }
+    names.into_iter().map(|name| Wanted { sheet: Some(name), ..wanted.clone() }).collect()
 }
 
 /// Names the blocks of the `first` round. Returns whether any sheet has several.

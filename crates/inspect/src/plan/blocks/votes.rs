@@ -6,6 +6,7 @@ use saylau_columns::words::{Word, is_signature, is_way, key, norm};
 
 use crate::Role;
 use crate::check::named_votes::{name_different_votes, names_vote};
+use crate::distinct::count_distinct;
 use crate::open::blocks::{Block, are_nearly_all};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::rounds::round_named;
@@ -96,7 +97,7 @@ fn is_place(clause: &str, may_be_motion: bool, choices: &DraftChoices) -> bool {
 pub(super) fn by_titles<'b>(blocks: &[&'b Block], choices: &DraftChoices) -> Vec<Vote<'b>> {
     // `Chair: Ann Ash` is a signature, unless all blocks stand right below offices, and these differ.
     let offices = blocks.iter().filter_map(|block| office(block.titles.first()?.split([':', '(']).next()?));
-    let may_sign = offices.clone().count() < blocks.len() || offices.collect::<BTreeSet<_>>().len() < 2;
+    let may_sign = offices.clone().count() < blocks.len() || count_distinct(offices) < 2;
     let read = |block: &&Block| {
         let own = block.titles.iter().filter(|title| !blocks.iter().all(|other| other.titles.contains(title)));
         let mut titles: Vec<&str> = own.map(String::as_str).collect();

@@ -10,6 +10,7 @@ use crate::amend::plan::Plan;
 use crate::open::heads::HEADER_SEARCH_ROWS;
 use crate::open::heads::Head;
 use crate::propose::joined::Clues;
+use crate::request::columns::plain_headers;
 use crate::request::filters::{RowFilter, leaves_out};
 use crate::words::figures::station_number;
 use crate::words::votes::{is_unnamed, names_box};
@@ -28,7 +29,7 @@ pub(super) fn read(head: &Head, plan: &Plan, filters: &[RowFilter]) -> Result<Cl
     };
     let all = head.sample()?.0;
     let (mut rows, choices) = (all.iter().collect::<Vec<_>>(), columns(&[Role::Choice, Role::Option]));
-    let headers: Vec<_> = head.headers.iter().map(|header| [header.as_str(); 2]).collect();
+    let headers = plain_headers(&head.headers);
     for at in 0..headers.len() {
         let own: Vec<_> = filters.iter().filter(|filter| filter.find(&headers) == Some(at)).collect();
         rows.retain(|row| !leaves_out(&own, cell(row, at)));

@@ -14,6 +14,7 @@ use crate::open::lists::List;
 use crate::open::roll::{self, is_present};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
+use crate::request::columns::plain_headers;
 use crate::request::filters::RowFilter;
 use crate::words::is_all;
 
@@ -41,7 +42,7 @@ impl Sitting {
             return Ok(None);
         };
         let (header, rows) = (&roll.rows[0], &roll.rows[1..]);
-        let names: Vec<[&str; 2]> = header.iter().map(|name| [name.as_str(); 2]).collect();
+        let names = plain_headers(header);
         let is_filtered = |at: usize| request.filters.iter().any(|filter| filter.find(&names) == Some(at));
         let told =
             |at: usize| request.choices.told().find(|told| told.find(&names).is_ok_and(|found| found.contains(&at)));

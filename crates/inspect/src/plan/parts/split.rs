@@ -355,7 +355,7 @@ fn are_lists(open: &OpenTable, verdict: &Verdict) -> Option<Option<bool>> {
         // Only a protocol is turned, so its figures are votes even if they cannot be read.
         return (table.turned && has(label, "lists")).then_some(Some(true));
     }
-    let has_people = table.columns.iter().any(|column| column.kind == Kind::Text && has(&column.name, "candidates"));
+    let has_people = table.of_kind(Kind::Text).any(|column| has(&column.name, "candidates"));
     let has_parties = (headed(Header::Party) || headed(Header::List)) && !has_people;
     // Candidates stand in one constituency each, and lists in all.
     let names = |contest: &Contest| {

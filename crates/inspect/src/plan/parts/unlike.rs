@@ -24,6 +24,7 @@ use crate::check::joined::Parts;
 use crate::check::totals::workbooks::FurtherSheets;
 use crate::count::is_countable;
 use crate::count::totals::{counted_votes, sorted};
+use crate::distinct::count_distinct;
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
 use crate::open::{sheets, wanted};
@@ -58,11 +59,9 @@ fn exceed_limit(paths: &[InputPath]) -> bool {
 /// Names the limit, if it is all that keeps the files of a request from being read each alone.
 fn limit(request: &Request) -> Option<Answer> {
     let [(paths, _), _] = files_by_round(request).ok().filter(|_| request.choices.decides())?;
-    let step = 1 + paths.len() / MAX_FILES;
-    let sample: Vec<_> =
-        (paths.len() > 1 && exceed_limit(&paths)).then(|| paths.iter().step_by(step))?.cloned().collect();
+    let sample = (paths.len() > 1 && exceed_limit(&paths)).then(|| &paths[..paths.len().min(MAX_FILES)])?;
     let (files, size) = (MAX_FILES, MAX_BYTES >> 20);
-    unlike_heads(&sample, request).map(|_| {
+    unlike_heads(sample, request).map(|_| {
         Answer::advice(say!(
             "Files with different headers are read only up to {files} files and {size} MiB in all. Give all files one header."
         ))
@@ -102,7 +101,7 @@ fn differ_in_yes(heads: &[Head]) -> bool {
             cells.iter().filter(|cell| answer(cell) == Some(true)).map(|word| word.to_lowercase()).collect();
         (!words.is_empty()).then_some(words)
     };
-    heads.iter().filter_map(words).collect::<BTreeSet<_>>().len() > 1
+    count_distinct(heads.iter().filter_map(words)) > 1
 }
 
 /// Plans the files of a request each alone, unless reading them `together` has done what the user says.

@@ -7,6 +7,7 @@ use saylau_statement::compile::ColumnSource;
 
 use super::BallotSet;
 use super::names::SEPARATORS;
+use crate::distinct::{are_distinct, count_distinct};
 use crate::propose::BallotContext;
 use crate::request::choices::DraftKind;
 use crate::words::Spoilt;
@@ -33,8 +34,7 @@ pub(super) fn constituency_columns(all: &[BallotSet], asking: &BallotContext) ->
     let is_named = |read: &&BallotSet| asking.has_constituencies() && read.is_named_as_constituency();
     let first = all.iter().filter(|read| !read.files.is_second).filter(is_named);
     let names = first.flat_map(|read| &read.table.columns[read.table.file()].values).map(String::as_str);
-    let are_named =
-        constituency_numbers(names).is_some_and(|all| all.iter().collect::<BTreeSet<_>>().len() == all.len());
+    let are_named = constituency_numbers(names).is_some_and(are_distinct);
     let column = |read: &BallotSet| {
         if are_named && is_named(&read) { Some(read.table.file()) } else { read.constituency_column(asking) }
     };
@@ -148,7 +148,7 @@ impl BallotSet {
                     columns[**choice].values.iter().zip(columns[**choice].names()).filter(|(_, is_name)| *is_name);
                 let names: Vec<String> = names.map(|(name, _)| words::match_key(name)).collect();
                 // One teller may write in capitals what another does not.
-                let are_respelt = 2 * names.iter().collect::<BTreeSet<_>>().len() <= names.len();
+                let are_respelt = 2 * count_distinct(names.iter()) <= names.len();
                 2 * columns[at].values.len() <= names.len() && !are_respelt
             });
             let confined = if asking.choices.votes_each > Some(1) {

@@ -8,6 +8,7 @@ use saylau_tally::count::Account;
 use super::BallotSet;
 use super::contests::{Contest, Election, Part};
 use super::table::Table;
+use crate::distinct::{are_distinct, count_distinct};
 use crate::open;
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
@@ -71,7 +72,7 @@ fn in_column(contest: &Contest, all: &[BallotSet]) -> Option<BTreeMap<String, Li
         }
     }
     let sum = |(name, own): (&str, BTreeMap<_, u64>)| {
-        let is_clear = own.len() == 1 || own.values().collect::<BTreeSet<_>>().len() > 1;
+        let is_clear = own.len() == 1 || count_distinct(own.values()) > 1;
         let voters = own.into_values().try_fold(0, u64::checked_add).filter(|_| is_clear)?;
         Some((name.to_owned(), Lines::from([(Account::OnList, voters)])))
     };
@@ -118,5 +119,5 @@ fn files_by_constituency<'e>(contest: &'e Contest, all: &'e [BallotSet]) -> Opti
             }
         }
     }
-    (homes.values().collect::<BTreeSet<_>>().len() == homes.len()).then_some(homes)
+    are_distinct(homes.values()).then_some(homes)
 }

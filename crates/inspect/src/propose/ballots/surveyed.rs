@@ -25,6 +25,7 @@ use crate::propose::sample::serial::GroupingColumns;
 use crate::propose::sample::{FileSet, cells};
 use crate::request::Request;
 use crate::request::choices::DraftChoices;
+use crate::request::columns::plain_headers;
 use crate::request::filters::leaves_out;
 use crate::words::figures::could_weigh;
 use crate::words::{self, Spoilt};
@@ -177,7 +178,7 @@ impl BallotSet {
             hints[*at] = Some(*role).filter(|role| !matches!(role, Role::Beside | Role::Empty));
             told[*at] = Some(*role).filter(|_| *why == Why::Person);
         }
-        let names: Vec<[&str; 2]> = sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        let names = plain_headers(&sums.headers);
         for given in choices.told().filter(|given| matches!(given.role, Role::Beside | Role::Status)) {
             given.find(&names).into_iter().flatten().for_each(|at| _ = told[at].get_or_insert(given.role));
         }

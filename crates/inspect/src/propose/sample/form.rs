@@ -21,6 +21,7 @@ use crate::Role;
 use crate::ask::common::{are_weights, weighted_voters};
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
+use crate::distinct::count_distinct;
 use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::{is_protocol_line, role};
@@ -238,7 +239,7 @@ impl FormEvidence {
             let numbers = &sample.columns[at].values;
             numbers.len() == sample.rows.len()
                 && numbers.len() > FEW_ROWS
-                && numbers.keys().map(|number| number.len()).collect::<BTreeSet<_>>().len() == 1
+                && count_distinct(numbers.keys().map(|number| number.len())) == 1
         };
         let are_no_totals = || {
             columns().all(|column| column.is_told)
@@ -656,7 +657,7 @@ fn may_join(sample: &Sample, question: &Question, voter: &[Position]) -> bool {
                 [contest, more].map(|at| at.map(|at| row[at].clone())),
             )
         };
-        sample.rows.iter().map(key).collect::<BTreeSet<_>>().len()
+        count_distinct(sample.rows.iter().map(key))
     };
     let has_one_name = question.holds == Holds::Names
         && question.columns.len() == 1

@@ -5,6 +5,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::ops::RangeBounds;
 
+use saylau_columns::cell::has_only_digits;
 use saylau_cvr::boxes::is_slip;
 use saylau_sheets::form::{Holds, Position, Question, Weight};
 
@@ -335,7 +336,7 @@ pub(super) fn weight<'s>(sample: &Sample<'s>, at: usize, delimiter: u8) -> Resul
     };
     // A spreadsheet that delimits with semicolons uses a decimal comma, and a point for thousands.
     let pointed = || cells().map(|(_, cell)| cell).filter(|cell| cell.contains('.'));
-    let has_hundreds = cells().any(|(_, cell)| cell.len() > 2 && cell.bytes().all(|byte| byte.is_ascii_digit()));
+    let has_hundreds = cells().any(|(_, cell)| cell.len() > 2 && has_only_digits(cell));
     let has_thousands = pointed().any(|cell| cell.matches('.').count() > 1)
         || (delimiter == b';'
             && has_hundreds

@@ -47,6 +47,7 @@ use crate::open::export::has_stated_choice;
 use crate::open::heads::Head;
 use crate::open::strays::{self, Stray};
 use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::columns::plain_headers;
 use crate::request::filters::RowFilter;
 use crate::state::nominees::are_in_rows;
 use crate::words::{is_address, is_all, is_marked, suggested_role};
@@ -312,7 +313,7 @@ impl FileSet {
 
     /// The `--only` and `--skip` filters that apply to these files, by column index.
     pub(crate) fn filters<'f>(&self, filters: &'f [RowFilter]) -> BTreeMap<usize, Vec<&'f RowFilter>> {
-        let names: Vec<[&str; 2]> = self.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        let names = plain_headers(&self.headers);
         let mut found: BTreeMap<usize, Vec<&RowFilter>> = BTreeMap::new();
         for (at, filter) in filters.iter().filter_map(|filter| Some((filter.find(&names)?, filter))) {
             found.entry(at).or_default().push(filter);

@@ -1,11 +1,10 @@
 //! Finds ballots that describe the candidate in several columns: by the parts of a name, or by name and party.
 
-use std::collections::BTreeSet;
-
 use saylau_columns::words::Word;
 
 use super::columns::Sample;
 use crate::Role;
+use crate::distinct::count_distinct;
 use crate::propose::BallotContext;
 use crate::words::{is_all, suggested_role};
 
@@ -36,9 +35,7 @@ impl Nominee {
             open.partition(|at| *at == choice || (surname.is_some() && is_all(header(at), "given-name")));
         let distinct_with = |columns: &[usize]| {
             let rows = sample.rows.iter().filter(|row| columns.iter().chain([&choice]).all(|at| !row[*at].is_empty()));
-            rows.map(|row| parts.iter().chain(columns).map(|at| &row[*at]).collect::<Vec<_>>())
-                .collect::<BTreeSet<_>>()
-                .len()
+            count_distinct(rows.map(|row| parts.iter().chain(columns).map(|at| &row[*at]).collect::<Vec<_>>()))
         };
         let is_attribute = |at: &usize| distinct_with(&[*at]) <= distinct_with(&[]);
         // A voter recurs too, but only once for each office.

@@ -1,6 +1,6 @@
 //! Detects ranked ballots that are not one row each: files with a row per rank, or a column per voter.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use saylau_sheets::form::Position;
 
@@ -8,6 +8,7 @@ use super::columns::{Kind, Sample, Voter};
 use super::grids::{Cell, FROM_ZERO_PERCENT, Grid};
 use super::header::Numbered;
 use crate::Role;
+use crate::distinct::are_distinct;
 use crate::words::{is_all, suggested_role, whole};
 
 /// The most distinct values in a column of ranks that are written as words.
@@ -99,7 +100,7 @@ impl Sample<'_> {
     pub(super) fn ballot_key(&self, rank: usize) -> Option<Vec<Position>> {
         let is_ranking = |ranks: &&Vec<u64>| {
             let given: Vec<&u64> = ranks.iter().filter(|rank| **rank > 0).collect();
-            ranks.iter().any(|rank| *rank < 2) && given.iter().collect::<BTreeSet<_>>().len() == given.len()
+            ranks.iter().any(|rank| *rank < 2) && are_distinct(given.iter())
         };
         let fits = |key: &Vec<Position>| {
             let ballots = self.ranks_by(key, rank);

@@ -7,6 +7,7 @@ use saylau_statement::{Basis, Role, Shape, Statement, Vote, are_code_and_name, d
 
 use super::columns::ColumnOption;
 use super::header::Header;
+use crate::distinct::{are_distinct, count_distinct};
 use crate::propose::BallotContext;
 use crate::words::choices::is_protocol_line;
 use crate::words::{Spoilt, answer, counts, suggested_role, whole_number};
@@ -91,7 +92,7 @@ fn are_protocols(rows: &[Vec<String>]) -> bool {
     let words = || rows.iter().filter(|row| !row.iter().any(is_figure));
     let head = || words().find_map(|row| row.iter().position(heads_votes));
     let figures = |at: usize| rows.iter().map(move |row| &row[at]).filter(|cell| is_figure(cell));
-    let has_sums = |at: usize| 2 * figures(at).collect::<BTreeSet<_>>().len() > rows.len();
+    let has_sums = |at: usize| 2 * count_distinct(figures(at)) > rows.len();
     line.is_some_and(has_sums)
         || words().find_map(heads_line).is_some_and(has_sums)
         || head().is_some_and(|at| 2 * figures(at).count() > rows.len())
@@ -106,6 +107,6 @@ fn have_row_for_each_answer(rows: &[Vec<String>]) -> bool {
         |side: bool| rows.iter().filter(|row| answer(&row[at]) == Some(side)).map(|row| &row[..at]).collect::<Vec<_>>();
     rows.iter().all(|row| row[at..].iter().filter(|cell| whole_number(cell).is_some()).count() > 1) && {
         let all = motions(true);
-        all == motions(false) && all.iter().collect::<BTreeSet<_>>().len() == all.len()
+        all == motions(false) && are_distinct(all)
     }
 }

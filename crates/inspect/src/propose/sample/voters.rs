@@ -1,7 +1,7 @@
 //! Finds who cast each ballot, which of a voter's several ballots counts, and the weights, for ballots of every kind.
 
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use saylau_sheets::form::{self, Keep, Position, Weight};
 use saylau_statement::compile::visible;
@@ -14,6 +14,7 @@ use super::grids;
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
+use crate::distinct::are_distinct;
 use crate::words::{has, suggested_role, times};
 
 /// With fewer rows than this, candidates' names may all differ by chance.
@@ -159,8 +160,7 @@ impl Sample<'_> {
                 lowest.entry(&row[*place]).and_modify(|lowest| *lowest = number.min(*lowest)).or_insert(number);
             }
             let is_shared = |number: &&u64| lowest.values().filter(|other| other == number).count() > 1;
-            lowest.values().collect::<BTreeSet<_>>().len() < lowest.len()
-                && 2 * lowest.values().filter(is_shared).count() > lowest.len()
+            !are_distinct(lowest.values()) && 2 * lowest.values().filter(is_shared).count() > lowest.len()
         };
         [Role::Station, Role::Constituency, Role::Region]
             .into_iter()

@@ -52,7 +52,7 @@ const MAX_CONTRADICTED_PERCENT: usize = 90;
 pub(super) fn are_side_by_side(reading: &Reading) -> bool {
     reading.roles.contests.is_empty()
         && reading.contests.iter().filter(|one| !one.options.is_empty()).count() > 1
-        && reading.facts.list.windows(2).any(|pair| pair[0].row == pair[1].row && pair[0].contest != pair[1].contest)
+        && reading.facts.share_rows()
 }
 
 /// Finds the account columns of a table: from `--column`, from the headers, and from sums that hold with the votes.
@@ -322,8 +322,7 @@ fn repeated_per_place(table: &Table, reading: &Reading, free: &[&Column]) -> Acc
     let of_more = |column: &Column| {
         let once_each =
             |groups: &Groups| groups.first.iter().map(|row| u128::from(column.number(*row as usize))).sum::<u128>();
-        let votes =
-            reading.contests.iter().flat_map(|contest| &contest.options).map(|(.., votes)| u128::from(*votes)).sum();
+        let votes = reading.options().map(|(.., votes)| u128::from(*votes)).sum();
         // Stations may also share a figure by chance. Then it is too small for their region and fits their own votes.
         let most =
             if column.account == Some(words::Account::Electors) { MAX_VOTERS_PER_VOTE } else { MAX_BALLOTS_PER_VOTE };
@@ -349,8 +348,7 @@ fn repeated_per_place(table: &Table, reading: &Reading, free: &[&Column]) -> Acc
 
 /// Maps the values of the choice column that are really accounts, such as "Invalid ballots", to those accounts.
 pub(crate) fn among_choices(reading: &Reading) -> BTreeMap<String, Account> {
-    let voted_for: BTreeSet<u32> =
-        reading.contests.iter().flat_map(|contest| &contest.options).map(|(choice, ..)| *choice).collect();
+    let voted_for: BTreeSet<u32> = reading.options().map(|(choice, ..)| *choice).collect();
     let others = (0..)
         .zip(&reading.facts.choices)
         .filter(|(choice, name)| !voted_for.contains(choice) && name.account < Some(words::Account::Total));

@@ -52,7 +52,7 @@ impl TableReading<'_> {
         if labels.is_empty() {
             return;
         }
-        let options = self.reading.contests.iter().flat_map(|contest| &contest.options);
+        let options = self.reading.options();
         let votes: u128 = options.map(|(.., votes)| u128::from(*votes)).sum();
         let each = self.table.told.votes_each.unwrap_or(1).max(1);
         let invalid: u128 = self.figures_of(Account::Invalid).values().sum();

@@ -244,7 +244,7 @@ impl<'t> Stated<'t> {
     fn candidates(&self, guess: Option<&Reading>) -> Vec<usize> {
         let mut named = self.named_columns();
         let Some(guess) = guess.filter(|_| self.has_open_columns()) else { return named };
-        let options = guess.contests.iter().flat_map(|contest| &contest.options);
+        let options = guess.options();
         let guessed: FxHashSet<&String> = options.map(|(_, name, _)| name).collect();
         let is_counted = |column: &&Column| column.whole() == 0 || guessed.contains(&column.name);
         let counted = self

@@ -25,7 +25,7 @@ pub(crate) fn settle_totals(sheets: &mut [(&OpenTable, Checked)]) {
         let mut votes = BTreeMap::new();
         let earlier = before.iter().rev().map_while(|(_, own)| own.verdict.first());
         let reaches_total = |part: &Reading| {
-            for (_, name, more) in part.contests.iter().flat_map(|contest| &contest.options) {
+            for (_, name, more) in part.options() {
                 *votes.entry(key(name)).or_default() += u128::from(*more);
             }
             votes == total

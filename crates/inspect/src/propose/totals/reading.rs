@@ -102,21 +102,23 @@ impl<'t> TableReading<'t> {
         taken
     }
 
+    /// Whether all these tables are in one file.
+    pub(crate) fn share_file(all: &[Self]) -> bool {
+        all.iter().all(|taken| taken.open.files[0].path == all[0].open.files[0].path)
+    }
+
     /// A column that was guessed to hold the ballots has only the valid ones, if it equals the votes beside blank or
     /// overvoted ballots.
     fn take_sum_of_votes_as_valid(&mut self) {
         let has =
             |account| self.accounts.contains_key(&account) || self.account_rows.values().any(|own| *own == account);
-        let is_open = has(Account::InBoxes)
-            && !self.is_stated(Account::InBoxes)
-            && !has(Account::Invalid)
-            && !has(Account::Valid);
-        if !is_open || !(has(Account::Blank) || has(Account::Overvoted)) {
+        let lacks_parts = !(has(Account::Blank) || has(Account::Overvoted));
+        let is_guessed = has(Account::InBoxes) && !self.is_stated(Account::InBoxes);
+        if !is_guessed || lacks_parts || has(Account::Invalid) || has(Account::Valid) {
             return;
         }
-        let contests = Copied::of_table(self);
-        let mut counts = contests.iter().flat_map(|contest| &contest.stations).map(|(_, count)| count);
-        if counts.all(|count| count.account(Account::InBoxes) == count.votes_cast().ok())
+        let mut stations = Copied::of_table(self).into_iter().flat_map(|contest| contest.stations);
+        if stations.all(|(_, count)| count.account(Account::InBoxes) == count.votes_cast().ok())
             && let Some(columns) = self.accounts.remove(&Account::InBoxes)
         {
             self.accounts.insert(Account::Valid, columns);

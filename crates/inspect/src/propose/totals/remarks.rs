@@ -80,7 +80,7 @@ fn states_partial_percentage(note: &str) -> bool {
 
 /// Finds a column that marks some stations as not yet reported, and the values that say so.
 pub(super) fn not_reported<'t>(taken: &TableReading<'t>) -> Option<(&'t Column, Vec<&'t str>)> {
-    let mut texts = taken.table.columns.iter().filter(|column| column.kind == Kind::Text && taken.is_wide());
+    let mut texts = taken.table.of_kind(Kind::Text).filter(|_| taken.is_wide());
     texts.find_map(|column| {
         let cells: Vec<&str> = column.texts.iter().map(AsRef::as_ref).filter(|text| Word::Pending.is(text)).collect();
         (!cells.is_empty() && cells.len() + 1 < column.texts.len()).then_some((column, cells))
@@ -96,7 +96,7 @@ fn count_from_columns(taken: &TableReading) -> Option<StationCount> {
         let said = format!("{}: {}", column.name, cells.join(", "));
         return Some(StationCount { stations: rows().count() as u64, reported: None, in_part: true, said });
     }
-    let numbers = || table.columns.iter().filter(|column| column.kind == Kind::Figure && taken.is_wide());
+    let numbers = || table.of_kind(Kind::Figure).filter(|_| taken.is_wide());
     let reported = numbers().find(|column| Word::Reported.is(&column.name))?;
     let all = numbers().find(|column| Word::Stations.is(&column.name))?;
     let sum = |column: &Column| rows().try_fold(0_u64, |sum, row| sum.checked_add(column.number(row)));

@@ -14,6 +14,7 @@ use super::reading::{TableReading, label};
 use crate::ask::Answer;
 use crate::ask::common::{count_only, leave_out};
 use crate::ask::error::DraftError;
+use crate::distinct::count_distinct;
 use crate::propose::totals::stations::{station_in_title, titles_above};
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
@@ -32,7 +33,7 @@ const SAME_VOTERS_PERCENT: u128 = 90;
 /// The vote totals of a table, by normalised option name.
 fn votes(taken: &TableReading) -> BTreeMap<String, u64> {
     let mut votes = BTreeMap::new();
-    for (_, name, more) in taken.contests().flat_map(|contest| &contest.options).filter(|(.., votes)| *votes > 0) {
+    for (_, name, more) in taken.reading.options().filter(|(.., votes)| *votes > 0) {
         let sum: &mut u64 = votes.entry(key(name)).or_default();
         *sum = sum.saturating_add(*more);
     }
@@ -100,7 +101,7 @@ pub(crate) fn form_of(
 }
 
 pub(crate) fn are_sheets(results: &[TableReading]) -> bool {
-    results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
+    results.len() > 1 && TableReading::share_file(results)
 }
 
 /// Whether the candidates of these sheets are people, and each has voters of its own, unlike the votes for several
@@ -115,7 +116,7 @@ pub(crate) fn have_own_voters(results: &[TableReading]) -> bool {
 
 /// Whether all candidates have the names of people.
 pub(crate) fn has_people(taken: &TableReading) -> bool {
-    let mut names = taken.contests().flat_map(|contest| &contest.options).map(|(_, name, _)| name);
+    let mut names = taken.reading.names();
     names.all(|name| role(name).is_some() || (is_personal_name(name) && !has(name, "party")))
 }
 
@@ -167,7 +168,7 @@ pub(crate) fn are_stations(results: &[TableReading], choices: &DraftChoices) -> 
 
 /// The names that have at least so many `votes` on a sheet, without lines such as "against all".
 pub(crate) fn candidates(taken: &TableReading, votes: u64) -> BTreeSet<String> {
-    let options = taken.contests().flat_map(|contest| &contest.options);
+    let options = taken.reading.options();
     options.filter(|(_, name, own)| *own >= votes && role(name).is_none()).map(|(_, name, _)| key(name)).collect()
 }
 
@@ -280,7 +281,7 @@ fn are_spelt_alike(one: &TableReading, other: &TableReading) -> bool {
         norm(name).split(' ').filter(|word| word.chars().count() > 1).map(str::to_owned).collect()
     };
     let [own, others] = [one, other].map(|taken| {
-        let options = taken.contests().flat_map(|contest| &contest.options);
+        let options = taken.reading.options();
         options.filter(|(_, name, _)| role(name).is_none()).map(|(_, name, _)| words(name)).collect::<Vec<_>>()
     });
     own.len() > 1 && own.iter().all(|name| others.iter().any(|other| name.is_subset(other) || other.is_subset(name)))
@@ -376,7 +377,7 @@ pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bo
         |paper: &BTreeSet<String>| paper.len() == all.len() || (paper.len() > 2 && 2 * paper.len() > all.len());
     // At a station, a candidate may have no votes, or a figure that the count has to object to.
     let listed = || results.iter().filter(|taken| taken.set_aside().is_empty()).map(|taken| candidates(taken, 0));
-    let have_one_paper = || are_named && listed().collect::<BTreeSet<_>>().len() < 2 && papers.iter().any(is_alike);
+    let have_one_paper = || are_named && count_distinct(listed()) < 2 && papers.iter().any(is_alike);
     if choices.has_sheet_for_each_station() {
         results.iter().all(|taken| taken.contests().count() == 1)
     } else {
@@ -475,8 +476,7 @@ pub(crate) fn remove_summary(
         return Ok(None);
     };
     let others = of_others(at);
-    let names =
-        results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options).map(|(_, name, _)| name);
+    let names = results.iter().flat_map(|taken| taken.reading.options()).map(|(_, name, _)| name);
     let of = |votes: &BTreeMap<String, u64>, name: &str| votes.get(&key(name)).copied().unwrap_or(0);
     let name = names.into_iter().find(|name| of(&all[at], name) != of(&others, name)).map_or("", String::as_str);
     Err(DraftError::ask(

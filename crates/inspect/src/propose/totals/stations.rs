@@ -1,6 +1,6 @@
 //! Names the stations of tables, and lists the figures of each.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_cvr::votes_in;
@@ -13,6 +13,7 @@ use saylau_tally::text::{Id, is_control};
 
 use super::accounts;
 use super::reading::TableReading;
+use crate::distinct::count_distinct;
 use crate::open::Row;
 use crate::words::figures::station_number;
 use crate::words::{place_key, repeated};
@@ -37,7 +38,7 @@ impl Copied {
     pub(crate) fn of_table(taken: &TableReading) -> Vec<Self> {
         let (facts, places) = (&taken.reading.facts, place_names(taken));
         let mut runs = vec![Vec::new(); facts.contests.len()];
-        for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+        for run in facts.by_place() {
             runs[run[0].contest as usize].push(run);
         }
         let lines: Vec<_> = facts.choices.iter().map(|choice| taken.account_rows.get(&choice.text).copied()).collect();
@@ -152,7 +153,7 @@ fn distinguishing_places<'t>(table: &Table, reading: &Reading<'t>) -> Places<'t>
         .rows
         .iter()
         .map(|row| places.columns.iter().map(|column| column.name_code(*row as usize)).collect::<Vec<_>>());
-    if all.collect::<BTreeSet<_>>().len() == places.rows.len() { places } else { reading.facts.places.clone() }
+    if count_distinct(all) == places.rows.len() { places } else { reading.facts.places.clone() }
 }
 
 /// Names stations with their stated region and constituency in all tables, if two tables have one number in

@@ -51,8 +51,7 @@ pub(super) fn gather(grid: &Grid, choices: &DraftChoices) -> Option<(Table, [usi
 /// Completes the statement of a table, if that is a protocol.
 pub(super) fn complete(statement: &mut Statement, table: &Table) -> Option<()> {
     let (part, parts) = parts(table).map_or((None, 1), |parts| (Some(parts.at), parts.distinct));
-    let has_people =
-        statement.vote() != Vote::Lists && table.columns.iter().any(|column| column.header == Some(Header::Choice));
+    let has_people = statement.vote() != Vote::Lists && table.headed(Header::Choice).next().is_some();
     let is_beside = |column: &&Column| {
         matches!(column.kind, Kind::Empty | Kind::Share)
             || statement.role(column.at) == Some(Role::Beside)

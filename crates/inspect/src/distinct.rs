@@ -1,0 +1,13 @@
+//! Counts distinct values.
+
+use std::collections::BTreeSet;
+
+pub(crate) fn count_distinct(values: impl IntoIterator<Item: Ord>) -> usize {
+    BTreeSet::from_iter(values).len()
+}
+
+/// Whether no value stands twice.
+pub(crate) fn are_distinct(values: impl IntoIterator<Item: Ord>) -> bool {
+    let mut seen = BTreeSet::new();
+    values.into_iter().all(|value| seen.insert(value))
+}
