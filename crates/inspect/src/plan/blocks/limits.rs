@@ -22,7 +22,7 @@ use crate::request::Request;
 use crate::request::hints::Hints;
 
 /// The beginnings of so many files or sheets are looked at.
-const MAX_SAMPLED: usize = 40;
+const MAX_SAMPLED: usize = 8;
 
 /// A title, three sides, an outcome and an empty line.
 const LINES_OF_MOTION: usize = 6;
