@@ -22,7 +22,6 @@ pub mod ask;
 mod check;
 mod compile;
 mod count;
-mod distinct;
 mod explain;
 mod open;
 mod plan;

@@ -15,7 +15,6 @@ use crate::ask::common::{
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::copies::both_counted;
-use crate::distinct::count_distinct;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
@@ -23,7 +22,7 @@ use crate::words::choices::has_yes;
 use crate::words::rounds::round_named;
 use crate::words::votes::{elected_body, names_place, number_of, office, sounds_like_motion, without_stage};
 use crate::words::wording::quoted_names;
-use crate::words::{has, has_digit, header_role, is_all, is_named, repeated, words_of_name};
+use crate::words::{count_distinct, has, has_digit, header_role, is_all, is_named, repeated, words_of_name};
 
 /// An office with fewer ballots may be that of some voters.
 const BALLOTS_PER_OFFICE: u64 = 8;

@@ -12,13 +12,14 @@ use super::law::{Law, sum};
 use crate::ask::Answer;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
-use crate::distinct::count_distinct;
 use crate::propose::totals::sheets::is_summary;
 use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{counts_invalid, is_personal_name};
 use crate::words::figures::{digit_runs, leading_figure, station_number};
 use crate::words::votes::{is_remote_voting, is_unnamed, is_way_of_voting, names_place};
-use crate::words::{choice_key, has, has_digit, header_role, is_all, is_marked, is_named, repeated, whole_number};
+use crate::words::{
+    choice_key, count_distinct, has, has_digit, header_role, is_all, is_marked, is_named, repeated, whole_number,
+};
 
 /// A table that is not counted.
 pub(super) struct Uncounted<'t> {

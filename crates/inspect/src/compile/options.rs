@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_columns::headers::{self};
 use saylau_statement::compile::{BallotOption, visible};
 
-use crate::distinct::are_distinct;
+use crate::words::are_distinct;
 use crate::words::choices::{can_be_id, role};
 
 /// Builds an option for each column header. If all headers start with distinct ballot positions, those become the ids.

@@ -26,7 +26,6 @@ use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys
 use crate::compile::ballots::{Ballots, from_ballots};
 use crate::compile::source::{self, Source};
 use crate::count::Attempt;
-use crate::distinct::are_distinct;
 use crate::open::export::Export;
 use crate::open::files::expand;
 use crate::open::heads::Head;
@@ -40,6 +39,7 @@ use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
 use crate::state::OpenTable;
+use crate::words::are_distinct;
 use crate::words::choices::{heads_status, is_personal_name};
 
 /// Larger files are not sampled a second time.

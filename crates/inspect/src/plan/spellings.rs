@@ -12,7 +12,6 @@ use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::check::names::Rows;
 use crate::check::totals::papers::{Paper, PlaceResult};
-use crate::distinct::are_distinct;
 use crate::open::lists::facts::Withdrawal;
 use crate::open::lists::{Candidate, List};
 use crate::propose::totals::reading::TableReading;
@@ -22,7 +21,7 @@ use crate::state::headers::sole_candidate;
 use crate::words::choices::{AGAINST_ALL, bare_name, role};
 use crate::words::near::may_be_same_name;
 use crate::words::wording::sanitized;
-use crate::words::{Spoilt, answer};
+use crate::words::{Spoilt, answer, are_distinct};
 
 /// Each name as it is written, with the name that it stands for.
 type Spellings = BTreeMap<String, String>;

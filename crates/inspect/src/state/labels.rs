@@ -14,12 +14,11 @@ use super::cells::column;
 use super::columns;
 use super::rows::RowOptions;
 use crate::Role;
-use crate::distinct::are_distinct;
 use crate::open::File;
 use crate::request::choices::DraftChoices;
 use crate::words::votes::{heads_motions, heads_units, may_name_vote};
 use crate::words::wording::sanitized;
-use crate::words::{has, is_ditto};
+use crate::words::{are_distinct, has, is_ditto};
 
 /// Returns whether a cell has changed. A mark stays if the user has `said` what it is.
 pub(super) fn write_out(table: &mut Table, files: &[File], said: RowOptions, choices: &DraftChoices) -> bool {

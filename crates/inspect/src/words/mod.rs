@@ -2,6 +2,7 @@
 
 pub(crate) mod address;
 pub(crate) mod choices;
+mod distinct;
 pub(crate) mod figures;
 pub(crate) mod forms;
 pub(crate) mod near;
@@ -13,6 +14,8 @@ pub(crate) mod times;
 pub(crate) mod titles;
 pub(crate) mod votes;
 pub(crate) mod wording;
+
+pub(crate) use self::distinct::{are_distinct, count_distinct};
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;

@@ -8,7 +8,7 @@ use super::times::has_date;
 use super::votes::without_ending;
 use super::{has, has_digit, header_role, is_all, words_of_name};
 use crate::Role;
-use crate::distinct::count_distinct;
+use crate::words::count_distinct;
 
 /// Whether a text that is known to be about a round means the second (`true`) or the first (`false`).
 pub(crate) fn is_second(text: &str) -> Option<bool> {

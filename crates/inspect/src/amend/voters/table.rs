@@ -15,13 +15,12 @@ use crate::Role;
 use crate::amend::text::number;
 use crate::ask::ledger::Ledger;
 use crate::check::law::sum;
-use crate::distinct::count_distinct;
 use crate::open::lists::List;
 use crate::open::roll;
 use crate::words::choices::counts_invalid;
 use crate::words::votes::area_key;
 use crate::words::wording::quoted_names;
-use crate::words::{self, whole_number};
+use crate::words::{self, count_distinct, whole_number};
 
 /// The `--voters` table, with its columns identified.
 pub(super) struct VoterTable {

@@ -12,10 +12,10 @@ use crate::Role;
 use crate::ask::common::each_sheet_alone;
 use crate::ask::{Answer, Argument};
 use crate::compile::Draft;
-use crate::distinct::count_distinct;
 use crate::propose::ballots::BallotSet;
 use crate::propose::{BallotContext, Stop, typed_lists};
 use crate::request::choices::DraftKind;
+use crate::words::count_distinct;
 
 /// If more than one in this many ranked ballots is spoilt, the ranks are probably misread.
 const SPOILT_ONE_IN: u64 = 3;

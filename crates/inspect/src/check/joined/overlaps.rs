@@ -14,7 +14,6 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::ballots::copies::are_the_same_bytes;
 use crate::check::law::sum;
-use crate::distinct::count_distinct;
 use crate::propose::ballots::groups::DUPLICATE_BYTES;
 use crate::propose::joined::{FileCount, options};
 use crate::propose::totals::sheets::is_summary;
@@ -22,7 +21,7 @@ use crate::words::figures::{digit_runs, first_number};
 use crate::words::near::folded_words;
 use crate::words::votes::without_stage;
 use crate::words::wording::quoted_names;
-use crate::words::{has, has_digit, is_named, padded};
+use crate::words::{count_distinct, has, has_digit, is_named, padded};
 
 /// A summary with a slip differs from its parts by at most one vote in so many.
 const VOTES_PER_SLIP: u64 = 10;

@@ -12,13 +12,12 @@ use crate::ask::Answer;
 use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
 use crate::check::law::Law;
-use crate::distinct::count_distinct;
 use crate::propose::runoff::Runoff;
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_CATEGORIES;
 use crate::words::choices::role;
-use crate::words::{Spoilt, has_digit, is_named, suggested_role};
+use crate::words::{Spoilt, count_distinct, has_digit, is_named, suggested_role};
 use saylau_statement::Vote;
 
 /// Ballots that were sorted into piles change their name less often than once in so many.

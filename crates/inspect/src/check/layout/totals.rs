@@ -13,12 +13,11 @@ use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
-use crate::distinct::count_distinct;
 use crate::request::choices::DraftChoices;
 use crate::words::choices::{is_one_name, is_personal_name, is_position};
 use crate::words::figures::opening_figure;
 use crate::words::wording::range;
-use crate::words::{Spoilt, answer, choice_key, has_digit, heads_voters, suggested_role, whole_number};
+use crate::words::{Spoilt, answer, choice_key, count_distinct, has_digit, heads_voters, suggested_role, whole_number};
 
 impl Layout<'_> {
     /// Doubts ballots that give each choice one vote in each place, beside numbers that are no series.

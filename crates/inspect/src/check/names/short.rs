@@ -6,10 +6,9 @@ use saylau_tally::message::say;
 
 use super::{Doubt, MAX_REPORTED, Names, Origin, counted_apart, list_pairs, same_or_apart};
 use crate::ask::ledger::Ledger;
-use crate::distinct::count_distinct;
 use crate::words::choices::{bare_name, is_personal_name, role};
-use crate::words::is_all;
 use crate::words::near::{differ_by_initials, folded_words, is_short_for};
+use crate::words::{count_distinct, is_all};
 
 impl Names<'_> {
     /// Each short name with the only full name that it fits.

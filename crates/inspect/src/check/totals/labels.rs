@@ -11,13 +11,12 @@ use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::notes::not_applied;
-use crate::distinct::count_distinct;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::notes::split_remark;
 use crate::words::times::days_in;
-use crate::words::{has, has_digit, is_all};
+use crate::words::{count_distinct, has, has_digit, is_all};
 
 /// More labels unlike the others are no exceptions.
 pub(super) const MAX_EXCEPTIONS: usize = 2;

@@ -16,7 +16,6 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::check::copies::both_counted;
 use crate::check::law::sum;
-use crate::distinct::count_distinct;
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::are_places;
 use crate::request::Request;
@@ -26,7 +25,7 @@ use crate::state::protocol::lines;
 use crate::words::tallies::outcome;
 use crate::words::votes::{heads_motions, is_way_of_voting};
 use crate::words::wording::{quoted_names, range};
-use crate::words::{answer, has};
+use crate::words::{answer, count_distinct, has};
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     if !request.choices.answers() {

@@ -8,13 +8,12 @@ use saylau_tally::message::say;
 use super::papers::{Figure, Paper, PlaceResult, differ_by_slips};
 use crate::ask::common::may_be_summary;
 use crate::ask::ledger::Ledger;
-use crate::distinct::are_distinct;
 use crate::propose::totals::sheets::is_summary;
 use crate::propose::totals::stations::station_in_title;
 use crate::words::choices::role;
 use crate::words::votes::names_place;
 use crate::words::wording::sanitized;
-use crate::words::{is_all, repeated};
+use crate::words::{are_distinct, is_all, repeated};
 
 /// A file that is one place.
 pub(super) struct Protocol<'p> {

@@ -16,7 +16,6 @@ use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
 use crate::check::named_votes::name_different_votes;
 use crate::count::totals::expected_votes;
-use crate::distinct::count_distinct;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::sheets::{self, may_be_parts, papers};
@@ -26,7 +25,7 @@ use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::rounds::round_named;
 use crate::words::votes::{are_in_person_and_remote, is_remote_voting, is_unnamed, may_name_vote, names_place};
 use crate::words::wording::quoted_names;
-use crate::words::{choice_key, has, has_digit, header_role, is_named, repeated};
+use crate::words::{choice_key, count_distinct, has, has_digit, header_role, is_named, repeated};
 
 /// A summary has half of the votes in all tables, and with a slip still more than this.
 const SUMMARY_PERCENT: u128 = 45;

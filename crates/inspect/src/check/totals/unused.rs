@@ -15,7 +15,6 @@ use crate::Role;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Remark};
 use crate::check::law::sum;
-use crate::distinct::count_distinct;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::MAX_TYPED_ROWS;
@@ -24,7 +23,7 @@ use crate::words::choices::{is_mostly_known, role};
 use crate::words::figures::spells;
 use crate::words::rounds::round_named;
 use crate::words::wording::sanitized;
-use crate::words::{answer, has, has_digit, is_all};
+use crate::words::{answer, count_distinct, has, has_digit, is_all};
 
 /// A number in words is looked for this far from the figure beside it.
 const MAX_SLIP: u64 = 10_000;

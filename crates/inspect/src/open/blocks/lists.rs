@@ -5,13 +5,12 @@ use std::collections::BTreeSet;
 use super::layout::MAX_TITLE_ROWS;
 use super::{Block, Line, REPEATS_ONE_IN};
 use crate::Role;
-use crate::distinct::count_distinct;
 use crate::open::strays::MIN_BALLOTS;
 use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::figures::is_figure;
 use crate::words::times::is_date_field;
 use crate::words::votes::{has_office, may_name_vote, names_part};
-use crate::words::{Spoilt, has, has_digit, is_all, repeated};
+use crate::words::{Spoilt, count_distinct, has, has_digit, is_all, repeated};
 
 /// The `rows` below the title in this `column`, with a header in its place.
 fn list(titles: &Line, column: usize, rows: &[Line]) -> Block {

@@ -18,11 +18,11 @@ use super::lines::{self, Line};
 use super::strays::{MIN_BALLOTS, signatures};
 use super::{HEAD_BYTES, is_markup, read_lines};
 use crate::Role;
-use crate::distinct::count_distinct;
 use crate::words::choices::role;
 use crate::words::votes::{may_name_vote, names_part};
 use crate::words::{
-    Spoilt, answer, counts, has, heads_voters, heads_weight, is_all, is_marked, suggested_role, whole_number,
+    Spoilt, answer, count_distinct, counts, has, heads_voters, heads_weight, is_all, is_marked, suggested_role,
+    whole_number,
 };
 
 /// Fewer than one ballot in this many has a name twice.

@@ -6,7 +6,7 @@ use saylau_statement::documented;
 
 use super::Row;
 use super::looks::{filled, is_alone, is_empty, is_numbered};
-use crate::distinct::count_distinct;
+use crate::words::count_distinct;
 use crate::words::figures::first_number;
 
 /// More blank ballots than this seldom come last by chance.

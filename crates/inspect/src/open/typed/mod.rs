@@ -12,11 +12,10 @@ use saylau_statement::says_total;
 use super::blocks::Sheet;
 use super::lines::{self, Line};
 use super::strays::looks::signs;
-use crate::distinct::{are_distinct, count_distinct};
 use crate::words::choices::{bare_name, is_personal_name, is_position, is_written_as_name, may_be_line, role};
 use crate::words::figures::{label_and_value, labelled_figure, without_words};
 use crate::words::votes::may_name_vote;
-use crate::words::{Spoilt, has, has_digit, is_unknown_name, repeated, whole_number};
+use crate::words::{Spoilt, are_distinct, count_distinct, has, has_digit, is_unknown_name, repeated, whole_number};
 
 /// Nobody types a wider table.
 const MAX_COLUMNS: usize = 40;

@@ -3,10 +3,9 @@
 use std::ops::Range;
 
 use super::{BULLETS, MAX_COLUMNS, is_line};
-use crate::distinct::count_distinct;
 use crate::words::choices::is_position;
 use crate::words::figures::{is_figure, labelled_figure};
-use crate::words::{has_digit, repeated, whole_number};
+use crate::words::{count_distinct, has_digit, repeated, whole_number};
 
 const BARS: [char; 3] = ['|', '│', '║'];
 

@@ -6,12 +6,11 @@ use saylau_columns::words::{Word, is_signature, is_way, key, norm};
 
 use crate::Role;
 use crate::check::named_votes::{name_different_votes, names_vote};
-use crate::distinct::count_distinct;
 use crate::open::blocks::{Block, are_nearly_all};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::rounds::round_named;
 use crate::words::votes::{names_part, office};
-use crate::words::{choice_key, has, has_digit, header_role, is_all, repeated, suggested_role};
+use crate::words::{choice_key, count_distinct, has, has_digit, header_role, is_all, repeated, suggested_role};
 
 /// A longer phrase without a number is the title of a vote, even if it speaks of a place.
 const MAX_PLACE_WORDS: usize = 2;

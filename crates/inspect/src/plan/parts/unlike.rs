@@ -24,7 +24,6 @@ use crate::check::joined::Parts;
 use crate::check::totals::workbooks::FurtherSheets;
 use crate::count::is_countable;
 use crate::count::totals::{counted_votes, sorted};
-use crate::distinct::count_distinct;
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
 use crate::open::{sheets, wanted};
@@ -36,7 +35,7 @@ use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::controls::Controls;
 use crate::request::hints::Hints;
-use crate::words::answer;
+use crate::words::{answer, count_distinct};
 
 /// More files, or more bytes in all, are not kept by hand.
 const MAX_FILES: usize = 100;

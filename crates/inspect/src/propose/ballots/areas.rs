@@ -7,12 +7,11 @@ use saylau_statement::compile::ColumnSource;
 
 use super::BallotSet;
 use super::names::SEPARATORS;
-use crate::distinct::{are_distinct, count_distinct};
 use crate::propose::BallotContext;
 use crate::request::choices::DraftKind;
-use crate::words::Spoilt;
 use crate::words::choices::role;
 use crate::words::votes::{constituency_numbers, number_of};
+use crate::words::{Spoilt, are_distinct, count_distinct};
 use crate::{Role, words};
 
 /// Per mille of ballots that must choose a name found in one place only, for that place to be a constituency. The rest

@@ -8,14 +8,13 @@ use saylau_tally::count::Account;
 use super::BallotSet;
 use super::contests::{Contest, Election, Part};
 use super::table::Table;
-use crate::distinct::{are_distinct, count_distinct};
 use crate::open;
 use crate::open::heads::Head;
 use crate::open::strays::Stated;
 use crate::propose::sample::ON_LIST;
 use crate::request::Request;
 use crate::state::protocol::lines::{self, Lines};
-use crate::words::whole_number;
+use crate::words::{are_distinct, count_distinct, whole_number};
 
 /// A file, by its ballot set and its index there.
 type File = (usize, usize);

@@ -21,13 +21,14 @@ use crate::Role;
 use crate::ask::common::{are_weights, weighted_voters};
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
-use crate::distinct::count_distinct;
 use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::{is_protocol_line, role};
 use crate::words::votes::{heads_votes, is_remote_voting, names_part};
 use crate::words::wording::{quoted_names, range};
-use crate::words::{answer, counts, has, has_digit, heads_blank, is_all, is_marked, parse_boolean, suggested_role};
+use crate::words::{
+    answer, count_distinct, counts, has, has_digit, heads_blank, is_all, is_marked, parse_boolean, suggested_role,
+};
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];

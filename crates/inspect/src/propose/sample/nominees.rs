@@ -4,9 +4,8 @@ use saylau_columns::words::Word;
 
 use super::columns::Sample;
 use crate::Role;
-use crate::distinct::count_distinct;
 use crate::propose::BallotContext;
-use crate::words::{is_all, suggested_role};
+use crate::words::{count_distinct, is_all, suggested_role};
 
 /// A person on fewer rows than this, on average, may be a voter.
 const BALLOTS_PER_CANDIDATE: usize = 2;

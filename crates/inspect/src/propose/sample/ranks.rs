@@ -8,8 +8,7 @@ use super::columns::{Kind, Sample, Voter};
 use super::grids::{Cell, FROM_ZERO_PERCENT, Grid};
 use super::header::Numbered;
 use crate::Role;
-use crate::distinct::are_distinct;
-use crate::words::{is_all, suggested_role, whole};
+use crate::words::{are_distinct, is_all, suggested_role, whole};
 
 /// The most distinct values in a column of ranks that are written as words.
 const MOST_RANKS: usize = 100;

@@ -7,10 +7,9 @@ use saylau_statement::{Basis, Role, Shape, Statement, Vote, are_code_and_name, d
 
 use super::columns::ColumnOption;
 use super::header::Header;
-use crate::distinct::{are_distinct, count_distinct};
 use crate::propose::BallotContext;
 use crate::words::choices::is_protocol_line;
-use crate::words::{Spoilt, answer, counts, suggested_role, whole_number};
+use crate::words::{Spoilt, answer, are_distinct, count_distinct, counts, suggested_role, whole_number};
 
 pub(super) fn headers(header: &Header) -> Vec<&str> {
     header.headings.iter().map(|heading| heading.text.as_str()).collect()

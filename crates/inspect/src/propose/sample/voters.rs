@@ -14,8 +14,7 @@ use super::grids;
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument};
-use crate::distinct::are_distinct;
-use crate::words::{has, suggested_role, times};
+use crate::words::{are_distinct, has, suggested_role, times};
 
 /// With fewer rows than this, candidates' names may all differ by chance.
 const FEW: usize = 20;

@@ -14,18 +14,17 @@ use super::reading::{TableReading, label};
 use crate::ask::Answer;
 use crate::ask::common::{count_only, leave_out};
 use crate::ask::error::DraftError;
-use crate::distinct::count_distinct;
 use crate::propose::totals::stations::{station_in_title, titles_above};
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
 use crate::words::choices::{is_personal_name, role};
 use crate::words::figures::{first_number, station_number};
-use crate::words::has_digit;
 use crate::words::near::may_be_same_name;
 use crate::words::rounds::round_named;
 use crate::words::votes::{bare_constituency, may_name_vote, number_of};
 use crate::words::wording::sanitized;
 use crate::words::{choice_key, has, header_role, is_named};
+use crate::words::{count_distinct, has_digit};
 
 /// In any of the votes at one meeting, at least this share of the largest number of votes is cast.
 const SAME_VOTERS_PERCENT: u128 = 90;

@@ -13,10 +13,9 @@ use saylau_tally::text::{Id, is_control};
 
 use super::accounts;
 use super::reading::TableReading;
-use crate::distinct::count_distinct;
 use crate::open::Row;
 use crate::words::figures::station_number;
-use crate::words::{place_key, repeated};
+use crate::words::{count_distinct, place_key, repeated};
 
 /// A contest with the figures of each of its places.
 pub(crate) struct Copied {
