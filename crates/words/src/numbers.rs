@@ -26,7 +26,13 @@ pub fn whole(number: impl Into<u128>, language: Language) -> String {
 
 /// A share in per cent with two decimals, or a dash where there is nothing to be a share of.
 pub fn percent(part: u64, whole: u64, language: Language) -> String {
-    match Share::new(part, whole).percent(2) {
+    rounded_percent(part, whole, 2, language)
+}
+
+/// The same with any number of decimals. A share that would round to zero is `<0.01%`.
+fn rounded_percent(part: u64, whole: u64, places: u32, language: Language) -> String {
+    match Share::new(part, whole).percent(places) {
+        Some(percent) if percent.is_zero() && part > 0 => with_percent_sign("<0.01", language),
         Some(percent) => with_percent_sign(&percent.to_string(), language),
         None => "–".to_owned(),
     }
@@ -40,7 +46,7 @@ pub fn percent_beside(part: u64, whole: u64, bar: Bar, language: Language) -> St
     let rounded = |places| Share::new(part, whole).percent(places);
     let of_bar = |places| Share::new(ratio.numerator(), ratio.denominator()).percent(places);
     let places = (2..8).find(|places| exactly || rounded(*places) != of_bar(*places)).unwrap_or(8);
-    rounded(places).map_or_else(|| "–".to_owned(), |percent| with_percent_sign(&percent.to_string(), language))
+    rounded_percent(part, whole, places, language)
 }
 
 /// A whole number of per cent: `70%`.
@@ -219,6 +225,13 @@ mod tests {
         assert_eq!(comparison(6, 100, five, EN), "6 × 100 = 600 > 5 × 100 = 500");
         let two_thirds = Bar::NotLessThan(Ratio::new(2, 3).unwrap());
         assert_eq!(comparison(14, 20, two_thirds, EN), "14 × 3 = 42 > 2 × 20 = 40");
+    }
+
+    #[test]
+    fn a_few_votes_are_not_shown_as_none() {
+        assert_eq!([0, 6, 50].map(|votes| percent(votes, 1_000_000, EN)), ["0.00%", "<0.01%", "0.01%"]);
+        assert_eq!(percent_beside(6, 1_000_000, Bar::MAJORITY, EN), "<0.01%");
+        assert!(percent(6, 1_000_000, Language::Russian).starts_with("<0,01"));
     }
 
     #[test]
