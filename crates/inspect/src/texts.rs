@@ -2851,4 +2851,10 @@ saylau_tally::message::texts! {
     "Files with different headers are read only up to {files} files and {size} MiB in all. Give all files one header."
         "Файлы с разными заголовками читаются, только если их не больше {files} и вместе они занимают до {size} МиБ. Дайте всем файлам один заголовок."
         "Тақырып жолдары әртүрлі файлдар саны {files} данадан, ал жалпы көлемі {size} МиБ-тан аспаса ғана оқылады. Барлық файлға бірдей тақырып жолын беріңіз."
+    "no candidate in this file has a number of votes"
+        "в этом файле ни у одного кандидата нет числа голосов"
+        "бұл файлда бірде-бір кандидаттың дауыс саны жоқ"
+    "write the name of the candidate or list beside each number of votes"
+        "укажите кандидата или список рядом с каждым числом голосов"
+        "әр дауыс санының жанына кандидатты не тізімді жазыңыз"
 }

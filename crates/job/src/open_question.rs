@@ -32,7 +32,7 @@ impl Question {
     pub fn of_refusal(certification: &Certification) -> Vec<Self> {
         let mut codes = BTreeSet::new();
         let firsts: Vec<_> =
-            certification.open_findings().filter(|finding| codes.insert(&finding.code)).cloned().collect();
+            certification.open_causes().filter(|finding| codes.insert(&finding.code)).cloned().collect();
         if firsts.is_empty() {
             return Self::of_results(certification.election, certification.results);
         }

@@ -5,7 +5,7 @@ use saylau_tally::correction::Correction;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::expected::Expected;
-use saylau_tally::finding::{Acceptance, Finding, SetAside, Severity, Source};
+use saylau_tally::finding::{Acceptance, Code, Finding, SetAside, Severity, Source};
 use saylau_tally::law::ContestResult;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::{Outcome, RecordedDecision};
@@ -82,6 +82,15 @@ impl Certification<'_> {
     pub fn open_findings(&self) -> impl Iterator<Item = &Finding> {
         let blocking = self.findings.iter().filter(|finding| finding.severity == Severity::Blocking);
         blocking.filter(|finding| !self.acceptances.iter().any(|acceptance| acceptance.covers(finding)))
+    }
+
+    /// The open findings that a person has to deal with. A contest that is empty because its rows were refused is no
+    /// further problem.
+    #[doc(hidden)]
+    pub fn open_causes(&self) -> impl Iterator<Item = &Finding> {
+        let has_cause =
+            |empty: &Finding| self.open_findings().any(|other| other.contest == empty.contest && other.lacks_figures());
+        self.open_findings().filter(move |finding| finding.code != Code::ContestWithoutRows || !has_cause(finding))
     }
 }
 

@@ -9,6 +9,20 @@ const WIDE: &str =
     "station,registered,Ash,Elm,invalid\n101,900,410,300,4\n102,880,385,290,2\n103,870,120,480,6\n104,910,450,155,3\n";
 
 #[test]
+fn a_fraction_of_a_vote_is_the_only_error() {
+    let run = Election::of(&super::LISTS, "party,votes\nDawn,480\nDusk,312\nNoon,57.5\n").certify(&[]).run;
+    assert!(run.code == Some(3) && run.stderr.contains("57.5 is not a whole number"), "{}", run.stderr);
+    assert!(!run.stderr.contains("contest-without-rows"), "{}", run.stderr);
+}
+
+#[test]
+fn votes_without_names_are_an_error_in_their_file() {
+    let election = Election::of(&super::PRESIDENT, "station,candidate,votes\n7,,610\n7,,342\n8,,455\n8,,390\n");
+    let said = election.asks(&[], "no candidate in this file has a number of votes");
+    assert!(said.contains("a.csv") && !said.contains("election.toml"), "{said}");
+}
+
+#[test]
 fn a_damaged_row_of_totals_stops_wherever_it_stands() {
     for (sound, damaged, place) in [
         ("300,4", "300,4O", "a.csv:2"),

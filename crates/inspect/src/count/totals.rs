@@ -7,6 +7,7 @@ use saylau_ingest::Loaded;
 use saylau_ingest::grouped::DraftHints;
 use saylau_reading::words;
 use saylau_sheets::coded::CodedFile;
+use saylau_sheets::error::{Error, ErrorKind};
 use saylau_statement::compile::Caveats;
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
@@ -147,12 +148,20 @@ pub(crate) fn count_copy(
         let hidden = file.unseen().remarks().into_iter().map(|remark| in_sheet(&file.public_name(), remark));
         caveats.warnings.extend(hidden.filter(|warning| !caveats.warnings.contains(warning)).collect::<Vec<_>>());
     }
-    let attempt = Attempt::run(
+    let mut attempt = Attempt::run(
         &|choices| Ok(from_copy(&figures, &blanks, choices)),
         &request.choices.only_counting(),
         &caveats,
         DraftHints::NONE,
         request,
     )?;
+    if figures.contests.is_empty() {
+        let error = Error::new(
+            ErrorKind::Setting,
+            results[0].open.called(),
+            say!("no candidate in this file has a number of votes"),
+        );
+        attempt.count = Err(error.help(say!("write the name of the candidate or list beside each number of votes")));
+    }
     Ok(Attempt { originals: Some(figures.originals), ..attempt })
 }

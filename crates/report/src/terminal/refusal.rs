@@ -93,7 +93,7 @@ impl Refusal<'_> {
     /// What to do about the open findings, in whole lines.
     fn about_findings(&self, words: &Words) -> Option<String> {
         let certification = self.certification;
-        let open: Vec<&Finding> = certification.open_findings().collect();
+        let open: Vec<&Finding> = certification.open_causes().collect();
         if open.is_empty() {
             let values = Values::default().number("stations", number(certification.missing_stations()), words);
             return (certification.missing_stations() > 0).then(|| words.say("refusal-missing", &values) + "\n");
@@ -165,7 +165,7 @@ fn has_option(question: &Question) -> bool {
 
 /// Says the open findings, each with its place.
 fn findings(text: &mut String, certification: &Certification, words: &Words, picture: Picture) {
-    let open: Vec<&Finding> = certification.open_findings().collect();
+    let open: Vec<&Finding> = certification.open_causes().collect();
     let by_code = say_by_code(text, open, certification, words, picture, "refusal-all");
     for same in &by_code {
         if most_stations(certification, same) {
