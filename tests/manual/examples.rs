@@ -86,6 +86,21 @@ fn is_shown_as(found: &str, line: &str) -> bool {
 }
 
 #[test]
+fn the_examples_in_the_help_of_certify() {
+    let help = saylau(["certify", "--help"]).stdout;
+    let examples =
+        help.lines().skip_while(|line| !line.starts_with("Example")).skip_while(|line| !line.starts_with("  "));
+    let can_run = |line: &&str| line.starts_with("  ") && (has("ssh-keygen") || !line.starts_with("  for "));
+    let script = examples.take_while(can_run).collect::<Vec<_>>().join("\n");
+    assert!(script.contains("--merge-small"), "{help}");
+    let folder = tempfile::tempdir().unwrap();
+    let mut shell = Command::new("sh");
+    shell.args(["-e", "-c", &format!("saylau example president\nsaylau example\n{script}")]);
+    let run = shell.env("PATH", path()).current_dir(&folder).output().unwrap();
+    assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
+}
+
+#[test]
 fn the_readme() {
     follow("README.md");
 }

@@ -139,15 +139,8 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
 
 /// What can be typed on the command line, its commands in groups: for those who make manual pages of it.
 pub fn command_line() -> clap::Command {
-    let command = Arguments::command().mut_subcommands(|command| command.help_template(COMMAND_HELP));
-    let usual = |argument: clap::Arg| match certify::USUAL.iter().find(|(id, _)| argument.get_id() == *id) {
-        Some((_, in_short)) => {
-            let in_full = argument.get_help().cloned().unwrap_or_default();
-            argument.long_help(in_full).help(*in_short)
-        }
-        None => argument.hide_short_help(true),
-    };
-    let command = command.mut_subcommand("certify", |certify| certify.mut_args(usual));
+    let command =
+        Arguments::command().mut_subcommands(|command| crate::short_help::shorten(command).help_template(COMMAND_HELP));
     let mut commands = String::new();
     for (group, names) in GROUPS {
         let _ = writeln!(commands, "{group}:");

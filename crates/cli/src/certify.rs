@@ -21,29 +21,6 @@ use crate::messages::{FileLines, MessageFormat, say_findings, say_refusal};
 use crate::output::{quiet, result_text};
 use crate::reading::{in_short, notes, shown, to_check};
 
-/// The options that `-h` shows, each in a line, so that it fits a screen.
-pub(crate) const USUAL: [(&str, &str); 15] = [
-    ("files", "Files of ballots or results, or an election's folder"),
-    ("out", "The folder to write"),
-    ("provisional", "Write the result although it cannot be certified"),
-    ("steps", "Print every step with its arithmetic"),
-    ("law", "Another edition of the law, such as 1998"),
-    ("json", "Print record.json"),
-    ("lang", "The language to print in"),
-    ("kind", "What is elected, by the law of Kazakhstan"),
-    ("rule", "Elsewhere, the rule that says who is elected"),
-    ("seats", "How many seats there are"),
-    ("date", "The day of voting, such as 2004-09-19"),
-    ("second_round", "The ballots or totals of the runoff"),
-    ("second_date", "The day of the runoff"),
-    ("voters", "How many may vote: a number or a table"),
-    ("candidates", "The ballot paper: names, or a table of them"),
-];
-
-const SHORT_EXAMPLE: &str = "\
-Example (--help has all options):
-  saylau certify president/ballots.csv --kind president --date 1999-01-10";
-
 const EXAMPLE: &str = "\
 Example, with the files that `saylau example president` and `saylau example` write:
   saylau certify president/ballots.csv --kind president --date 1999-01-10
@@ -51,16 +28,19 @@ Example, with the files that `saylau example president` and `saylau example` wri
       --second-round president/second.csv --second-date 1999-01-24
   saylau certify majilis-2004 --out result
   saylau certify majilis-2004 --out what-if --law 1998
-  saylau certify election --out result --merge-small
+  saylau certify majilis-2004 --out merged --merge-small
+  for member in chair deputy secretary; do
+      ssh-keygen -q -t ed25519 -N '' -f president/$member; done
   saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
-      --commission members.csv --key chair --key secretary
+      --out signed --commission president/members.csv \\
+      --key president/chair --key president/secretary
 
 From files, an election's folder is written beside the result: election.toml and the files that it names. The election goes on in that folder: a runoff, a lot, \
 corrections and the commission are added by their options. Until it is changed, another run from the files replaces it. The result is a folder too: report.html in it is the page to read and publish. An interrupted run leaves the old result or none.";
 
 #[derive(Debug, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
-#[command(after_help = SHORT_EXAMPLE, after_long_help = EXAMPLE)]
+#[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Files of ballots or results, or folders of them; an election's folder; or signed results of lower commissions
     #[arg(required = true)]

@@ -84,7 +84,7 @@ pub(crate) struct By {
     /// The share of --voters who must cast a ballot, valid or not, in each round of a --rule: `>50`, `2/3`
     #[arg(long, value_name = "SHARE")]
     pub(crate) quorum: Option<String>,
-    /// Whether the threshold is a share of all ballots or of the valid ones
+    /// Whether shares under --rule are of all ballots or of the valid votes; by default of the valid votes
     #[arg(long, value_parser = ["ballots", "valid"])]
     pub(crate) base: Option<String>,
     /// How seats are distributed among lists; for stv, scotland or portland

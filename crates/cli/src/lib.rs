@@ -44,6 +44,7 @@ mod reading;
 #[cfg(test)]
 mod released;
 mod rules;
+mod short_help;
 mod sign;
 mod succession;
 mod tally;
