@@ -44,7 +44,7 @@ pub fn documented_above(header: &str, has_figures: impl FnOnce() -> bool) -> Opt
 /// Whether one header has the `codes` of what another `names`, as `partyId` has beside `partyName`.
 #[doc(hidden)]
 pub fn are_code_and_name(codes: &str, names: &str) -> bool {
-    matches!([codes, names].map(with_ending), [Some((_, Spelling::Code(one))), Some((_, Spelling::Name(other)))] if one == other)
+    matches!([codes, names].map(|header| with_ending(&norm(header))), [Some((_, Spelling::Code(one))), Some((_, Spelling::Name(other)))] if one == other)
 }
 
 pub(crate) fn spelling(header: &str) -> Option<(Role, Spelling)> {
@@ -54,7 +54,7 @@ pub(crate) fn spelling(header: &str) -> Option<(Role, Spelling)> {
     }
     let words = norm(header);
     let spelling = if matches!(words.as_str(), "selection" | "list") { Spelling::Common } else { Spelling::Listed };
-    listed(&words).map(|role| (role, spelling)).or_else(|| with_ending(header))
+    listed(&words).map(|role| (role, spelling)).or_else(|| with_ending(&words))
 }
 
 fn listed(words: &str) -> Option<Role> {
@@ -63,8 +63,7 @@ fn listed(words: &str) -> Option<Role> {
     Role::from_option(ALL.get(words)?)
 }
 
-fn with_ending(header: &str) -> Option<(Role, Spelling)> {
-    let words = norm(header);
+fn with_ending(words: &str) -> Option<(Role, Spelling)> {
     let (stem, ending) = words.rsplit_once(' ')?;
     let role = listed(stem).filter(|role| {
         role.is_place() || matches!(role, Role::Ballot | Role::Voter | Role::Contest | Role::Choice | Role::Party)

@@ -3,6 +3,7 @@
 use std::io::{BufRead, BufReader, Read, Seek, SeekFrom};
 use std::sync::Arc;
 
+use rayon::prelude::*;
 use saylau_definition::Layout;
 use saylau_sheets::folder::{Folder, ReadFile};
 use saylau_sheets::records::{Record, Records};
@@ -28,10 +29,11 @@ pub(crate) struct BallotFiles<'a> {
 impl BallotFiles<'_> {
     /// From revision 2, warns of each file whose last line has no line end and ends in the beginning of another choice.
     pub(crate) fn check(&self, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
-        (0..self.inputs.usages.len())
-            .filter(|_| scope.file.premises().revision > 1)
-            .filter_map(|usage| self.check_usage(usage, scope, election, counts))
-            .collect()
+        if scope.file.premises().revision < 2 {
+            return Vec::new();
+        }
+        let usages = (0..self.inputs.usages.len()).into_par_iter();
+        usages.filter_map(|usage| self.check_usage(usage, scope, election, counts)).collect()
     }
 
     fn check_usage(&self, at: usize, scope: &Scope, election: &Election, counts: &[ContestCount]) -> Option<Finding> {

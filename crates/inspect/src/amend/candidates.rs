@@ -156,7 +156,8 @@ fn ensure_lists(contest: &Contest, listed: &[Candidate], file: &str) -> Result<(
     let is_for_lists = matches!(contest.kind, ContestKind::MajilisList | ContestKind::Custom(Rule::PartyList { .. }));
     let ([paper], true) = (&contest.constituencies[..], is_for_lists) else { return Ok(()) };
     let home = |option: &BallotOption| {
-        let own = listed.iter().filter(|one| fold(&one.name) == fold(name(option)));
+        let folded = fold(name(option));
+        let own = listed.iter().filter(|one| fold(&one.name) == folded);
         let homes: BTreeSet<Option<&str>> = own.map(|one| one.constituency.as_deref()).collect();
         homes.first().copied().flatten().filter(|_| homes.len() == 1)
     };

@@ -32,15 +32,14 @@ use crate::request::columns::{ColumnOption, plain_headers};
 use crate::words::choices::{heads_status, names_the_choice};
 use crate::words::{header_role, is_all, is_flag, whole_number};
 
-/// The headers of ballot id columns, in order of preference.
-const BALLOT_ID_HEADERS: [&str; 9] = [
+/// The headers of ballot id columns, in order of preference. `ImprintedId` goes before all of them.
+const BALLOT_ID_HEADERS: [&str; 8] = [
     "UniqueId",
     "BallotAuditId",
     "BallotPrePrintedId",
     "BallotSheetId",
     "Cast Vote Record",
     "CvrNumber",
-    "ImprintedId",
     "BallotID",
     "CvrGuid",
 ];

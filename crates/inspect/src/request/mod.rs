@@ -111,6 +111,12 @@ impl<'a> Request<'a> {
             || self.choices.base.as_deref().is_some_and(|base| base != "valid")
     }
 
+    /// Drops the options that say how to open the originals. Their copies are plain UTF-8 text.
+    pub(crate) fn open_as_plain_text(&mut self) {
+        (self.choices.encoding, self.choices.member, self.choices.sheet) = (None, None, None);
+        (self.look.encoding, self.look.member, self.look.sheet) = (None, None, None);
+    }
+
     /// Whether an outcome is wanted, and no control figure would show that ballots are missing or too many.
     pub(crate) fn is_unreconciled(&self) -> bool {
         self.choices.decides() && self.controls.is_empty()

@@ -145,12 +145,9 @@ impl Names<'_> {
         }
     }
 
-    /// Whether `--same` could make `name` the `meant` one, and the outcome depends on that.
-    pub(super) fn is_deciding_typo(&self, name: &str, meant: &str) -> bool {
-        self.are_cells
-            && self.choices().decides()
-            && !may_be_rivals(name, meant)
-            && self.depends_on(&[(name, Some(meant))])
+    /// Whether a question may offer `--same` to make `name` the `meant` one.
+    pub(super) fn may_ask_if_typo(&self, name: &str, meant: &str) -> bool {
+        self.are_cells && self.choices().decides() && !may_be_rivals(name, meant)
     }
 
     /// Reports a name that is one slip from a more frequent one, or on a single ballot. Unless it is long and rare, or
@@ -185,7 +182,7 @@ impl Names<'_> {
                 };
                 if let Some(meant) = near[name].iter().filter(is_slip).find(decides) {
                     let why = say!("it is nearly “{meant}”");
-                    if self.is_deciding_typo(name, meant) && !self.is_confirmed(name) {
+                    if self.may_ask_if_typo(name, meant) && !self.is_confirmed(name) {
                         self.ask(name, &why, &[meant], true, ledger);
                     } else {
                         ledger.warn(counted_apart(name, &why));

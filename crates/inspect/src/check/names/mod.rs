@@ -136,7 +136,9 @@ impl<'n> Names<'n> {
             self.variant(name, near, &bracketed).or_else(|| self.typo(name, near)).or_else(|| self.oddity(name, &usual))
         });
         let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| {
-            doubt.is_slight && !doubt.meant.is_some_and(|meant| self.is_deciding_typo(doubt.name, meant))
+            let decides =
+                |meant| self.may_ask_if_typo(doubt.name, meant) && self.depends_on_joining(&[(doubt.name, meant)]);
+            doubt.is_slight && !doubt.meant.is_some_and(decides)
         });
         let short = self.short_names(&near);
         if self.ask_about_short_names(&short, &grave, ledger) {

@@ -1,6 +1,6 @@
 //! Warns of a name with figures that only a word list keeps from being counted, such as a candidate called Page.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Groups, Kind};
 use saylau_reading::words;
@@ -62,12 +62,11 @@ fn figures<'t>(taken @ TableReading { open, table, reading, .. }: &'t TableReadi
         let is_dropped = is_spoilt || account == Some(words::Account::Other);
         is_dropped.then_some(Label { text, is_spoilt, has_share: false })
     };
-    let totals: Vec<usize> = taken.total_rows().collect();
+    let totals: BTreeSet<usize> = taken.total_rows().collect();
     let rows = || (0..table.rows()).filter(|row| !totals.contains(row));
     if taken.is_wide() {
-        let columns = table.columns.iter().filter(|column| {
-            column.kind == Kind::Figure && !column.coded() && role_of(&open.given, column.at).is_none()
-        });
+        let columns =
+            table.of_kind(Kind::Figure).filter(|column| !column.coded() && role_of(&open.given, column.at).is_none());
         let named = columns.filter(|column| may_be_nominee(&column.name));
         let labels = named.filter_map(|column| Some((column, label(&column.name, column.account)?)));
         return labels.flat_map(|(column, label)| rows().map(move |row| (row, label, column.number(row)))).collect();
@@ -82,7 +81,7 @@ fn figures<'t>(taken @ TableReading { open, table, reading, .. }: &'t TableReadi
         let figure = sum(votes.iter().map(|votes| votes.number(row)));
         (has_share || may_be_nominee(own.text)).then_some((row, Label { has_share, ..own }, figure))
     };
-    (0..table.rows()).filter_map(figure).filter(|(row, ..)| !totals.contains(row)).collect()
+    rows().filter_map(figure).collect()
 }
 
 /// Whether arithmetic shows that a label has no votes: they add up without it, or it is their total, the lead, or too

@@ -98,8 +98,7 @@ impl Sheets<'_> {
         let hints = &Hints { second_round, ..request.hints.clone() };
         let mut inner = Request { paths: &paths, store, hints, filters: &self.filters, ..request.clone() };
         inner.choices.columns = [&self.columns[..], &arrangement.columns].concat();
-        (inner.choices.encoding, inner.choices.member, inner.choices.sheet) = (None, None, None);
-        (inner.look.encoding, inner.look.member, inner.look.sheet) = (None, None, None);
+        inner.open_as_plain_text();
         let mut plan = planner(&inner)?;
 
         let texts: BTreeMap<PathBuf, String> = files.into_iter().flatten().collect();

@@ -69,8 +69,7 @@ fn loses_block(sheet: &Sheet, request: &Request) -> bool {
     let (paths, hints) =
         ([in_memory(&sheet.text, request)], Hints { second_round: Vec::new(), ..request.hints.clone() });
     let mut short = Request { paths: &paths, store: paths[0].store().clone(), hints: &hints, ..request.clone() };
-    (short.choices.encoding, short.choices.member, short.choices.sheet) = (None, None, None);
-    (short.look.encoding, short.look.member, short.look.sheet) = (None, None, None);
+    short.open_as_plain_text();
     let [cut, whole] = [super::by_blocks, parts::plan_request].map(|plan| plan(&short).ok().map(|plan| figures(&plan)));
     cut.is_none() || cut != whole
 }
