@@ -161,11 +161,19 @@ impl Parse for Texts {
                     return Err(Error::new_spanned(translation, format!("the values are: {}", names.join(", "))));
                 }
             }
+            if is_kazakh(&russian.value()) && !is_kazakh(&kazakh.value()) {
+                return Err(Error::new_spanned(russian, "the Kazakh text comes before the Russian one"));
+            }
             let (kazakh, russian) = (numbered(&kazakh, &names, 2)?, numbered(&russian, &names, 3)?);
             constants.extend(quote_spanned!(span=> pub(crate) const #name: [&str; 2] = [#kazakh, #russian];));
         }
         Ok(Self(constants))
     }
+}
+
+/// Returns `true` if `text` has a letter that Kazakh has and Russian does not.
+fn is_kazakh(text: &str) -> bool {
+    text.contains(['ә', 'ғ', 'қ', 'ң', 'ө', 'ұ', 'ү', 'һ', 'і'])
 }
 
 /// A text with its values, as `format!` takes them.
@@ -221,5 +229,16 @@ impl Said {
         } else {
             quote!(::saylau_tally::message::Message::new(#texts, &[#(#values),*]))
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Texts;
+
+    #[test]
+    fn translations_in_the_wrong_order_are_rejected() {
+        assert!(syn::parse_str::<Texts>(r#""no file" "файл жоқ" "нет файла""#).is_ok());
+        assert!(syn::parse_str::<Texts>(r#""no file" "нет файла" "файл жоқ""#).is_err());
     }
 }
