@@ -146,7 +146,8 @@ fn check(folder: &Path) -> Result<(), String> {
     }
 
     for text in &expected.says {
-        ensure(run.stdout.contains(text.as_str()), &format!("expected `{text}` in the summary:\n{}", run.stdout))?;
+        let printed = format!("{}{}", run.stderr, run.stdout);
+        ensure(printed.contains(text.as_str()), &format!("expected `{text}` in the output:\n{printed}"))?;
     }
     let record = fs::read_to_string(out.join("record.json")).map_err(|error| error.to_string())?;
     let record: Value = serde_json::from_str(&record).map_err(|error| error.to_string())?;

@@ -240,7 +240,7 @@ for (const [shape, text] of Object.entries({
   test(`the ballot paper of ${shape} is set right by its menus, confirmed, and held to control figures`, async () => {
     await page.add(file("votes.csv", `${text.join("\n")}\n`));
     await page.fill(PRESIDENT);
-    assert.match(await page.text("#basis"), /as found, ballots not reconciled/);
+    assert.match(await page.text("#basis"), /Names were not checked.*Totals were not checked/);
     await sayOf("По открепительным", "spoilt");
     await sayOf("По открепительным", "out");
     await sayOf("Б. С.", "=Берикова");
@@ -254,7 +254,7 @@ for (const [shape, text] of Object.entries({
     await page.set("#expect-ballots", "1416");
     await clickOn("#expect-apply");
     const { outcomes, record } = await sameAsTheCommand();
-    assert.equal(await page.text("#basis"), "Basis: columns stated, ballot paper given, ballots reconciled.");
+    assert.equal(await page.text("#basis"), "The columns were stated. Names were checked against the ballot paper. Totals were checked against control figures.");
     assert.match(outcomes[0].elected[0], /ахметов/i);
     assert.equal(record.election.contests[0].constituencies[0].options.filter(({ role }) => role === "against-all").length, 1);
     await sayOf("Б. С.", "candidate");

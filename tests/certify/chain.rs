@@ -361,6 +361,6 @@ fn a_late_part_ends_a_lot_and_brings_no_new_name_unseen() {
     desk.sign_part("B", "candidate,votes\nAsh,15\nElm,25\n", options);
     desk.sign_part("C", "candidate,votes\nAshe,9\nElm,7\nFir,1\n", options);
     desk.said(&format!("certify {BOTH} --accept part-missing --accept part-lacks-option --reason Late --lot Ash"));
-    let said = desk.said("certify total-election C --out all");
+    let said = desk.printed("certify total-election C --out all");
     assert!(said.contains("no longer holds") && said.contains("“Ashe” is in none of the earlier results"), "{said}");
 }

@@ -48,7 +48,7 @@ fn every_build_writes_a_protocol_to_print_and_sign() {
     let scratch = tempfile::tempdir().unwrap();
     let (out, commission) = (scratch.path().join("out"), fixtures().join("oddities/a-commission-of-seven"));
     let run = saylau([Path::new("certify"), &commission, Path::new("--out"), &out]);
-    let command = run.stdout.lines().find_map(|line| line.strip_prefix("To print and sign: saylau ")).unwrap();
+    let command = run.stdout.lines().find_map(|line| line.strip_prefix("Next     saylau ")).unwrap();
     let run = saylau(command.split(' '));
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let page = fs::read_to_string(scratch.path().join("out-protocol.html")).unwrap();
@@ -198,7 +198,7 @@ fn one_command_decides_by_the_law_and_by_party_lists() {
     let lists = run("--rule party-list --seats 7 --method d-hondt --date 2024-06-09");
     assert!(lists.contains("Red wins 4 of the 7 seats."), "{lists}");
     let law = run("--kind majilis-list --date 2004-09-19");
-    assert!(law.contains("Decided by the law in force from 14 April 2004."), "{law}");
+    assert!(law.contains("Law on Elections as of 14 April 2004"), "{law}");
 }
 
 #[test]
@@ -407,7 +407,7 @@ fn a_what_if_is_nowhere_called_final() {
     assert!(!run.stdout.contains("saylau protocol"), "{}", run.stdout);
     let run = saylau([Path::new("diff"), &out, &what_if]);
     let standings: Vec<&str> = run.stdout.lines().filter(|line| line.contains("; version")).collect();
-    let what_if = "    By the law of “1998”, not the law of the day; version “1998” of the law";
+    let what_if = "    Decided by the law of 1998, not by the law of the day of voting; version “1998” of the law";
     assert_eq!(standings, ["    Final count, not signed; version “2004” of the law", what_if], "{}", run.stdout);
 }
 
@@ -442,22 +442,12 @@ fn an_example_is_written_once_and_the_commands_that_name_it_work() {
         let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
         Run::from(command.args(line.split(' ').skip(1)).current_dir(scratch.path()).output().unwrap())
     };
-    for (example, command) in [
-        ("saylau example president", "certify"),
-        ("saylau example", "certify"),
-        ("saylau example majilis", "certify"),
-        ("saylau example senate", "certify"),
-        ("saylau example vote", "vote"),
-        ("saylau example procedure", "procedure"),
-    ] {
+    for name in [" president", "", " majilis", " senate", " vote", " procedure"] {
+        let example = &format!("saylau example{name}");
         let written = typed(example);
         let next = written.stdout.lines().find_map(|line| line.strip_prefix("Then: ")).unwrap();
-        let help = typed(&format!("saylau {command} --help")).stdout;
-        let first = help.lines().find_map(|line| line.strip_prefix("  saylau ")).unwrap();
-        for line in [next, &format!("saylau {first}")] {
-            let run = typed(line);
-            assert_eq!(run.code, Some(0), "{line}: {}", run.stderr);
-        }
+        let run = typed(next);
+        assert_eq!(run.code, Some(0), "{next}: {}", run.stderr);
         let again = typed(example);
         assert_eq!(again.code, Some(2), "{}", again.stdout);
         assert!(again.stderr.contains("exists already, and nothing is overwritten"), "{}", again.stderr);

@@ -33,7 +33,7 @@ fn the_table_may_have_a_title_any_order_of_columns_and_roles_in_three_languages(
         desk.save("members.csv", &table);
         let signed = desk.said(&format!("certify {PRESIDENT} --out out --key aigul --key bolat"));
         for line in [
-            "Certified: signed by 2 of 3",
+            "(certified: signed by 2 of 3)",
             "Абаева А., chairperson: signed",
             "Баев Б., deputy chairperson: signed",
             "Даев Д., member: signs by hand",

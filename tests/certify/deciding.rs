@@ -133,7 +133,8 @@ fn a_copy_keeps_empty_answers_and_ballots_that_do_not_add_up() {
     for text in [votes.replace("517", "617").replace("603", "703"), votes.replace("290,4,150,110", "180,4,150,")] {
         let run = question(&text);
         assert!(
-            run.stderr.contains("warning") && !run.stdout.contains("\nThe decision is adopted"),
+            (run.stderr.contains("warning") || run.stderr.contains("error"))
+                && !run.stdout.contains("\nThe decision is adopted"),
             "{}{}",
             run.stderr,
             run.stdout

@@ -100,6 +100,13 @@ impl Desk {
         run.stdout.replace(['\u{a0}', '\u{202f}'], " ")
     }
 
+    /// Both streams of a command that must succeed: the warnings, then the result.
+    fn printed(&self, line: &str) -> String {
+        let run = self.run(line, &[]);
+        assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
+        run.stderr + &run.stdout
+    }
+
     fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path().join(name)).unwrap()
     }

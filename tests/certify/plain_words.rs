@@ -43,17 +43,19 @@ fn a_president_in_two_rounds_fits_a_screen_with_ballots_and_turnout() {
     let desk = with_example("president");
     let lines = printed(&desk, &format!("{PRESIDENT} --voters 800"));
     let wanted = [
-        "Read president/ballots.csv and president/second.csv: votes in “choice”.",
+        "Read president/ballots.csv, president/second.csv: 500 ballots from 4 polling stations, and 460 ballots in",
         "Berikova is elected President.",
         "Berikova 239 52.76% 177 35.40%",
         "Valiev 86 17.20%",
         "Spoilt 7 9 1.80%",
         "Ballots 460 500",
         "Turnout 57.50% 62.50%",
-        "A first-round win needed 251 votes. Runoff percentages are of 453 valid votes.",
-        "Basis: columns stated, ballot paper as found, ballots not reconciled.",
-        "Decided by the law in force from 7 October 1998, which Saylau has only in part.",
-        "Wrote out/report.html and out-election/.",
+        "A first-round win needed 251 votes (more than 50% of all ballots).",
+        "Runoff percentages are of 453 valid votes.",
+        "Law Constitution as amended in 1998, Art. 41(4)",
+        "Checks No problems found. To check names and totals too, add --candidates and --expect.",
+        "Report out/report.html (not signed yet)",
+        "Inputs out-election/",
         "SHA-256 ",
     ];
     has_once(&lines, &wanted);
@@ -73,8 +75,10 @@ fn three_constituencies_are_not_called_the_whole_majilis() {
         "The files cover only 3 of 67 constituencies.",
         "Labour Union 42 7.00% 1 seat",
         "Green Steppe 41 6.83% 1 vote short",
-        "The threshold is 7% (42 votes).",
+        "The threshold is 42 votes (7% of all ballots).",
         "Constituency 2 200 4 Runoff: Omarova 88, Petrenko 71 (101 needed)",
+        "A win needs more than 50% of all ballots.",
+        "Saylau does not have the full wording of the Law on Elections of that day.",
     ];
     has_once(&lines, &wanted);
     assert!(lines.len() <= 30, "{lines:#?}");
@@ -112,7 +116,10 @@ fn a_win_by_lot_says_so_and_a_tie_asks_for_no_toml() {
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
     let refused = desk.refused("a.csv --rule plurality --seats 1 --date 2024-06-09", 3);
-    assert!(refused.contains("\nAnn and Ben are tied, with 2 votes each.\n") && !refused.contains("toml"), "{refused}");
+    assert!(
+        refused.starts_with("Ann and Ben are tied, with 2 votes each.\n") && !refused.contains("toml"),
+        "{refused}"
+    );
     let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --lot Ben -q"));
     assert_eq!(lines, ["Ben is elected by lot."]);
     assert!(page(&desk).contains("<h1><span>Ben is elected by lot.</span>"));
@@ -228,4 +235,29 @@ fn the_short_help_of_certify_fits_a_screen_and_the_long_one_has_every_option() {
     let short = desk.said("certify -h");
     assert!(short.lines().count() <= 40 && short.contains("--second-round"), "{short}");
     assert!(desk.said("certify --help").contains("--merge-small"));
+}
+
+#[test]
+fn one_problem_gives_one_message_and_it_comes_first() {
+    let desk = Desk::new();
+    desk.save("a.csv", "candidate,votes\nAsh,50\nElm,5O\n");
+    let refused = desk.run("certify a.csv --kind president --date 1999-01-10", &[]).stderr;
+    assert!(refused.starts_with("error[votes-not-a-number]: 5O is not a whole number.\n"), "{refused}");
+    assert!(!refused.contains("Line 3"), "{refused}");
+    let counted = desk.printed("tally a.csv --kind president --law 1998");
+    assert!(counted.matches("error:").count() == 1 && counted.contains("Found 1 error."), "{counted}");
+
+    desk.save("b.csv", "Precinct,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
+    let warned = desk.printed("certify b.csv --rule plurality --seats 1 --date 2024-06-09");
+    assert_eq!(warned.matches("An empty cell for Ash").count(), 1, "{warned}");
+}
+
+#[test]
+fn guessed_columns_unused_columns_and_another_law_are_each_said_once() {
+    let desk = Desk::new();
+    desk.save("a.csv", "ballot,Voted for,scanner\n1,Ash,a\n2,Elm,a\n3,Ash,a\n4,Ash,a\n5,Elm,a\n");
+    let said = desk.printed("certify a.csv --kind president --date 2024-01-10 --law 1998");
+    for once in ["“Voted for”", "uessed", "“scanner”", "day of voting"] {
+        assert_eq!(said.matches(once).count(), 1, "{once}\n{said}");
+    }
 }

@@ -69,7 +69,7 @@ fn nothing_is_established_that_was_only_assumed() {
         let (signed, annexes) = protocol(&Desk::new(), &table, PRESIDENT);
         assert_eq!(signed.contains("stations counted|2|"), are_stations, "{signed}");
         assert!(["nvalid", "Turnout", "are only"].iter().all(|assumed| !signed.contains(assumed)), "{signed}");
-        has(&annexes, &["state no invalid ballots", "ballots not reconciled"]);
+        has(&annexes, &["state no invalid ballots", "Totals were not checked"]);
     }
 }
 
@@ -134,7 +134,7 @@ fn the_name_of_a_file_turns_no_text() {
     desk.save(name, "station,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
     let run = desk.run(&format!("certify {name} --rule plurality --seats 1 --date 2024-06-09 --out out"), &[]);
     desk.said("protocol out");
-    for text in [run.stdout, run.stderr, desk.read("out/report.html"), desk.read("out-protocol.html")] {
+    for text in [run.stderr + &run.stdout, desk.read("out/report.html"), desk.read("out-protocol.html")] {
         assert!(text.contains("htuos") && !text.contains('\u{202e}'), "{text}");
     }
 }

@@ -5,7 +5,7 @@ use super::{Desk, numbered};
 impl Desk {
     /// Certifies files, and gives the result as the terminal, the English page and the protocol show it.
     fn shown(&self, line: &str) -> [String; 3] {
-        let terminal = self.said(&format!("certify {line} --out out"));
+        let terminal = self.printed(&format!("certify {line} --out out"));
         self.said("protocol out --lang en --out protocol.html");
         let page = self.read("out/report.html");
         let english = page.split("<article id=\"en\"").nth(1).unwrap().split("</article>").next().unwrap();
@@ -139,9 +139,10 @@ fn a_title_that_is_only_an_identifier_gives_way_to_what_is_elected() {
 fn what_was_assumed_stands_in_the_result_until_it_is_taken_out() {
     let desk = Desk::new();
     desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,,950\nSchool,1240,1130\nLibrary,1402,777\n");
-    let said = ["An empty cell for Ann Alder", "Each row is a place", "ballots not reconciled"];
+    let said = ["An empty cell for Ann Alder", "Each row is a place"];
     for text in desk.shown("votes.csv --rule plurality --seats 1 --date 2024-06-09") {
         assert!(said.iter().all(|part| text.contains(part)), "{text}");
+        assert!(text.contains("Totals were not checked") || text.contains("add --candidates and --expect"), "{text}");
         assert!(!text.contains("Nothing was found"), "{text}");
     }
     let findings = desk.read("out/findings.csv");
@@ -179,7 +180,8 @@ fn a_hundred_warnings_hide_neither_an_assumption_nor_the_day_of_the_second_round
         .save("second.csv", round(["Akhmetov", "Berikova", "Berikova"]));
     let line = "first.csv --kind president --date 1999-01-10 --second-round second.csv --second-date 1999-01-24";
     for text in desk.shown(&format!("{line} --column station=station --column choice=choice")) {
-        in_this_order(&text, &["24 January 1999", "ballot paper as found"]);
+        let unchecked = if text.contains("<p") { "Names were not checked" } else { "add --candidates" };
+        in_this_order(&text, &["24 January 1999", unchecked]);
     }
     assert!(desk.read("out/findings.csv").lines().count() > 300);
     desk.said("verify out --inputs out-election");

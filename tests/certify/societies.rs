@@ -88,7 +88,7 @@ fn a_number_of_ballots_takes_no_seat_in_silence() {
         ("Envelopes opened", format!("Envelopes opened,29\n{surnames}")),
     ] {
         let text = format!("Candidate,Votes\n{rows}");
-        assert!(with(&text).said(&format!("certify {TWO_SEATS} --out o")).contains(&format!("“{line}” leads")));
+        assert!(with(&text).printed(&format!("certify {TWO_SEATS} --out o")).contains(&format!("“{line}” leads")));
         elects_ash_and_oak(&text, &[&format!("--skip=Candidate={line}")]);
     }
     assert!(!with(people).said(&format!("certify {TWO_SEATS} --out o")).contains("warning"));
@@ -156,7 +156,7 @@ fn more_votes_than_the_valid_ballots_hold_stop_the_certification() {
 #[test]
 fn a_line_among_the_people_of_a_protocol_gets_a_warning_even_if_it_loses() {
     let text = "Число выборщиков;37\nОсталось невыданных;10\nAnn Ash;15\nBo Elm;11\nНедействительных бюллетеней;1\n";
-    let said = with(text).said(&format!("certify {ONE_SEAT} --out o"));
+    let said = with(text).printed(&format!("certify {ONE_SEAT} --out o"));
     assert!(said.contains("“Осталось невыданных” is counted as a candidate"), "{said}");
 }
 
@@ -166,7 +166,11 @@ fn several_votes_allow_any_control_figure_that_they_can_come_from() {
     let desk = with("Candidate,Votes\nAsh,21\nElm,10\nOak,16\nYew,3\nSpoilt,2\n");
     for (ballots, code) in [(26, 3), (27, 0), (30, 0), (52, 0), (53, 3)] {
         let run = desk.run(&format!("certify {TWO_SEATS} --expect ballots={ballots} --out o{ballots}"), &[]);
-        assert_eq!((run.code, run.stdout.contains("ballots not reconciled")), (Some(code), code == 0), "{ballots}");
+        assert_eq!(
+            (run.code, run.stdout.contains("add --candidates and --expect")),
+            (Some(code), code == 0),
+            "{ballots}"
+        );
     }
 }
 

@@ -403,7 +403,7 @@ fn what_cannot_be_inspected_is_said_with_its_name() {
     let folder = scratch.path().join("none");
     fs::create_dir(&folder).unwrap();
     for (path, said) in [
-        (empty.as_path(), "holds nothing"),
+        (empty.as_path(), "is empty"),
         (&folder, "the folder holds no file"),
         (Path::new("no/such/file.csv"), "no such file"),
     ] {

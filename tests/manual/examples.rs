@@ -64,12 +64,12 @@ fn follow(page: &str) {
     assert!(run > 0, "{page} has no example");
 }
 
-fn has(program: &str) -> bool {
+pub(super) fn has(program: &str) -> bool {
     env::split_paths(&env::var_os("PATH").unwrap()).any(|folder| folder.join(program).is_file())
 }
 
 /// The program first, then what a reader has.
-fn path() -> OsString {
+pub(super) fn path() -> OsString {
     let program = PathBuf::from(env!("CARGO_BIN_EXE_saylau"));
     let others = env::var_os("PATH").unwrap();
     env::join_paths([program.parent().unwrap().to_owned()].into_iter().chain(env::split_paths(&others))).unwrap()
@@ -83,21 +83,6 @@ fn is_shown_as(found: &str, line: &str) -> bool {
         rest = rest.and_then(|rest| Some(&rest[rest.find(part)? + part.len()..]));
     }
     rest.is_some_and(|rest| rest.is_empty() || line.ends_with('…'))
-}
-
-#[test]
-fn the_examples_in_the_help_of_certify() {
-    let help = saylau(["certify", "--help"]).stdout;
-    let examples =
-        help.lines().skip_while(|line| !line.starts_with("Example")).skip_while(|line| !line.starts_with("  "));
-    let can_run = |line: &&str| line.starts_with("  ") && (has("ssh-keygen") || !line.starts_with("  for "));
-    let script = examples.take_while(can_run).collect::<Vec<_>>().join("\n");
-    assert!(script.contains("--merge-small"), "{help}");
-    let folder = tempfile::tempdir().unwrap();
-    let mut shell = Command::new("sh");
-    shell.args(["-e", "-c", &format!("saylau example president\nsaylau example\n{script}")]);
-    let run = shell.env("PATH", path()).current_dir(&folder).output().unwrap();
-    assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
 }
 
 #[test]

@@ -2,4 +2,6 @@
 
 mod examples;
 mod findings_doc;
+mod help;
 mod links;
+mod snapshots;

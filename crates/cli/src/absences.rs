@@ -1,6 +1,5 @@
 //! `saylau absences`: how often members were absent, counted over several lists of votes.
 
-use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use saylau_parliament::votes::absences::absences;
@@ -12,14 +11,16 @@ use saylau_words::render_absences;
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::readable_json;
+use crate::output::print_as;
 use crate::vote::moment;
 
 const EXAMPLE: &str = "\
-Example, with lists of votes as they are kept, each after its date:
-  saylau absences 2004-03-01=first.xlsx 2004-03-09=second.xlsx --body senate \\
-      --roll senators.xlsx
-With folders of votes:
-  saylau absences first second third fourth
+Examples:
+  saylau example vote
+  saylau absences override
+  grep -v majilis override/votes.csv > list.csv
+  grep -v majilis override/roll.csv > roll.csv
+  saylau absences 2005-05-08=list.csv --body senate --roll roll.csv
 
 Votes of one day count as one sitting. The lists do not say whether there was a good reason. The exit code is 3 if somebody may have been absent more \
 than three times, and the lists leave it open.";
@@ -30,10 +31,10 @@ pub(crate) struct Arguments {
     /// Lists of votes, each after its date, or folders of votes by name
     #[arg(value_name = "DAY=LIST|FOLDER", required = true)]
     votes: Vec<String>,
-    /// Whose lists they are: senate or majilis; a folder says it itself
+    /// The chamber of the lists: senate or majilis; not needed for folders
     #[arg(long)]
     body: Option<String>,
-    /// The file of those in office, which lists of votes need: it names those who are in no list
+    /// The roll of members in office; required with lists of votes
     #[arg(long, value_name = "FILE")]
     roll: Option<PathBuf>,
     /// Print JSON instead of text: the absences of each member
@@ -50,7 +51,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let absences = absences(by_name);
     let text =
         if arguments.json { readable_json(&absences)? } else { render_absences(&absences, arguments.lang.into()) };
-    io::stdout().write_all(text.as_bytes())?;
+    print_as(arguments.json, &text)?;
     let open = absences.iter().any(|one| one.more_than_thrice().is_none());
     Ok(if open { Exit::Undecided } else { Exit::Done })
 }

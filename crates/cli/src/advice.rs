@@ -7,7 +7,7 @@ use saylau_job::Question;
 use saylau_record::record::Record;
 use saylau_report::shell_word;
 use saylau_tally::law::ContestResult;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::Message;
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
 
@@ -16,8 +16,8 @@ pub(crate) fn typed(words: &[OsString]) -> String {
     words.iter().map(|word| shell_word(Path::new(word))).collect::<Vec<_>>().join(" ")
 }
 
-/// What to add to a `command` once the second round is held, where the result calls one.
-pub(crate) fn after_the_runoff(record: &Record, command: &str) -> Option<Message> {
+/// Returns `command` with the options that add a runoff, if the result calls for one.
+pub(crate) fn after_the_runoff(record: &Record, command: &str) -> Option<String> {
     let contests = &record.election.contests;
     let is_held = |first: &Id, place: &Id| {
         contests.iter().any(|other| other.first_round() == Some(first) && other.constituency(place).is_some())
@@ -26,8 +26,7 @@ pub(crate) fn after_the_runoff(record: &Record, command: &str) -> Option<Message
         let mut called = result.determinations.iter().filter(|one| matches!(one.outcome, Outcome::Runoff { .. }));
         called.any(|one| !is_held(&result.contest, &one.constituency))
     };
-    let command = format!("saylau {command} --second-round FILE --second-date DAY");
-    record.results.iter().any(waits).then(|| say!("After the runoff: {command}"))
+    record.results.iter().any(waits).then(|| format!("saylau {command} --second-round FILE --second-date DAY"))
 }
 
 /// How a `command` goes on that leaves these questions open.

@@ -1,6 +1,5 @@
 //! What can be typed on the command line.
 
-use std::fmt::Write as _;
 use std::iter;
 use std::path::{Path, PathBuf};
 
@@ -21,14 +20,14 @@ use crate::{
 
 /// Counts ballots and certifies elections, under the Constitution of Kazakhstan or by a rule you name.
 #[derive(Debug, Parser)]
-#[command(name = "saylau", version, after_help = EXIT_CODES, subcommand_required = true, arg_required_else_help = true)]
+#[command(name = "saylau", version, subcommand_required = true, arg_required_else_help = true)]
 pub(crate) struct Arguments {
-    /// How many threads to use; by default one for each core. The result is the same with any number
+    /// The number of threads; by default one for each core. It does not affect the result
     // More threads than this only wait for each other, and a mistyped number must not bring a machine to its knees.
     #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=512))]
     pub(crate) threads: Option<u16>,
 
-    /// Errors and findings as text for people, or as json for programs: one object a line on the error stream
+    /// The format of errors and findings; json prints one object per line on standard error
     #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "FORMAT", value_enum, default_value = "text")]
     pub(crate) message_format: MessageFormat,
 
@@ -40,8 +39,8 @@ pub(crate) struct Arguments {
     #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "WHEN", value_enum, default_value = "auto")]
     pub(crate) color: Colour,
 
-    /// The most text that one file may hold, such as 2000000, 512M or 2G; by default 512M, or 250 times the length of a packed file of
-    /// ballots if that is more
+    /// The maximum uncompressed size of a file, such as 2000000, 512M or 2G; by default 512M, or 250 times the size of a
+    /// compressed ballot file if that is more
     #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "BYTES", value_parser = limits::bytes)]
     pub(crate) max_bytes: Option<u64>,
 
@@ -49,21 +48,13 @@ pub(crate) struct Arguments {
     pub(crate) command: Command,
 }
 
-const EXIT_CODES: &str = "\
-Exit codes:
-  0  done
-  1  a verification found something that does not agree
-  2  the input or the command line is wrong; nothing was written
-  3  the election cannot be certified as it stands; no result was written
-  4  everything was written, but what was to be printed could not be";
-
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     /// Decide an election and write the result, with a report to sign and publish
     Certify(certify::Arguments),
-    /// Import ballots or results and count them; with --kind or --rule, say who is elected
+    /// Count ballots or totals; with --kind or --rule, say who is elected
     Tally(tally::Arguments),
-    /// Show what a file holds: its columns, what they seem to mean, and which of them add up
+    /// Show the columns of a file and how they would be read
     Inspect(inspect::Arguments),
     /// Copy files into a new election folder and draft its election.toml
     Init(init::Arguments),
@@ -85,11 +76,11 @@ pub(crate) enum Command {
     Diff(diff::Arguments),
     /// Write a small election to try the program with
     Example(example::Arguments),
-    /// Make an election to rehearse with: stations, protocols and ballots that add up to a given result
+    /// Generate stations, protocols and ballots that add up to a given result
     Generate(generate::Arguments),
     /// Measure how fast this machine counts ballots
     Bench(bench::Arguments),
-    /// Show the rules of an article, the parameters in force on a day, or what changed between two editions
+    /// Show the rules of an article, an edition of the law, or what changed
     Law(law::Arguments),
     /// Find the lawful dates that follow from an event, or check a date
     Calendar(calendar::Arguments),
@@ -112,46 +103,9 @@ pub(crate) enum Command {
 /// The heading of the options that every command has.
 const GLOBAL: &str = "Options of every command";
 
-/// What the help begins with: a command for each of the three jobs.
-const JOBS: &str = "\
-Import ballots and count them:
-  saylau tally president/ballots.csv
-Certify a result:
-  saylau certify president/ballots.csv --kind president --date 1999-01-10
-Benchmark this machine:
-  saylau bench
-
-`saylau example president` writes that file. `saylau help COMMAND` shows more examples,
-and docs/README.md is the manual.";
-
-/// The help of a command. Its example comes first, where it is seen without scrolling past the options.
-const COMMAND_HELP: &str = "{about-with-newline}\n{usage-heading} {usage}{after-help}\n\n{all-args}";
-
-/// The commands by what people hold in their hands.
-pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
-    ("Files", &["tally", "inspect", "init", "certify"]),
-    ("A result", &["verify", "diff", "prove", "audit", "sign", "protocol", "page", "export"]),
-    ("A vote of Parliament", &["vote", "absences", "procedure", "composition"]),
-    ("A question about the law", &["law", "calendar", "eligibility", "succession"]),
-    ("To try things out", &["example", "generate", "bench"]),
-    ("Your shell", &["completions"]),
-];
-
-/// What can be typed on the command line, its commands in groups: for those who make manual pages of it.
+/// Returns the definition of the command line, for example to make manual pages.
 pub fn command_line() -> clap::Command {
-    let command =
-        Arguments::command().mut_subcommands(|command| crate::short_help::shorten(command).help_template(COMMAND_HELP));
-    let mut commands = String::new();
-    for (group, names) in GROUPS {
-        let _ = writeln!(commands, "{group}:");
-        for command in names.iter().filter_map(|name| command.find_subcommand(name)) {
-            let about = command.get_about().map(ToString::to_string).unwrap_or_default();
-            let _ = writeln!(commands, "  {:12} {about}", command.get_name());
-        }
-        commands.push('\n');
-    }
-    let top = format!("{{about-with-newline}}\n{JOBS}\n\n{{usage-heading}} {{usage}}");
-    command.help_template(format!("{top}\n\n{commands}Options:\n{{options}}{{after-help}}"))
+    crate::help::lay_out(Arguments::command())
 }
 
 /// A language of the documents.
@@ -239,38 +193,4 @@ pub(crate) fn certify_command(folder: &Path) -> String {
     let result = result_beside(folder);
     let folder: PathBuf = folder.components().collect();
     format!("saylau certify {} --out {}", shell_word(&folder), shell_word(&result))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_command_stands_in_one_group() {
-        let mut grouped: Vec<&str> = GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
-        let command = Arguments::command();
-        let mut all: Vec<&str> = command.get_subcommands().map(clap::Command::get_name).collect();
-        grouped.sort_unstable();
-        all.sort_unstable();
-        assert_eq!(grouped, all);
-    }
-
-    /// The lines of the examples in the help of all commands.
-    fn examples() -> Vec<String> {
-        let command = Arguments::command();
-        let helps = command
-            .get_subcommands()
-            .filter_map(|command| Some(command.get_after_long_help().or(command.get_after_help())?.to_string()));
-        helps
-            .flat_map(|help| help.lines().filter(|line| line.starts_with("  ")).map(str::to_owned).collect::<Vec<_>>())
-            .collect()
-    }
-
-    #[test]
-    fn an_example_is_no_wider_than_a_terminal_and_names_no_file_of_the_source_code() {
-        let examples = examples();
-        assert!(examples.len() > 60, "{examples:#?}");
-        let wrong = |line: &&String| line.chars().count() >= 80 || line.contains("fixtures");
-        assert_eq!(examples.iter().filter(wrong).collect::<Vec<_>>(), [""; 0]);
-    }
 }

@@ -23,18 +23,19 @@ use serde_json::{Value, json};
 use crate::arguments::{Lang, beside};
 use crate::exit::{Exit, Failure, told_as};
 use crate::messages::readable_json;
+use crate::output::print;
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
+  saylau example president
+  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
+      --out result
   saylau audit plan result
   saylau audit draw result --seed 314159265358979323846264
-  saylau audit assess result result-audit/counts.csv \\
-      --seed 314159265358979323846264
-  saylau sign result-audit --key ~/.ssh/id_ed25519
-  saylau verify result-audit
 
-Publish every protocol, throw the digits in public, and count the stations that they draw. Either the outcome is confirmed, or every station is \
-counted again. If the outcome is wrong, the chance that it is confirmed is no larger than the risk limit. docs/guides/audit.md has an example.";
+Publish every protocol, roll the digits of the seed in public, and recount the stations that are drawn. Enter their figures in result-audit/counts.csv \
+and pass it to `saylau audit assess`. Either the outcome is confirmed, or every station is \
+counted again. The chance of confirming a wrong outcome is at most the risk limit. docs/guides/audit.md has a whole example.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -57,7 +58,7 @@ enum Command {
         #[command(flatten)]
         drawn: Drawn,
     },
-    /// Say what follows: the outcome is confirmed, some more stations, or all. The exit code is 0 where it is confirmed, else 1
+    /// Assess the recount. Exits with 0 if it confirms the outcome, and 1 if more stations must be counted
     Assess {
         #[command(flatten)]
         what: What,
@@ -96,7 +97,7 @@ struct What {
 
 #[derive(Debug, clap::Args)]
 struct Drawn {
-    /// At least 24 digits, thrown with dice in public after every protocol was published
+    /// At least 24 digits, rolled with dice in public after all protocols were published
     #[arg(long, value_name = "DIGITS")]
     seed: Seed,
     /// The folder of the audit; by default beside the result, named NAME-audit
@@ -170,7 +171,7 @@ fn plan(what: &What) -> Result<Exit, Failure> {
         out.write_all(readable_json(&plan)?.as_bytes())?;
         return Ok(Exit::Done);
     }
-    write!(out, "{}", render_audit_plan(&audited.record, &frame, &plan, what.limit(), lang)?)?;
+    print(&render_audit_plan(&audited.record, &frame, &plan, what.limit(), lang)?)?;
     if plan.draws.is_some() {
         let command = format!("saylau audit draw {}{} --seed …", shell_word(&what.result), what.options());
         write!(out, "{}\n  {command}\n", Phrases::of(lang).plain("audit-next"))?;

@@ -13,7 +13,6 @@ use crate::drafting::{WithOptions, one_of};
 
 /// What a person says of an election, beyond its kind and the columns of its files.
 #[derive(Clone, Debug, clap::Args)]
-#[command(next_help_heading = "Rounds, voters and candidates")]
 pub(crate) struct Ballots {
     /// The ballots or totals of the runoff: a file or a folder; repeat the option for several
     #[arg(long, value_name = "FILE")]
@@ -21,10 +20,10 @@ pub(crate) struct Ballots {
     /// The day of the runoff
     #[arg(long, value_name = "DAY", value_parser = day, overrides_with = "second_date")]
     second_date: Option<Date>,
-    /// 2 if the files are of a runoff whose first round is not at hand
+    /// 2 if the files hold a runoff and you do not have its first round
     #[arg(long, value_name = "N", value_parser = ["1", "2"], hide_possible_values = true, conflicts_with_all = ["second_round", "second_date"])]
     round: Option<String>,
-    /// Who withdrew before the runoff, so that the next by votes took the place; of namesakes, CONSTITUENCY=NAME
+    /// A candidate who withdrew before the runoff and was replaced by the next in votes. If the name is ambiguous, write CONSTITUENCY=NAME
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     withdrawn: Vec<String>,
     /// How many may vote: one number, or a table by station, constituency or region, or with a row for each voter. For the Senate it may say who was present
@@ -33,10 +32,10 @@ pub(crate) struct Ballots {
     /// How many electors were present at the sitting that elects a senator
     #[arg(long, value_name = "N", value_parser = number)]
     present: Option<u64>,
-    /// The ballot paper: names such as "Ash,Elm,Oak", or a table of them, which may give code, constituency, party, who withdrew, the order of registration and the length of a list. Nobody else is a candidate
+    /// The ballot paper: names such as "Ash,Elm,Oak", or a table of them. The table may give the code, constituency, party, withdrawal, order of registration and length of a list. Any other name is an error
     #[arg(long, value_name = "NAMES|FILE", allow_hyphen_values = true)]
     candidates: Option<PathBuf>,
-    /// A control figure that the count must have: ballots=N, invalid=N or stations=N; or a table of them by place, round and contest
+    /// A control figure that the count must match: ballots=N, invalid=N or stations=N; or a table of them by place, round and contest
     #[arg(long, value_name = "FIGURE=N|FILE")]
     pub(crate) expect: Vec<PathBuf>,
     /// A value that marks a spoilt ballot
@@ -48,7 +47,7 @@ pub(crate) struct Ballots {
     /// Whether a referendum amends the Constitution; since 2008 that takes a majority in two thirds of the regions too
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     amends_constitution: Option<bool>,
-    /// Which ballot counts of a voter who cast several; without a column of voters, of those with one number
+    /// Which ballot to count if a voter cast several, or if several have the same number
     #[arg(long, value_parser = one_of(&[Keep::First, Keep::Last, Keep::Every], Keep::name, |_| None))]
     keep: Option<Keep>,
 }

@@ -27,13 +27,14 @@ use scanner::Stages;
 
 const EXAMPLE: &str = "\
 Examples:
-  saylau bench
-  saylau bench --ballots 12M --constituencies 67
-  saylau bench ballots.csv --kind president --date 1999-01-10
-  saylau bench --ballots 12M --write ballots.csv
+  saylau bench --ballots 100k
+  saylau bench --ballots 100k --shuffled
+  saylau bench --ballots 100k --write ballots.csv
+  saylau example president
+  saylau bench president/ballots.csv --kind president --date 1999-01-10
 
-It does what `certify` does, or what `tally` does where your files come without a kind or a rule, and keeps nothing. Without files it makes one up, \
-the same for the same options. Times are those of the median round. Memory is the most that the program used, if the system tells it.";
+Runs `certify`, or `tally` if your files come without a kind or a rule, and keeps nothing. Without files it generates one, which is the same for the \
+same options; --ballots 12M is the size of a nation. Times are those of the median run. Memory is the peak use, if the system reports it.";
 
 const UNOPTIMISED: &str = "This is an unoptimised build, several times slower than the one that `cargo install` or `cargo run --release` makes.";
 
@@ -43,7 +44,7 @@ pub(crate) struct Arguments {
     /// Your own files of ballots or results, or an election's folder
     #[arg(conflicts_with = "MadeUp")]
     pub(crate) files: Vec<PathBuf>,
-    /// How many times everything is run
+    /// The number of runs
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = clap::value_parser!(u64).range(1..))]
     rounds: u64,
     /// Print JSON instead of text: the times of the whole job and of every stage
@@ -64,13 +65,13 @@ struct MadeUp {
     /// How many stations
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u64).range(1..=100_000))]
     stations: u64,
-    /// Candidates in so many constituencies, instead of party lists
+    /// Candidates in this many constituencies, instead of party lists
     #[arg(long, value_name = "N", conflicts_with_all = ["narrow", "reference"], value_parser = clap::value_parser!(u64).range(1..=10_000))]
     constituencies: Option<u64>,
     /// Ballots in no order, instead of grouped by station
     #[arg(long)]
     shuffled: bool,
-    /// How many rows in a hundred have their cells in quotes
+    /// The percentage of rows with quoted cells
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u64).range(0..=100))]
     quoted: u64,
     /// Only station and choice, without number and contest
@@ -79,7 +80,7 @@ struct MadeUp {
     /// Count with the `csv` crate too, on one thread
     #[arg(long)]
     reference: bool,
-    /// Write the file here and do nothing else; only a file that was made up so is replaced
+    /// Only write the generated file; replaces nothing but another generated file
     #[arg(long, value_name = "FILE")]
     write: Option<PathBuf>,
 }

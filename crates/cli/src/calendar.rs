@@ -13,10 +13,11 @@ use serde_json::json;
 use crate::arguments::{Lang, office};
 use crate::exit::{Exit, Failure};
 use crate::messages::readable_json;
+use crate::output::print_as;
 use crate::own_output::OwnOutput;
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
   saylau calendar majilis-election --given majilis-term-began=1999-12-01 \\
       --check 2004-09-19
   saylau calendar --given president-took-office=1999-01-20 \\
@@ -30,7 +31,7 @@ Exit codes with --check: 0 lawful or not applicable, 1 not lawful, 3 disputed or
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// What has to be done in time; without it, everything that follows from the dates given
+    /// The deadline to find; by default all that follow from the given dates
     #[arg(value_parser = matter)]
     matters: Vec<Matter>,
     /// A date that is known, such as voting-day=2004-09-19 or confidence-called=2003-05-13T15:30; FACT=never says that it did not happen
@@ -89,7 +90,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         })
         .collect();
     let text = if arguments.json { as_json(&answers)? } else { render_calendar(&answers, arguments.lang.into()) };
-    io::stdout().write_all(text.as_bytes())?;
+    print_as(arguments.json, &text)?;
     Ok(exit(&answers))
 }
 

@@ -7,7 +7,8 @@ use std::fs;
 
 use clap::{Arg, Command};
 
-use crate::arguments::{GROUPS, command_line};
+use crate::arguments::command_line;
+use crate::help::GROUPS;
 
 const HEAD: &str = "\
 # Commands

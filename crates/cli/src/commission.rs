@@ -7,21 +7,20 @@ use saylau_job::Election;
 use crate::drafting::WithOptions;
 
 #[derive(Clone, Debug, Default, clap::Args)]
-#[command(next_help_heading = "The commission")]
 pub(crate) struct Commission {
-    /// A table of its members: name, role, and the public key or its file where a member has one
+    /// A table of the commission's members: name, role and, optionally, a public key or its file
     #[arg(long = "commission", value_name = "FILE")]
     members: Option<PathBuf>,
-    /// Its name; by default the title above that table, or "Election commission"
+    /// The commission's name; by default the title above that table, or "Election commission"
     #[arg(long = "commission-name", value_name = "NAME", requires = "members", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     name: Option<String>,
     /// Certify only this part of the election, such as a district: the result has its figures and elects nobody
     #[arg(long, value_name = "NAME")]
     pub(crate) part: Option<String>,
-    /// To add up signed results: the lower commissions as published, in a table of part, name, role and key, or in a folder with a table called after each part
+    /// The published members of the lower commissions whose signed results are added up: a table of part, name, role and key, or a folder with one table for each part
     #[arg(long, value_name = "FILE")]
     lower_commissions: Vec<PathBuf>,
-    /// To name the deputies of party lists: a table of party, position, name, and chosen where the party chooses
+    /// The candidates of party lists, to name the deputies: a table of party, position, name and, if the party chooses, chosen
     #[arg(long, value_name = "FILE")]
     lists: Option<PathBuf>,
 }

@@ -8,12 +8,13 @@ use crate::command_line;
 use crate::exit::{Exit, Failure};
 
 const EXAMPLE: &str = "\
-Example:
-  saylau completions bash > ~/.local/share/bash-completion/completions/saylau
-  saylau completions fish > ~/.config/fish/completions/saylau.fish
-  saylau completions zsh > ~/.zfunc/_saylau
+Examples:
+  saylau completions bash > saylau.bash
+  saylau completions fish > saylau.fish
+  saylau completions zsh > _saylau
 
-The folder must exist; for zsh it must be one of $fpath. Open a new terminal afterwards.";
+Move the file to where your shell finds it, and open a new terminal: ~/.local/share/bash-completion/completions, ~/.config/fish/completions, or \
+a folder of $fpath for zsh.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]

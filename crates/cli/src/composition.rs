@@ -1,7 +1,7 @@
 //! `saylau composition`: a Chamber put together from the results of an election.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, Write as _};
+use std::io::{self};
 use std::path::PathBuf;
 
 use saylau_parliament::composition::{
@@ -18,14 +18,14 @@ use crate::arguments::Lang;
 use crate::drafting::WithOptions;
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
+use crate::output::print_as;
 use saylau_job::{Decided, Election, Input};
 
 const EXAMPLE: &str = "\
-Example, with the folder that `saylau example` writes:
-  saylau composition majilis-2004
-  saylau composition majilis --parties parties.csv
-  saylau composition senate --sitting 1 --appointed 15
-  saylau composition majilis --appealed 12 31
+Examples:
+  saylau example
+  saylau composition majilis-2004  # exits with 3
+  saylau composition majilis-2004 --law 1998 --json  # exits with 3
 
 The chamber is that of the election. Open seats are named, and the exit code is 3 as long as there are any.";
 
@@ -71,7 +71,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     } else {
         render_composition(chamber, &composition, &party_names(&decided), arguments.lang.into())
     };
-    io::stdout().write_all(text.as_bytes())?;
+    print_as(arguments.json, &text)?;
     let open = composition.parts.iter().any(|part| part.open > 0);
     Ok(if open { Exit::Undecided } else { Exit::Done })
 }

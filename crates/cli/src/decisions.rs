@@ -9,25 +9,24 @@ use crate::drafting::WithOptions;
 use saylau_job::Election;
 
 #[derive(Clone, Debug, clap::Args)]
-#[command(next_help_heading = "What the commission decides")]
 #[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept"]).multiple(true)))]
 pub(crate) struct Decisions {
-    /// Who was drawn by lot in a tie; once for each, in the order of the ties
+    /// Who was drawn by lot in a tie. Repeat for each lot, in the order of the ties
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     lot: Vec<String>,
     /// Who, or which reading of the law, was chosen by a ruling
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     ruling: Vec<String>,
-    /// Certify in spite of the blocking findings of this code, in all stations
+    /// Certify despite the errors with this code, in all stations
     #[arg(long, value_name = "CODE", requires = "reason")]
     accept: Vec<String>,
-    /// Why they are accepted; the result says so
+    /// The reason for --accept, which the result records
     #[arg(long, value_name = "TEXT", requires = "accept", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     reason: Option<String>,
     /// The day of these decisions; by default that of voting
     #[arg(long, value_name = "DAY", value_parser = day, requires = "decided")]
     decided_on: Option<Date>,
-    /// Who took them; by default the commission of the election
+    /// Who made these decisions; by default the election's commission
     #[arg(long, value_name = "NAME", requires = "decided", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     decided_by: Option<String>,
     /// A table of corrected figures, with the columns date, author, reason, station, figure, old and new, and contest if there are several

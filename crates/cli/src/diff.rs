@@ -1,6 +1,6 @@
 //! `saylau diff`: what differs between two results of one election, or between a result and an observer's table.
 
-use std::io::{self, Write};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use saylau_ingest::grouped::Digests;
@@ -19,18 +19,21 @@ use crate::drafting::{WithOptions, of_files};
 use crate::exit::{Exit, Failure};
 use crate::inspect::{Opening, Told};
 use crate::messages::{MessageFormat, readable_json, say_rows};
+use crate::output::print_as;
 use crate::tally::say_what_was_read;
 
 const EXAMPLE: &str = "\
-Example:
-  saylau diff provisional final
-  saylau diff provisional final --json
-  saylau diff result observed.csv
+Examples:
+  saylau example
+  saylau certify majilis-2004 --out result
+  saylau diff result majilis-2004/protocols.csv
+  saylau certify majilis-2004 --out what-if --law 1998
+  saylau diff result what-if  # exits with 1
 
-Shows the outcomes, sums and stations that differ, and the findings that are gone or new. The exit code is 0 if they match, 1 if not. To check either result, use `saylau verify`.
+Shows the outcomes, sums, stations and findings that differ. Exits with 0 if the results match, and 1 if not. To check either result, use `saylau verify`.
 
-An observer's files are compared on the stations and figures that the result has too. You are told how many agree, \
-each difference, and whether your figures would change the outcome.";
+An observer's files are compared on the stations and figures that the result has too. The output says how many agree, lists each difference, and says \
+whether the observer's figures would change the outcome.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -47,7 +50,7 @@ pub(crate) struct Arguments {
     told: Told,
     #[command(flatten)]
     opening: Opening,
-    /// Answer a question about the files with the number of one of the readings listed
+    /// Choose one of the readings that a question lists, by its number
     #[arg(long, value_name = "N")]
     reading: Option<usize>,
     /// Read only the rows with this value in a column
@@ -92,7 +95,7 @@ fn of_results(arguments: &Arguments, second: &Path) -> Result<Exit, Failure> {
     } else {
         render_comparison(&comparison, arguments.lang.into())
     };
-    io::stdout().write_all(text.as_bytes())?;
+    print_as(arguments.json, &text)?;
     Ok(if comparison.equal { Exit::Done } else { Exit::Differs })
 }
 
@@ -120,7 +123,7 @@ fn of_observer(arguments: &Arguments, files: Election, format: MessageFormat) ->
     } else {
         render_observation(&observation, language)
     };
-    io::stdout().write_all(text.as_bytes())?;
+    print_as(arguments.json, &text)?;
     if observation.is_empty() {
         return Err(say!(
             "no station could be compared; name the stations and the candidates as {} does",

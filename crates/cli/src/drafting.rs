@@ -42,15 +42,15 @@ pub(crate) struct Drafting {
     /// Leave out the rows with this value in a column, such as mode=test; the result says how many they are
     #[arg(long, value_name = "COLUMN=VALUE", value_parser = filter, allow_hyphen_values = true)]
     skip: Vec<String>,
-    /// Guess no column and no candidate: every column has a documented header or a --column, --candidates gives the ballot paper, and any loose end stops the command
+    /// Guess nothing: every column needs a documented header or a --column, and --candidates must give the ballot paper. Unexplained input is an error
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
     pub(crate) opening: Opening,
-    /// How the files are described: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
+    /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
     #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading", "only", "skip", "strict", "Ballots"])]
     pub(crate) profile: Option<String>,
-    /// Answer a question with the number of one of the readings listed
+    /// Choose one of the readings that a question lists, by its number
     #[arg(long, value_name = "N")]
     pub(crate) reading: Option<usize>,
     #[command(flatten)]
@@ -69,13 +69,13 @@ fn filter(given: &str) -> Result<String, &'static str> {
 /// By which law or rule somebody is elected.
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct By {
-    /// What is elected, by the law of Kazakhstan; `custom` uses the rule that you name
+    /// What is elected, by the law of Kazakhstan; `custom` uses --rule
     #[arg(long, value_parser = one_of(DraftKind::ALL, DraftKind::name, |_| None), default_value = "custom", overrides_with = "kind")]
     pub(crate) kind: DraftKind,
-    /// The rule that says who is elected
+    /// The voting rule, for an election outside the law of Kazakhstan
     #[arg(long, value_parser = crate::rules::named())]
     pub(crate) rule: Option<DraftRule>,
-    /// How many seats each contest has, unless its title says so
+    /// The number of seats in each contest, unless its title gives it
     #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) seats: Option<u64>,
     /// The share needed: `7` for at least 7 per cent, `>50` for more than half, `>2/3`. `--bar` means the same
@@ -84,7 +84,7 @@ pub(crate) struct By {
     /// The share of --voters who must cast a ballot, valid or not, in each round of a --rule: `>50`, `2/3`
     #[arg(long, value_name = "SHARE")]
     pub(crate) quorum: Option<String>,
-    /// Whether shares under --rule are of all ballots or of the valid votes; by default of the valid votes
+    /// Whether shares under --rule are of all ballots or of the valid votes. The default is the valid votes; the law of 1998 uses all ballots
     #[arg(long, value_parser = ["ballots", "valid"])]
     pub(crate) base: Option<String>,
     /// How seats are distributed among lists; for stv, scotland or portland

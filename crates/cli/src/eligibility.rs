@@ -14,13 +14,13 @@ use serde_json::json;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
+use crate::output::print;
 
 const EXAMPLE: &str = "\
-Example:
-  saylau eligibility candidates.csv --office senate --on 2004-09-19
+Examples:
+  printf 'name,birth,citizen,incapable,confined\\n' > voters.csv
+  printf 'A. Akhmetov,1970-05-01,yes,no,no\\n' >> voters.csv
   saylau eligibility voters.csv --office voter --on 2004-09-19
-  saylau eligibility spisok.csv --office majilis --on 2004-09-19 \\
-      --column name=ФИО --column \"birth=Дата рождения\"
 
 Columns: name, birth, citizen, citizen_by_birth, citizen_since, state_language, resident_since, lived_years, region, region_since, \
 stands_in, higher_education, service, law_degree, law_practice, judge_examination, other_citizenship, terms_in_row, incapable, confined, conviction, offices. Not every office needs all of them. An empty cell or a missing column means that something is not known, and nobody is eligible by what is not known.
@@ -42,13 +42,13 @@ pub(crate) struct Arguments {
     /// The day of the election or referendum
     #[arg(long, value_name = "DATE")]
     on: Date,
-    /// The header of a field, where it is another one: birth="Date of birth"
+    /// The header of a field, if it is not the usual one: birth="Date of birth"
     #[arg(long, value_name = "FIELD=HEADER", value_parser = column)]
     column: Vec<(String, String)>,
     /// The separator of the cells: a character, or `tab`
     #[arg(long, default_value = ",", value_parser = delimiter)]
     delimiter: u8,
-    /// The form of what is printed
+    /// The output format
     #[arg(long, value_enum, default_value = "text")]
     format: Format,
     /// Print JSON instead of text: the verdict on each person
@@ -84,7 +84,10 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         Format::Csv => eligibility_csv(&examined, arguments.lang.into()).map_err(io::Error::from)?,
         Format::Json => as_json(&examined)?,
     };
-    io::stdout().write_all(&bytes)?;
+    match arguments.format {
+        Format::Text if !arguments.json => print(&String::from_utf8_lossy(&bytes))?,
+        _ => io::stdout().write_all(&bytes)?,
+    }
     Ok(exit(&examined))
 }
 

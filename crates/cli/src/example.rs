@@ -15,15 +15,13 @@ use crate::exit::{Exit, Failure, told_as};
 use saylau_job::paths::{cannot, exists};
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
   saylau example president
   saylau certify president/ballots.csv --kind president --date 1999-01-10
 
   saylau example
   saylau certify majilis-2004 --out result
-  saylau verify result --inputs majilis-2004
-
-The examples in the help of other commands use these folders too.";
+  saylau verify result --inputs majilis-2004";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]

@@ -13,7 +13,7 @@ use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
 use crate::messages::{doubts, error_line, readable_json};
-use crate::output::{in_colour, quiet};
+use crate::output::{in_colour, print, quiet};
 use crate::reading::questions_json;
 
 /// How a run ended.
@@ -53,7 +53,7 @@ struct Untold {
 
 /// How a run ends that has written `written` and says so by this text, unless it was told to be quiet.
 pub(crate) fn told(written: &Path, text: &str) -> Result<Exit, Failure> {
-    if quiet() { Ok(Exit::Done) } else { said(written, io::stdout().write_all(text.as_bytes())) }
+    if quiet() { Ok(Exit::Done) } else { said(written, print(text)) }
 }
 
 /// How a run ends that has written these files: people get the text, and programs, where one is asked for, an object that names the files too.

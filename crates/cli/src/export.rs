@@ -8,7 +8,9 @@ use crate::arguments::new_beside;
 use crate::exit::{Exit, Failure, told_as};
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
+  saylau example
+  saylau certify majilis-2004 --out result
   saylau export result
   saylau export result --out export
 
@@ -21,7 +23,7 @@ not verify is not exported.";
 pub(crate) struct Arguments {
     /// The folder of the result
     result: PathBuf,
-    /// The folder to write, where a former export is replaced and anything else is left alone; by default a new one beside the result, named NAME-export
+    /// The folder to write; by default NAME-export, beside the result. Replaces nothing but an earlier export
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Print JSON instead of text: the files that were written

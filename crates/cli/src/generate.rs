@@ -17,9 +17,12 @@ use crate::exit::{Exit, Failure, told};
 use crate::limits::max_bytes;
 
 const EXAMPLE: &str = "\
-Example, with the folder that `saylau example` writes:
-  saylau generate majilis-2004 --out rehearsal
-  saylau generate majilis-2004 --out rehearsal-2 --seed 2 --ballots shuffled \\
+Examples:
+  saylau example president
+  saylau init president/ballots.csv --kind president --date 1999-01-10 \\
+      --out election
+  saylau generate election --out rehearsal --scale 100
+  saylau generate election --out rehearsal-2 --seed 2 --ballots shuffled \\
       --files region --faults duplicates=10,unknown-stations=5
 
 The new folder is ready for `saylau certify`. Its ballots add up to the given result exactly. result.csv has the right sums, and faults.csv every \
@@ -33,7 +36,7 @@ pub(crate) struct Arguments {
     /// The folder to write; it must not exist yet
     #[arg(short, long, value_name = "FOLDER")]
     out: PathBuf,
-    /// Another number gives other figures with the same sums
+    /// The random seed; another one gives other figures with the same totals
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
     /// How many stations; by default about one for each 490 ballots, at most 10000
@@ -45,10 +48,10 @@ pub(crate) struct Arguments {
     /// The order of the ballots, or no ballots but protocols only
     #[arg(long, value_enum, default_value_t = Ballots::Grouped)]
     ballots: Ballots,
-    /// About how many grouped ballots in a hundred stand among those of another station
+    /// The approximate percentage of grouped ballots placed among those of another station
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u64).range(0..=50))]
     strays: u64,
-    /// About how many rows of ballots in a hundred have their cells in quotes
+    /// The approximate percentage of ballot rows with quoted cells
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u64).range(0..=100))]
     quoted: u64,
     /// One file of ballots for each contest, or one for each of its regions

@@ -19,36 +19,30 @@ use crate::exit::{Exit, Failure, told_as};
 use crate::reading::{notes, reading_json, shown, to_check, warnings};
 
 const EXAMPLE: &str = "\
-Example:
-  saylau init ballots.csv --kind president --date 1999-01-10
-  saylau init protocols.csv --date 2004-09-19 --kind majilis-list \\
-      --commission members.csv
-  saylau init results.csv --out election --date 2016-10-08 --rule majority \\
-      --threshold \">50\"
-  saylau init wide.csv --out election --date 2011-12-04 --rule party-list \\
-      --seats 450 --threshold 7 --base ballots \\
-      --column station=region,uik --column option=22-28
+Examples:
+  saylau example president
+  saylau init president/ballots.csv --kind president --date 1999-01-10
+  saylau init president/ballots.csv --out election --date 2016-10-08 \\
+      --rule majority --base ballots --column choice=4
   saylau init --out town --date 2026-12-20 --kind maslikhat \\
       --title \"Maslikhat of the town\" --ballot \"1=A. Akhmetov\" \\
       --ballot \"1=B. Berik\" --ballot \"2=V. Vali\" --ballot \"2=G. Gali\"
-  saylau init cvr.csv --out election --date 2004-09-19 --contest Mayor \\
-      --rule plurality --seats 1
 
-Writes an election.toml and a copy of each file into the folder. Lines marked CHECK are assumptions: look at each of them. Fill in the lines marked OPEN. \
-Nothing that exists is overwritten. `saylau inspect` shows the columns and their positions.
+Writes election.toml and a copy of each file into the folder, and overwrites nothing. Review the lines marked CHECK, which are assumptions, and \
+fill in those marked OPEN. `saylau inspect` shows the columns and their positions.
 
-Without files, for an election to come: write a row for each station into stations.csv, and later a row for each protocol into the other table.";
+Without files, it prepares a future election: add a row for each station to stations.csv, and later a row for each protocol to the other table.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Files, or folders of files; none where there are no figures yet
+    /// Files, or folders of files; omit them if there are no figures yet
     #[arg(required_unless_present = "ballot")]
     pub(crate) files: Vec<PathBuf>,
     /// Without files: a name on the ballot paper, with its constituency where there are several
     #[arg(long, value_name = "[CONSTITUENCY=]NAME", conflicts_with_all = ["files", "lists", "lower_commissions"], requires = "date")]
     ballot: Vec<String>,
-    /// The folder to write, which must not have an election.toml yet; by default a new one beside the first file, called after it
+    /// The folder to write, which must not have an election.toml yet; by default a new one, named after the first file
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Print JSON instead of text: the files that were written, what is still open and what was only assumed

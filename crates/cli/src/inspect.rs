@@ -19,13 +19,14 @@ use crate::progress::Progress;
 use crate::reading::{self, questions_json};
 
 const EXAMPLE: &str = "\
-Example:
-  saylau inspect protocols.csv
-  saylau inspect downloads --lang ru
-  zcat ballots.csv.gz | saylau inspect - --json
+Examples:
+  saylau example president
+  saylau inspect president/ballots.csv
+  saylau inspect president/ballots.csv president/second.csv --lang ru
+  gzip < president/ballots.csv | saylau inspect - --json
 
-Files with the same columns are read together. After the columns comes the reading by which `saylau tally` counts them, or its question. \
-Last comes a draft of an election.toml; `saylau init` writes one into a folder.";
+Files with the same columns are read together. The output shows the columns, then how `saylau tally` would read them, then a draft of \
+election.toml. `saylau init` writes that draft into a folder.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -36,17 +37,17 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: every column, what it seems to mean, and what adds up
     #[arg(long)]
     json: bool,
-    /// Read at most so many bytes of text
+    /// Read at most this many bytes of text
     #[arg(long, value_name = "BYTES", default_value_t = BYTES, value_parser = clap::value_parser!(u64).range(1..))]
     bytes: u64,
     #[command(flatten)]
     told: Told,
     #[command(flatten)]
     opening: Opening,
-    /// How the files are described: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
+    /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
     #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading"])]
     profile: Option<String>,
-    /// Answer a question with the number of one of the readings listed
+    /// Choose one of the readings that a question lists, by its number
     #[arg(long, value_name = "N")]
     reading: Option<usize>,
     /// The language to print in; by default that of the locale
@@ -74,7 +75,7 @@ pub(crate) struct Told {
     /// Read only this contest
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     pub(crate) contest: Option<String>,
-    /// What columns mean: station=1,3 or option=22-28 or in_boxes=10,11 or "choice=Vote for"
+    /// The role of columns, by position or header: station=1,3 or option=22-28 or in_boxes=10,11 or "choice=Vote for"
     #[arg(long = "column", value_name = "ROLE=COLUMNS")]
     pub(crate) columns: Vec<String>,
     /// How many votes each voter has, if the files do not say so; `any` to approve of any number

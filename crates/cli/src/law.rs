@@ -1,7 +1,5 @@
 //! `saylau law`: show the rules.
 
-use std::io::{self, Write as _};
-
 use saylau_parliament::index::{self, Row, Wording};
 use saylau_parliament::votes::motion::Motion;
 use saylau_record::record;
@@ -13,10 +11,11 @@ use serde_json::{Value, json};
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::readable_json;
+use crate::output::print_as;
 use saylau_job::edition_named;
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
   saylau law
   saylau law 51.5
   saylau law treaty
@@ -71,7 +70,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         }
     };
     let text = if arguments.json { readable_json(&object)? } else { text };
-    io::stdout().write_all(text.as_bytes())?;
+    print_as(arguments.json, &text)?;
     Ok(Exit::Done)
 }
 

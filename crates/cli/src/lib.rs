@@ -25,6 +25,7 @@ mod example;
 mod exit;
 mod export;
 mod generate;
+mod help;
 mod init;
 mod inspect;
 mod law;
@@ -44,7 +45,6 @@ mod reading;
 #[cfg(test)]
 mod released;
 mod rules;
-mod short_help;
 mod sign;
 mod succession;
 mod tally;
@@ -52,9 +52,9 @@ mod tally;
 mod texts;
 mod verify;
 mod vote;
+mod wrap;
 
 use std::ffi::OsString;
-use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -114,7 +114,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
             if let Some(next) = advice::answer(failure.questions(), &advice::typed(typed))
                 .filter(|_| format == MessageFormat::Text && !failure.is_undecided())
             {
-                let _ = writeln!(std::io::stderr(), "{}", next.get(language));
+                let _ = output::eprint(&format!("{}\n", next.get(language)));
             }
             Exit::of(&failure).into()
         }

@@ -22,7 +22,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::exit::{self, Failure};
-use crate::output::in_colour;
+use crate::output::{eprint, in_colour};
 
 /// How errors and findings are said.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
@@ -72,16 +72,17 @@ pub(crate) fn say_failure(failure: &Failure, language: Language, format: Message
     let mut err = io::stderr().lock();
     // Nobody is left to tell where even the error stream is closed.
     let _ = match format {
-        MessageFormat::Text => writeln!(err, "{}", exit::text(failure, language)),
+        MessageFormat::Text => eprint(&(exit::text(failure, language) + "\n")),
         MessageFormat::Json => exit::lines(failure, language).iter().try_for_each(|line| writeln!(err, "{line}")),
     };
 }
 
-/// Says why an election cannot be certified; `next` is the command that takes it further.
+/// Says why an election cannot be certified. `reading` says how its files were read, and `next` is the command that
+/// takes it further.
 pub(crate) fn say_refusal(
     files: FileLines,
     certification: &Certification,
-    next: Option<&str>,
+    (reading, next): (&[String], Option<&str>),
     language: Language,
     format: MessageFormat,
 ) -> io::Result<()> {
@@ -94,8 +95,8 @@ pub(crate) fn say_refusal(
     }
     let pictures = Pictures::of(files, certification.findings, certification.set_aside);
     let picture = &|message: &FindingMessage, help| pictures.show(message, help, language);
-    let refusal = Refusal { certification, picture, is_drafted: !files.given.is_empty(), next };
-    write!(io::stderr().lock(), "{}", refusal.text(language))
+    let refusal = Refusal { certification, picture, is_drafted: !files.given.is_empty(), reading, next };
+    eprint(&refusal.text(language))
 }
 
 /// Says the findings of an election, and what it leaves open, for programs; people have every warning, and the rest in the report.
@@ -115,7 +116,7 @@ pub(crate) fn say_findings(
             let pictures = Pictures::of(files, certification.findings, certification.set_aside);
             let text =
                 render_warnings(certification, language, &|message, help| pictures.show(message, help, language));
-            write!(err, "{text}")
+            eprint(&text)
         }
     }
 }

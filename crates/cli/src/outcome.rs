@@ -9,8 +9,8 @@ use saylau_inspect::DraftKind;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, guards};
 use saylau_record::staging::sync_folder;
-use saylau_report::{Documents, Summary};
-use saylau_tally::message::{Message, say};
+use saylau_report::{Documents, Origin, Summary};
+use saylau_tally::message::say;
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
@@ -71,17 +71,13 @@ impl Wanted {
         Ok(documents)
     }
 
-    /// Says who is elected, where the page is, and the command that comes `next`.
-    pub(crate) fn say(
-        &self,
-        documents: &Documents,
-        next: Option<Message>,
-        lang: Lang,
-        mut out: impl Write,
-    ) -> io::Result<()> {
-        let page = self.page.iter().map(|page| say!("Wrote {}.", page.display()));
-        let last = page.chain(next).map(|line| line.get(lang.into()).to_owned()).collect();
-        write!(out, "{}", result_text(Summary::of(documents.record(), None, lang.into(), self.steps), last))
+    /// Formats who is elected, where the page is, and the command that comes `next`.
+    pub(crate) fn text(&self, documents: &Documents, next: Option<String>, lang: Lang) -> String {
+        let language = lang.into();
+        let mut summary = Summary::new(documents.record(), None, language, Origin::Files, self.steps);
+        summary.rows.push(say!("Report").get(language), self.page.iter().map(|page| page.display().to_string()));
+        summary.rows.push(say!("Next").get(language), next);
+        result_text(summary)
     }
 }
 

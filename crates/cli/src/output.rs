@@ -1,10 +1,13 @@
 //! How much is printed, and whether in colour, which every subcommand keeps to.
 
-use std::io::{self, IsTerminal};
+use std::io::{self, IsTerminal, Write};
 use std::sync::OnceLock;
 
 use clap::ValueEnum;
 use saylau_report::Summary;
+use terminal_size::{Height, Width, terminal_size_of};
+
+use crate::wrap::wrap;
 
 static ASKED: OnceLock<(bool, Colour)> = OnceLock::new();
 
@@ -49,15 +52,33 @@ pub(crate) fn in_colour(stream: &impl IsTerminal) -> bool {
     }
 }
 
-/// A result as the terminal shows it: the headline, and unless quiet is asked for the figures and the notes, which end with `last`.
-pub(crate) fn result_text(summary: Summary, last: Vec<String>) -> String {
-    let Summary { state, is_final, mut headline, figures, mut notes, .. } = summary;
+/// Prints text for people. On a terminal, prose wraps at its width.
+pub(crate) fn print(text: &str) -> io::Result<()> {
+    write_wrapped(io::stdout(), terminal_size_of(io::stdout()), text)
+}
+
+/// Like [`print`], on the error stream.
+pub(crate) fn eprint(text: &str) -> io::Result<()> {
+    write_wrapped(io::stderr(), terminal_size_of(io::stderr()), text)
+}
+
+/// Prints JSON unchanged, and other text like [`print`].
+pub(crate) fn print_as(is_json: bool, text: &str) -> io::Result<()> {
+    if is_json { io::stdout().write_all(text.as_bytes()) } else { print(text) }
+}
+
+fn write_wrapped(mut stream: impl Write, size: Option<(Width, Height)>, text: &str) -> io::Result<()> {
+    match size {
+        Some((Width(columns), _)) => stream.write_all(wrap(text, columns.into()).as_bytes()),
+        None => stream.write_all(text.as_bytes()),
+    }
+}
+
+/// Formats a result: the headline and, unless `--quiet` is given, the figures and the rows.
+pub(crate) fn result_text(Summary { mut headline, figures, rows, .. }: Summary) -> String {
     if let Some(first) = headline.first_mut().filter(|_| in_colour(&io::stdout())) {
         *first = format!("\u{1b}[1m{first}\u{1b}[0m");
     }
-    // Nobody may take a count so far for the result, however little is printed.
-    headline.extend((!is_final).then(|| format!("{state}.")));
-    notes.extend(last);
-    let rest = figures.into_iter().chain([notes]).filter(|_| !quiet());
+    let rest = figures.into_iter().chain([rows.lines()]).filter(|_| !quiet());
     [headline].into_iter().chain(rest).map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
 }

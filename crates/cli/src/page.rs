@@ -8,7 +8,9 @@ use serde_json::json;
 use crate::exit::{Exit, Failure, told_as};
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
+  saylau example
+  saylau certify majilis-2004 --out result
   saylau page result
 
 Only report.html changes, and its digest in outputs.sha256. The record, the tables and the signatures stay as they are. A result that does not verify \

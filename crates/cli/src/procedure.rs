@@ -15,10 +15,12 @@ use saylau_words::render_case;
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::readable_json;
+use crate::output::print;
 use crate::vote::Format;
 
 const EXAMPLE: &str = "\
-Example, with the folder that `saylau example procedure` writes:
+Examples:
+  saylau example procedure
   saylau procedure bill/case.toml
   saylau procedure bill/case.toml --lang ru
   saylau procedure --diagram bill
@@ -34,7 +36,7 @@ pub(crate) struct Arguments {
     /// Print the diagram of a procedure in the language of Mermaid
     #[arg(long, value_name = "PROCEDURE")]
     diagram: Option<String>,
-    /// The form of what is printed
+    /// The output format
     #[arg(long, value_enum, default_value = "text")]
     format: Format,
     /// Print JSON instead of text: what happened, what may follow, and by when
@@ -62,7 +64,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             write!(out, "{}", readable_json(&json)?)?;
         }
         Format::Text => {
-            write!(out, "{}", render_case(loaded.title.as_ref(), &account, arguments.lang.into()))?;
+            print(&render_case(loaded.title.as_ref(), &account, arguments.lang.into()))?;
         }
     }
     let refused = account.entries.iter().any(|entry| entry.refused || entry.open);

@@ -13,18 +13,17 @@ use crate::exit::{Exit, Failure, told_as};
 use crate::own_output::OwnOutput;
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
+  saylau example
+  saylau certify majilis-2004 --out result
   saylau protocol result
   saylau protocol result --out protocol.html --lang ru
-  saylau protocol result --pdf protocol.pdf
 
 The page prints from any browser: the figures, corrections, accepted findings and lots, the decision, a line for each \
-member to sign on, and annexes. If members sign with keys too (`saylau sign`), print after that. A result that does \
+member to sign on, and annexes. If members also sign with keys (`saylau sign`), print after that. A result that does \
 not verify is not printed.
 
-The PDF has the same text (docs/guides/protocol.md). It takes a program built with PDF, which \
-needs Rust 1.92 or later:
-  cargo install --git URL --locked --features full saylau";
+--pdf writes the same text (docs/guides/protocol.md). It needs a program installed with `--features full` and Rust 1.92 or later.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]

@@ -15,14 +15,15 @@ use crate::exit::{Exit, Failure, told_as};
 use crate::own_output::OwnOutput;
 
 const EXAMPLE: &str = "\
-Example:
-  saylau prove result AKM-1
-  saylau prove result 27/114 --contest lists --out station.json
-  saylau prove result --region AKM --contest lists
-  saylau verify proof.json --root 3f…
+Examples:
+  saylau example president
+  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
+      --out result
+  saylau prove result 101 --out proof.json
+  saylau verify proof.json --record result
 
-Writes a small JSON file (docs/development/record.md) and a page with the figures, to compare with the paper protocol. To check either, one needs only the root of \
-the contest, which the commission publishes; it is in the record under `roots`.";
+Writes a small JSON file (docs/development/record.md) and a page with the figures, to compare with the paper protocol. Without the result, check \
+either with `saylau verify --root`. The commission publishes that root; it is in the record under `roots`.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]

@@ -10,29 +10,26 @@ use saylau_tally::message::say;
 use crate::drafting::WithOptions;
 use crate::exit::Failure;
 
-/// What the options stand under in the help.
-const HEADING: &str = "Ranked ballots";
-
 /// How ranked ballots are read and counted.
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Ranked {
     /// Whether a rank with several marks ends the ballot (the default) or is ignored
-    #[arg(long, help_heading = HEADING, value_parser = ["ends", "ignored"])]
+    #[arg(long, value_parser = ["ends", "ignored"])]
     overvote: Option<String>,
     /// How many empty ranks in a row are passed over, or `any`; 1 by default, and 0 for --method scotland
-    #[arg(long, help_heading = HEADING, value_name = "N", value_parser = number_or_any)]
+    #[arg(long, value_name = "N", value_parser = number_or_any)]
     skipped_ranks: Option<String>,
     /// Whether a name that is marked again is ignored (the default) or ends the ballot
-    #[arg(long, help_heading = HEADING, value_parser = ["ends", "ignored"])]
+    #[arg(long, value_parser = ["ends", "ignored"])]
     repeated: Option<String>,
     /// What decides a tie; by default a lot, and earlier rounds for --method scotland
-    #[arg(long, help_heading = HEADING, value_parser = ["lot", "earlier-rounds"])]
+    #[arg(long, value_parser = ["lot", "earlier-rounds"])]
     ties: Option<String>,
     /// Instant runoff: eliminate together all who cannot catch up
-    #[arg(long, help_heading = HEADING)]
+    #[arg(long)]
     batch: bool,
     /// Instant runoff: go on after a majority, until two candidates are left
-    #[arg(long, help_heading = HEADING)]
+    #[arg(long)]
     until_two: bool,
 }
 

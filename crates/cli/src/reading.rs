@@ -1,16 +1,22 @@
 //! How files were read and what is asked about them, in words for the terminal and as JSON.
 
 use std::fmt::Write;
+use std::path::PathBuf;
 
 use saylau_inspect::{Draft, Plan};
 use saylau_job::{Answer, BallotPaper, Column, Finding, Question, Reading};
-use saylau_tally::message::say;
+use saylau_record::record::Record;
+use saylau_report::Summary;
+use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, visible};
 use saylau_words::{Phrases, numbers};
 use serde_json::{Value, json};
 
 /// So many ballot papers of a contest are shown; `election.toml` has all.
 const PAPERS: usize = 12;
+
+/// More files than this are counted instead of named.
+const NAMED_FILES: usize = 3;
 
 /// How files are read, a line each.
 pub(crate) fn lines(plan: &Plan, language: Language) -> Vec<String> {
@@ -22,6 +28,18 @@ pub(crate) fn shown(reading: &Reading, language: Language) -> Vec<String> {
     let papers = reading.is_closed().map(|is_closed| papers(is_closed, reading.ballot_papers(), language));
     let lines = reading.lines(language).into_iter().map(|line| visible(line).into_owned());
     lines.chain(papers.into_iter().flatten()).collect()
+}
+
+/// The sentence that says what was read, such as "Read ballots.csv: 500 ballots from 4 polling stations."
+pub(crate) fn counted(files: &[PathBuf], reading: &Reading, record: &Record, language: Language) -> String {
+    let count = files.len();
+    let files = match files.iter().map(|file| file.display().to_string()).collect::<Vec<_>>() {
+        names if count <= NAMED_FILES => Message::same(names.join(", ")),
+        _ => say!("{count} {count|file|files}"),
+    };
+    let are_stations = reading.columns().iter().any(|column| column.role() == "station" && !column.is_guessed());
+    let counted = Summary::counted(record, are_stations, language);
+    visible(say!("Read {files}: {counted}.").get(language)).into_owned()
 }
 
 /// How files are read, in a few sentences.

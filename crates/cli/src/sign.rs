@@ -14,22 +14,26 @@ use crate::arguments::Lang;
 use crate::exit::{Exit, Failure, told_as};
 
 const EXAMPLE: &str = "\
-Example:
-  saylau verify result --inputs election
-  saylau sign result --key ~/.ssh/id_ed25519 --digest 3f…
-  saylau sign result --key ~/.ssh/id_ed25519 --dissent opinion.txt
-  saylau verify result --require-signatures --commission election.toml
+Examples:
+  saylau example president
+  for member in chair deputy secretary; do
+      ssh-keygen -q -t ed25519 -N '' -f president/$member; done
+  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
+      --commission president/members.csv --out result
+  saylau sign result --key president/chair
+  ssh-keygen -Y sign -n saylau -f president/secretary \\
+      < result/record.json > secretary.sig
+  saylau sign result --add secretary.sig
+  saylau sign result --key president/deputy
+  echo \"I disagree.\" > opinion.txt
+  saylau sign result --key president/deputy --dissent opinion.txt
+  saylau verify result --require-signatures --commission president/members.csv
 
-For a key with a passphrase, in an agent or in a hardware token, `ssh-keygen` is called and asks for what it needs. To sign where saylau is not installed:
-  ssh-keygen -Y sign -n saylau -f ~/.ssh/id_ed25519 result/record.json
-  saylau sign result --add result/record.json.sig
-An opinion must then have the SHA-256 digest of record.json in its text, and the namespace saylau-dissent:
-  ssh-keygen -Y sign -n saylau-dissent -f ~/.ssh/id_ed25519 opinion.txt
-  saylau sign result --add opinion.txt.sig --dissent opinion.txt
+Verify the result with --inputs before you sign it. The signature is written to `signatures` in the result, and the report says who has signed. The folder above \
+the result must be writable. On a terminal, you are asked to confirm.
 
-Verify the result with its inputs before you sign it. The members and their public keys are named with --commission when it is certified. The signature goes \
-into the folder `signatures` of the result, and the page says who has signed. The folder above the result must be writable. On a terminal you are \
-asked before anything is signed, in a script you are not.";
+For a key with a passphrase, in an agent or in a hardware token, `ssh-keygen` is called. Where saylau is not installed, sign with `ssh-keygen` and use \
+--add, as above. An opinion signed that way must contain the SHA-256 digest of record.json and use the namespace saylau-dissent.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -38,7 +42,7 @@ pub(crate) struct Arguments {
     result: PathBuf,
     #[command(flatten)]
     with: With,
-    /// Sign only if record.json or audit.json has this SHA-256 digest, that of the result you looked at
+    /// Sign only if record.json or audit.json has this SHA-256 digest
     #[arg(long, value_name = "HEX")]
     digest: Option<String>,
     /// Attach this opinion, signed, instead of signing the result
@@ -55,7 +59,7 @@ pub(crate) struct Arguments {
 #[derive(Debug, clap::Args)]
 #[group(required = true, multiple = false)]
 struct With {
-    /// Sign with this private key of OpenSSH, or with the public half of one that your agent holds
+    /// Sign with this OpenSSH private key, or with the public key of one in your SSH agent
     #[arg(long, value_name = "FILE")]
     key: Option<PathBuf>,
     /// Add the signature that `ssh-keygen -Y sign` made

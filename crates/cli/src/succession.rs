@@ -1,7 +1,5 @@
 //! `saylau succession`: who takes over the powers of a President who leaves office before the end of the term (Art. 48).
 
-use std::io::{self, Write as _};
-
 use clap::ValueEnum;
 use jiff::civil::Date;
 use saylau_parliament::succession::{Able, Cause, Outcome, succession};
@@ -11,9 +9,10 @@ use saylau_words::render_succession;
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::readable_json;
+use crate::output::print_as;
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
   saylau succession --cause resignation --on 2019-03-20 \\
       --term-end 2020-04-29 --senate-chair able
   saylau succession --cause death --on 2004-03-20 --senate-chair unable \\
@@ -79,7 +78,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     } else {
         render_succession(&succession, arguments.lang.into())
     };
-    io::stdout().write_all(text.as_bytes())?;
+    print_as(arguments.json, &text)?;
     Ok(match succession.outcome {
         Outcome::Successor { .. } | Outcome::NotApplicable => Exit::Done,
         Outcome::CannotBeEstablished { .. } | Outcome::Unresolved => Exit::Undecided,

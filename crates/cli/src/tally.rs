@@ -25,25 +25,24 @@ use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, say_rows};
 use crate::outcome::Wanted;
-use crate::output::quiet;
-use crate::reading::{assumptions, lines, reading_json};
+use crate::output::{eprint, print, quiet};
+use crate::reading::{assumptions, counted, lines, reading_json};
 use crate::{advice, ranked};
 use saylau_job::guards::{ask_about_numbers, has_every_day, is_complete};
 use saylau_job::{Question, Reading};
 
 const EXAMPLE: &str = "\
-Example:
-  saylau tally ballots.csv
-  saylau tally ballots.csv --kind president --date 1999-01-10
-  saylau tally lists.csv --kind majilis --law 1998
-  saylau tally results.csv --contest Mayor
-  saylau tally results.csv --rule plurality --seats 1 --date 2024-06-09 \\
-      --page result.html
-  saylau tally region-*.csv --format csv > stations.csv
-  cat ballots.csv.zst | saylau tally -
-  saylau tally house-2019.csv --profile aec-house.toml
+Examples:
+  saylau example president
+  saylau tally president/ballots.csv
+  saylau tally president/ballots.csv --kind president --law 1998
+  saylau tally president/ballots.csv --rule majority --base ballots
+  saylau tally president/ballots.csv --rule plurality --seats 1 \\
+      --date 2024-06-09 --page result.html
+  saylau tally president/ballots.csv --format csv > stations.csv
+  gzip < president/ballots.csv | saylau tally -
 
-Without --kind or --rule this only adds up. A result with its record, proofs and signatures comes from `saylau certify`.";
+Without --kind or --rule, this only adds up the votes. For a result that can be signed and verified, use `saylau certify`.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -54,7 +53,7 @@ pub(crate) struct Arguments {
     /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
-    /// The form of the sums; csv and json also give every station, and rctab the rounds of a ranked count
+    /// The output format; csv and json include every station, and rctab the rounds of a ranked count
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
     /// Print JSON instead of text: the sums, the figures of every station, the assumptions and warnings and, by a rule that you name, the results as in record.json
@@ -86,37 +85,44 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         has_every_day(&plan)?;
     }
     let to_decide = plan.count.as_ref().ok().filter(|_| wanted.asks()).cloned();
-    let read = matches!(printed, Format::Json).then(|| Reading::of(&plan)).unwrap_or_default();
+    let read = (wanted.asks() || matches!(printed, Format::Json)).then(|| Reading::of(&plan)).unwrap_or_default();
     let loaded = plan.sums()?;
     ask_about_numbers(&loaded)?;
-    match format {
-        MessageFormat::Text => say_what_was_read(&plan, &loaded, wanted.asks(), &words)?,
-        MessageFormat::Json => say_rows(&loaded.findings, &loaded.set_aside, words.language(), format)?,
-    }
+    let all_files = wanted.drafting.ballots.with_second_round(files);
     let decide = |loaded| {
         is_complete(&plan.draft)?;
-        wanted.decide(&wanted.drafting.ballots.with_second_round(files), loaded)
+        wanted.decide(&all_files, loaded)
     };
-    let decided = to_decide.map(decide).transpose()?;
+    let decided = to_decide.map(decide).transpose();
+    match format {
+        MessageFormat::Text => {
+            if let (Ok(Some(decided)), false) = (&decided, quiet()) {
+                eprint(&(counted(&all_files, &read, decided.record(), words.language()) + "\n"))?;
+            }
+            say_what_was_read(&plan, &loaded, wanted.asks(), &words)?;
+        }
+        MessageFormat::Json => say_rows(&loaded.findings, &loaded.set_aside, words.language(), format)?,
+    }
+    let decided = decided?;
     let (mut out, mut exit) = (io::stdout().lock(), Exit::Done);
     match (printed, &decided) {
         // A result has the sums, too.
         (Format::Table, Some(decided)) => {
             let next = advice::after_the_runoff(decided.record(), &advice::typed(typed));
-            wanted.say(decided, next, *lang, &mut out)?;
+            print(&wanted.text(decided, next, *lang))?;
         }
         (Format::Table, None) => table(&mut out, &loaded, &words)?,
         (Format::Csv, decided) => {
             csv(&mut out, &loaded)?;
             // Whoever takes the sums into a program gets nothing else on that stream.
-            decided.iter().try_for_each(|decided| wanted.say(decided, None, *lang, io::stderr()))?;
+            decided.iter().try_for_each(|decided| eprint(&wanted.text(decided, None, *lang)))?;
         }
         (Format::Json, decided) => as_json(&mut out, &plan, &read, &loaded, decided.as_ref())?,
         (Format::Rctab, decided) => {
             if let Some(decided) = decided
                 && !ranked::print_rctab(decided.record(), &mut out)?
             {
-                wanted.say(decided, None, *lang, io::stderr())?;
+                eprint(&wanted.text(decided, None, *lang))?;
                 exit = Exit::Undecided;
             }
         }
@@ -126,8 +132,8 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         advice::answer(&Question::of_results(&record.election, &record.results), &advice::typed(typed))
     }) {
         match (printed, format) {
-            (Format::Table, _) => writeln!(out, "\n{}", next.get(words.language()))?,
-            (_, MessageFormat::Text) => writeln!(io::stderr(), "\n{}", next.get(words.language()))?,
+            (Format::Table, _) => print(&format!("\n{}\n", next.get(words.language())))?,
+            (_, MessageFormat::Text) => eprint(&format!("\n{}\n", next.get(words.language())))?,
             (_, MessageFormat::Json) => {}
         }
     }
@@ -147,7 +153,7 @@ fn shown(text: &str) -> String {
 /// What was read and assumed, and what is doubtful; on the error stream, so that a pipe gets the figures alone. What was assumed for a result that
 /// is `decided` is said with it.
 pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words) -> io::Result<()> {
-    let mut err = io::stderr().lock();
+    let mut err = Vec::new();
     let Loaded { sources, findings, set_aside, election, .. } = loaded;
     let mut paths = BTreeSet::new();
     let twice: BTreeSet<&String> =
@@ -172,10 +178,9 @@ pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, wor
     let is_doubt = |finding: &Finding| match finding.severity {
         // What nobody counts is told where the figures stand.
         Severity::Note => finding.code == Code::ColumnsUnused && !may_be_votes,
-        Severity::Warning | Severity::Blocking => true,
+        Severity::Warning | Severity::Blocking => !finding.is_caused_by(findings.iter()),
     };
     let doubts: Vec<_> = messages.iter().filter(|message| is_doubt(message.finding)).collect();
-    let warning = say!("warning").get(words.language()).to_owned();
     let aside: BTreeSet<&Place> = set_aside.iter().map(|row| &row.place).collect();
     for FindingMessage { finding, message, .. } in doubts.iter().take(SHOWN) {
         let place = finding.place.as_ref();
@@ -184,7 +189,9 @@ pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, wor
             None => message.clone(),
         };
         let place = place.map(|place| format!("{}:{}: ", place.file, place.line));
-        writeln!(err, "{warning}: {}{}", shown(&place.unwrap_or_default()), shown(&message))?;
+        let is_error = finding.severity == Severity::Blocking && decided;
+        let severity = words.plain(if is_error { "severity-error" } else { "severity-warning" });
+        writeln!(err, "{severity}: {}{}", shown(&place.unwrap_or_default()), shown(&message))?;
     }
     if let Some(more) = doubts.len().checked_sub(SHOWN).filter(|more| *more > 0) {
         let more = u64::try_from(more).unwrap_or(u64::MAX);
@@ -193,7 +200,7 @@ pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, wor
     if decided && !quiet() {
         writeln!(err)?;
     }
-    Ok(())
+    eprint(&String::from_utf8_lossy(&err))
 }
 
 /// How many doubts are told one by one.

@@ -24,7 +24,7 @@ use crate::arguments::{Lang, certify_command};
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
 use crate::messages::{MessageFormat, say_failure};
-use crate::output::quiet;
+use crate::output::{print, print_as, quiet};
 use crate::progress::Progress;
 use crate::vote::DecidedVote;
 use saylau_ingest::Options;
@@ -32,23 +32,18 @@ use saylau_job::{GoneOn, recount};
 use saylau_sheets::input::InputPath;
 
 const EXAMPLE: &str = "\
-Example:
+Examples:
+  saylau example
+  saylau certify majilis-2004 --out result
   saylau verify result
   saylau verify result --inputs majilis-2004
-  saylau verify result --commission election.toml --require-signatures
-  saylau verify result --commission members.csv --require-signatures
-  saylau verify result --commission allowed_signers --members 7
-  saylau verify --commission election.toml
-  saylau verify final --former morning --former night
-  saylau verify result-audit
-  saylau verify proof.json --root 3f…
-  saylau verify proof.json --record result
+  saylau verify result --json
 
-With --inputs the result is rebuilt and compared. Without it, only the result's internal consistency is checked, and the first line says so. For an \
-audit, the result must lie beside it.
+With --inputs, the result is rebuilt and compared. Without it, only its internal consistency is checked. An audit must be in the same folder as its result. \
+`saylau help sign` and `saylau help prove` show how to verify signatures and proofs.
 
-Anybody can write keys into a result. So take the commission from where it was published before the vote: its table of members, its election.toml, the SHA-256 digest that \
-`saylau verify --commission election.toml` shows, or a file allowed_signers of OpenSSH.";
+Anyone can write keys into a result, so take --commission from where it was published before the vote: its table of members, its election.toml, the SHA-256 digest that \
+`saylau verify --commission election.toml` shows, or an OpenSSH allowed_signers file.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -77,7 +72,7 @@ pub(crate) struct Arguments {
     /// Fail unless enough members of that commission signed
     #[arg(long, requires = "result")]
     require_signatures: bool,
-    /// Fail unless this is the certified result: made again from --inputs, by the law in force, nothing open, signed by enough members
+    /// Fail unless the result is certified: reproduced from --inputs, decided by the law in force, final, and signed by enough members
     #[arg(long, requires = "result", conflicts_with_all = ["root", "record"])]
     require_certified: bool,
     /// Print JSON instead of text: whether all is well, and every check
@@ -165,7 +160,7 @@ fn say(verification: &Verification, arguments: &Arguments, after: &str, changed_
     if quiet() {
         return Ok(());
     }
-    write!(out, "{}{after}", render_verification(verification, arguments.lang.into()))?;
+    print(&(render_verification(verification, arguments.lang.into()) + after))?;
     if !not_read.is_empty() {
         let said = say!("Left behind by a file manager, and not read: {}", not_read.join(", "));
         writeln!(out, "\n{}", said.get(arguments.lang.into()))?;
@@ -273,7 +268,7 @@ fn proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     };
     let text = if arguments.json { format!("{}\n", json!({ "passed": passed })) } else { text };
     if arguments.json || !quiet() {
-        write!(io::stdout(), "{text}")?;
+        print_as(arguments.json, &text)?;
     }
     Ok(if passed { Exit::Done } else { Exit::Differs })
 }

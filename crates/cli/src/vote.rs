@@ -21,13 +21,14 @@ use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, say_rows};
 
 const EXAMPLE: &str = "\
-Example, with the folder that `saylau example vote` writes:
+Examples:
+  saylau example vote
   saylau vote override
   saylau vote override --lang kk
   saylau vote override --format json
   saylau vote override --out result
-A list of votes alone, as a spreadsheet or as CSV:
-  saylau vote list.xlsx --motion resolution --body senate --date 2004-04-14
+  grep -v majilis override/votes.csv > list.csv
+  saylau vote list.csv --motion resolution --body senate --date 2005-05-08
 
 The exit code is 0 whether the motion carries or not. It is 3 if the figures or the law give no answer, or a finding is blocking; then nothing is \
 written without --provisional.";
@@ -43,10 +44,10 @@ pub(crate) struct Arguments {
     /// The folder to write the record and its page into; a former result of a vote there is replaced
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
-    /// Write the result although the vote is open, and say so in it
+    /// Write the result even if the vote is undecided, and mark it as provisional
     #[arg(long, requires = "out")]
     provisional: bool,
-    /// The form of what is printed
+    /// The output format
     #[arg(long, value_enum, default_value = "text")]
     format: Format,
     /// Print JSON instead of text: the decision, its steps and the sentence for the minutes
@@ -70,13 +71,13 @@ struct ListArguments {
     /// What was voted on in words, for the sentence in the minutes
     #[arg(long, value_name = "TEXT", requires = "motion")]
     title: Option<String>,
-    /// Whose votes they are: senate, majilis, constitutional-council or maslikhat; needed where the motion leaves it open
+    /// The body that voted: senate, majilis, constitutional-council or maslikhat; needed if the motion does not determine it
     #[arg(long, requires = "motion")]
     body: Option<String>,
     /// How many members are in office, where the list does not have them all
     #[arg(long, value_name = "NUMBER", requires = "motion")]
     total: Option<u64>,
-    /// The file of those in office, where the list does not have them all
+    /// The roll of members in office, if the list does not have them all
     #[arg(long, value_name = "FILE", requires = "motion", conflicts_with = "total")]
     roll: Option<PathBuf>,
     /// What the minutes state beside the votes, such as proposed_by=president
@@ -203,7 +204,7 @@ fn print(arguments: &Arguments, decided: &DecidedVote, written: Option<&Written>
             let found = (loaded.findings.as_slice(), loaded.set_aside.as_slice());
             let facts = if arguments.list.motion.is_some() { FactsIn::CommandLine } else { FactsIn::Folder };
             let text = render_vote(loaded.title.as_ref(), decision, found, facts, arguments.lang.into());
-            write!(out, "{text}")?;
+            crate::output::print(&text)?;
             if let Some(written) = written {
                 writeln!(out, "SHA-256 record.json  {}", written.record_sha256)?;
                 writeln!(out, "\n{}", written.folder.join("report.html").display())?;

@@ -79,7 +79,7 @@ impl Error {
 
     pub(crate) fn undecided(certification: &Certification) -> Self {
         let Certification { findings, acceptances, election, .. } = certification;
-        let refusal = Refusal { certification, picture: &|_, _| None, is_drafted: true, next: None };
+        let refusal = Refusal { certification, picture: &|_, _| None, is_drafted: true, reading: &[], next: None };
         let mut error = Self::from(Message::in_each_language(|language| refusal.text(language)));
         error.0.is_undecided = true;
         error.0.questions = Question::of_refusal(certification);

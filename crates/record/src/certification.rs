@@ -5,7 +5,7 @@ use saylau_tally::correction::Correction;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::expected::Expected;
-use saylau_tally::finding::{Acceptance, Code, Finding, SetAside, Severity, Source};
+use saylau_tally::finding::{Acceptance, Finding, SetAside, Severity, Source};
 use saylau_tally::law::ContestResult;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::{Outcome, RecordedDecision};
@@ -88,9 +88,7 @@ impl Certification<'_> {
     /// further problem.
     #[doc(hidden)]
     pub fn open_causes(&self) -> impl Iterator<Item = &Finding> {
-        let has_cause =
-            |empty: &Finding| self.open_findings().any(|other| other.contest == empty.contest && other.lacks_figures());
-        self.open_findings().filter(move |finding| finding.code != Code::ContestWithoutRows || !has_cause(finding))
+        self.open_findings().filter(|finding| !finding.is_caused_by(self.open_findings()))
     }
 }
 

@@ -68,8 +68,10 @@ pub use terminal::refusal::Refusal;
 pub use terminal::refusal::{Picture, render_doubts, render_refusal, render_refusal_with, render_warnings};
 pub use terminal::signatures::{render_commission, render_signed, render_to_sign};
 #[doc(hidden)]
-pub use terminal::summary::{Summary, who_won};
+pub use terminal::summary::{Origin, Summary, protocol_command, who_won};
 pub use terminal::summary::{render_protocol_command, render_signed_text, render_text};
+#[doc(hidden)]
+pub use terminal::table::Rows;
 pub use terminal::verification::render_verification;
 #[doc(hidden)]
 pub use verify::Unverified;

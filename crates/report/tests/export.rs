@@ -290,7 +290,7 @@ fn what_is_not_final_says_so_and_has_no_outcome() {
     let what_if = decided(majilis_2004().election, "1998", majilis_2004().counts);
     for (sample, status, words) in [
         (provisional(), "unofficial-partial", "Not decided"),
-        (what_if, "unofficial-complete", "not the law of the day"),
+        (what_if, "unofficial-complete", "not by the law of the day of voting"),
     ] {
         let exported = Exported::of(&sample);
         let (report, package) = (exported.report(), exported.json("datapackage.json"));

@@ -413,9 +413,9 @@ fn a_result_by_another_edition_than_the_one_in_force_says_so() {
     let what_if = decided(sample.election, "1998", sample.counts);
     let documents = Documents::of(&what_if.certification()).unwrap();
     let text = render_text(documents.record(), Language::English, true);
-    assert!(text.contains("not the law in force on the day of voting, which is that of “2004”"), "{text}");
+    assert!(text.contains("not by that of the day of voting (2004)"), "{text}");
     let page = String::from_utf8(documents.file("report.html").unwrap().to_vec()).unwrap();
-    assert!(page.contains("not the law in force on the day of voting"));
+    assert!(page.contains("On the day of voting, the law of 2004 was in force."));
 }
 
 #[test]
@@ -426,16 +426,19 @@ fn a_result_by_another_edition_does_not_look_final_anywhere() {
         what_if.provisional = provisional;
         let documents = Documents::of(&what_if.certification()).unwrap();
         let second_line = |language| render_text(documents.record(), language, true).lines().nth(1).unwrap().to_owned();
-        assert_eq!(second_line(Language::English), "By the law of “1998”, not the law of the day");
-        assert_eq!(second_line(Language::Russian), "По редакции «1998», а не по закону того дня");
-        assert_eq!(second_line(Language::Kazakh), "Сол күнгі заң бойынша емес, «1998» редакциясы бойынша");
+        assert_eq!(
+            second_line(Language::English),
+            "Decided by the law of 1998, not by that of the day of voting (2004)"
+        );
+        assert_eq!(
+            second_line(Language::Russian),
+            "Применена редакция 1998, а не действовавшая в день голосования (2004)"
+        );
+        assert_eq!(second_line(Language::Kazakh), "Дауыс беру күнгі редакция (2004) емес, 1998 редакциясы қолданылды");
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
         assert!(!page.contains("state final") && !page.contains("state ok"));
-        assert_eq!(page.matches("<li class=\"state now\">By the law of “1998”").count(), 1);
-        assert!(
-            page.contains("content: \"Сол күнгі заң бойынша емес, «1998» редакциясы"),
-            "every printed sheet says so"
-        );
+        assert_eq!(page.matches("<li class=\"state now\">Decided by the law of 1998").count(), 1);
+        assert!(page.contains("content: \"Дауыс беру күнгі заң емес, 1998 редакциясы"), "every printed sheet says so");
         let folder = tempfile::tempdir().unwrap();
         let out = folder.path().join("result");
         documents.write(&out).unwrap();
@@ -465,7 +468,7 @@ fn an_election_by_its_own_rule_names_no_edition_of_the_law() {
     let sample = decided(sample.election, "2004", sample.counts);
     let documents = Documents::of(&sample.certification()).unwrap();
     let text = render_text(documents.record(), Language::English, true);
-    assert!(text.contains("Rule: the most votes win the seat.") && !text.contains("law in force"), "{text}");
+    assert!(text.contains("The most votes win the seat.") && !text.contains("Constitution"), "{text}");
 }
 
 #[test]

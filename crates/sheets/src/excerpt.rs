@@ -88,7 +88,12 @@ pub fn render_finding(
         group = group.element(Level::HELP.with_name(say!("help").get(language).to_owned()).message(help));
     }
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
-    renderer.render(&[group])
+    let text = renderer.render(&[group]);
+    // Without a row, the second line would be an empty margin.
+    match text.splitn(3, '\n').collect::<Vec<_>>()[..] {
+        [title, _, help] if row.is_none() && !message.contains('\n') => format!("{title}\n{help}"),
+        _ => text,
+    }
 }
 
 /// The bytes of the cell that begins at a character, whichever separator the file uses.

@@ -48,6 +48,13 @@ impl Finding {
         self.station.is_some() && MISSING_FIGURES.iter().any(|code| self.code == *code)
     }
 
+    /// Returns `true` if this finding reports an empty contest whose rows one of `others` refused.
+    #[doc(hidden)]
+    pub fn is_caused_by<'f>(&self, mut others: impl Iterator<Item = &'f Self>) -> bool {
+        self.code == Code::ContestWithoutRows
+            && others.any(|other| other.contest == self.contest && other.lacks_figures())
+    }
+
     /// A finding without place or figures.
     pub fn new(code: Code, severity: Severity) -> Self {
         Self::named(code.name(), severity)

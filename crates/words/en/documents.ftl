@@ -85,8 +85,7 @@ severity-error = error
 severity-warning = warning
 severity-note = note
 
-text-edition = Decided by the law in force from { $date }.
-text-edition-in-part = Decided by the law in force from { $date }, which Saylau has only in part.
+text-edition = As in force from { $date }
 text-seats = { $seats } { $seats-plural ->
     [one] seat
    *[other] seats
@@ -98,7 +97,7 @@ text-rows-not-counted = { $rows } { $rows-plural ->
     [one] row is
    *[other] rows are
 } not counted.
-text-assumed = Assumed:
+text-assumed = Assumed
 text-spoilt = Spoilt
 text-ballots = Ballots
 text-votes = Votes
@@ -108,7 +107,7 @@ text-others = { $options } more
 text-first-round-needed = A first-round win needed { $least } { $least-plural ->
     [one] vote
    *[other] votes
-}.
+} ({ $bar }).
 text-runoff-base = Runoff percentages are of { $base } valid { $base-plural ->
     [one] vote
    *[other] votes
@@ -142,15 +141,14 @@ rule-base-ballots = all ballots
 rule-by-largest-remainders = largest remainders
 rule-by-d-hondt = D’Hondt
 rule-by-sainte-lague = Sainte-Laguë
-text-rule = Rule: { $rule }.
 text-rules = Each vote is decided by the rule stated for it.
 text-protocol = To print and sign: { $command }
 
-text-other-edition = That is not the law in force on the day of voting, which is that of “{ $name }”.
+text-other-edition = On the day of voting, the law of { $name } was in force.
 
 refusal = Not certified.
 refusal-again = Correct the files and run this again.
-refusal-correct = Correct the files: accepting that figures are missing does not make the count complete.
+refusal-correct = Correct the files. While figures are missing, the count is not complete.
 refusal-missing = { $stations } { $stations-plural ->
     [one] station has
    *[other] stations have
@@ -178,3 +176,29 @@ export-election = Election
 export-country = Kazakhstan
 export-defused = A text that starts with =, +, -, @, a tab, a carriage return or an apostrophe has one apostrophe put in front: spreadsheets run such cells as formulas.
 digest-withheld = SHA-256 withheld: small stations are merged, and it would let anybody guess their figures
+row-law = Law
+row-rule = Rule
+row-checks = Checks
+act-amended-1998 = Constitution as amended in 1998
+act-as-of = { $act } as of { $date }
+checks-passed = No problems found.
+checks-add-both = To check names and totals too, add --candidates and --expect.
+checks-add-candidates = To check the names too, add --candidates.
+checks-add-expect = To check the totals too, add --expect.
+report-unsigned = not signed yet
+read-ballots = { $number } { $number-plural ->
+    [one] ballot
+   *[other] ballots
+}
+read-votes = { $number } { $number-plural ->
+    [one] vote
+   *[other] votes
+}
+read-contests = { $number } { $number-plural ->
+    [one] contest
+   *[other] contests
+}
+read-stations = { $counted } from { $places } polling stations
+read-places = { $counted } from { $places } places
+read-runoff = { $counted }, and { $runoff } in the runoff
+text-each-needed = A win needs { $bar }.

@@ -303,19 +303,19 @@ finding-stations-without-region = The election has regions, but { $stations } { 
 finding-votes-unchecked = The files give votes and no number of ballots that they could be checked against.
     .heading = Votes that cannot be cross-checked
     .help = If the file has columns for in_boxes, invalid or valid, name them in [source.figures], or in [source.accounts] if the source has a layout.
-finding-rests-on = Basis: { $columns ->
-    [stated] columns stated
-    [guessed] columns guessed
-   *[described] columns as described
-}, { $ballot_paper ->
-    [given] ballot paper given
-    [as-found] ballot paper as found
-   *[described] ballot paper as described
-}, { $ballots ->
-    [reconciled] ballots reconciled
-    [partly-reconciled] ballots partly reconciled
-   *[not-reconciled] ballots not reconciled
-}.
+finding-rests-on = { $columns ->
+    [stated] {"The columns were stated. "}
+    [guessed] {"The columns were guessed. "}
+   *[described] {""}
+}{ $ballot_paper ->
+    [given] {"Names were checked against the ballot paper. "}
+    [as-found] {"Names were not checked against a ballot paper. "}
+   *[described] {""}
+}{ $ballots ->
+    [reconciled] Totals were checked against control figures.
+    [partly-reconciled] Only some totals were checked against control figures.
+   *[not-reconciled] Totals were not checked against control figures.
+}
     .heading = What the result rests on
     .help = State the columns by documented headers or --column, the ballot paper by --candidates, and the number of ballots by --expect.
 finding-control-figure-differs = { $figure ->
@@ -325,7 +325,7 @@ finding-control-figure-differs = { $figure ->
 }: { $expected } expected and { $counted } counted, a difference of { $difference }.
     .heading = Count differs from a control figure
     .help = Look for a row, sheet or file that is missing or given twice. If the control figure is wrong, give the right one with --expect; a table there gives each place, round or contest its own.
-finding-ballot-paper-assumed = No candidate or list is missing from the names found on the ballots.
+finding-ballot-paper-assumed = Not checked: whether the names in the files are those on the ballot paper.
     .heading = Ballot paper taken from the ballots
     .help = Compare the names with the printed ballot paper. Then give them with --candidates, or take "ballot-paper" out of assumed in election.toml.
 finding-ballots-not-numbered = The ballots have no numbers, so repeated ones cannot be found.
@@ -344,7 +344,7 @@ finding-second-round-day = The runoff was held on { $date }.
     .heading = Day of the runoff
     .help = Nothing has to be done.
 
-finding-stations-not-stated = No polling station is missing from the files.
+finding-stations-not-stated = Not checked: whether any polling station is missing.
     .heading = Number of stations not stated
     .help = Write their number as stations = N at the top of election.toml, or list them with --voters.
 
@@ -359,7 +359,7 @@ finding-empty-taken-for-zero = An empty cell for { $option } counts as no votes 
     .heading = Empty cell counted as no votes
     .help = Write the figure from the protocol into the cell, even if it is 0.
 
-finding-law-not-available = Saylau has the Law on Elections of that day only in part.
+finding-law-not-available = Saylau does not have the full wording of the Law on Elections of that day.
     .heading = Law on Elections not available in full
     .help = Compare the steps with the wording that was in force on the day of voting.
 

@@ -48,17 +48,17 @@ base-of-ballots = Percentages are of { $base } { $base-plural ->
     [one] ballot
    *[other] ballots
 }, spoilt ones included.
-needed-by-lists = The threshold is { $bar } ({ $least } { $least-plural ->
+needed-by-lists = The threshold is { $least } { $least-plural ->
     [one] vote
    *[other] votes
-})
+} ({ $bar })
 needed-to-win = { $least } { $least-plural ->
-    [one] vote
-   *[other] votes
+    [one] vote was
+   *[other] votes were
 } needed to win ({ $bar })
 needed-to-adopt = { $least } { $least-plural ->
-    [one] vote
-   *[other] votes
+    [one] vote was
+   *[other] votes were
 } needed to adopt it ({ $bar })
 
 column-option = On the ballot paper
@@ -442,3 +442,13 @@ stations-merged = This row stands for several small stations:
 stations-voters = { $voters } on the list
 stations-prove = Proof that these figures are in the total:
 stand-as-they-are = By the figures as they are: { $said }
+bar-of-ballots = { $bar } of all ballots
+bar-of-votes = { $bar } of the valid votes
+bar-of-counted-votes = { $bar } of the { $base } { $base-plural ->
+    [one] valid vote
+   *[other] valid votes
+}
+needed-so-far = On the count so far, it takes { $least } { $least-plural ->
+    [one] vote
+   *[other] votes
+} ({ $bar })

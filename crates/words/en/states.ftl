@@ -8,7 +8,7 @@ state-counting-unknown = { $counted } { $counted-plural ->
     [one] station
    *[other] stations
 } counted; others are missing
-state-other-edition = By the law of “{ $name }”, not the law of the day
+state-other-edition = Decided by the law of { $name }, not by the law of the day of voting
 state-open = Not decided
 state-certified = Certified: signed by { $signed } of { $members }
 state-unofficial = Unofficial count
@@ -144,3 +144,4 @@ certain-seats-exactly = { $from } { $from-plural ->
 certain-one-station = One of these stations alone could still turn the outcome: { $stations }.
 certain-stations = No single station can turn the outcome any more; together at least { $stations } would have to.
 state-counted-by-hand = Final count; signatures go on the printed protocol
+state-other-edition-than = Decided by the law of { $name }, not by that of the day of voting ({ $day })

@@ -39,7 +39,7 @@ reason-findings = Нәтижені бекіту үшін { $findings } қате�
 
 base-of-votes = Пайыз { $base } жарамды дауыстан есептелген.
 base-of-ballots = Пайыз жарамсыздарын қоса { $base } бюллетеньнен есептелген.
-needed-by-lists = Кедергі – { $bar } ({ $least } дауыс)
+needed-by-lists = Кедергі – { $least } дауыс ({ $bar })
 needed-to-win = Жеңіске { $least } дауыс керек ({ $bar })
 needed-to-adopt = Қабылдау үшін { $least } дауыс керек ({ $bar })
 
@@ -316,3 +316,7 @@ stations-merged = Бұл жол – бірнеше шағын учаске:
 stations-voters = тізімде { $voters } сайлаушы
 stations-prove = Осы сандардың қорытындыға кіргенінің дәлелі:
 stand-as-they-are = Қазіргі сандар бойынша: { $said }
+bar-of-ballots = барлық бюллетеньге шаққанда { $bar }
+bar-of-votes = жарамды дауыстарға шаққанда { $bar }
+bar-of-counted-votes = { $base } жарамды дауысқа шаққанда { $bar }
+needed-so-far = Қазіргі деректер бойынша { $least } дауыс керек ({ $bar })

@@ -2,7 +2,7 @@
 
 state-counting = { $stations } учаскенің ішінен { $counted }
 state-counting-unknown = { $counted } учаске саналды; қалғандарынан дерек жоқ
-state-other-edition = Сол күнгі заң бойынша емес, «{ $name }» редакциясы бойынша
+state-other-edition = Дауыс беру күнгі заң емес, { $name } редакциясы қолданылды
 state-open = Шешілмеді
 state-certified = Бекітілді: { $members } мүшеден { $signed } мүше қол қойды
 state-unofficial = Ресми емес санау
@@ -81,3 +81,4 @@ certain-seats-exactly = { $from } мандат
 certain-one-station = Қорытындыны осы учаскелердің біреуі-ақ әлі өзгерте алады: { $stations }.
 certain-stations = Енді ешбір учаске жалғыз өзі қорытындыны өзгерте алмайды; бірге кемінде { $stations } керек.
 state-counted-by-hand = Түпкілікті санау; қол қағаз хаттамаға қойылады
+state-other-edition-than = Дауыс беру күнгі редакция ({ $day }) емес, { $name } редакциясы қолданылды

@@ -90,8 +90,7 @@ severity-error = ошибка
 severity-warning = предупреждение
 severity-note = к сведению
 
-text-edition = Применён закон в редакции, действующей с { $date }.
-text-edition-in-part = Применён закон в редакции, действующей с { $date }; Saylau знает его лишь частично.
+text-edition = В редакции, действующей с { $date }
 text-seats = { $seats } { $seats-plural ->
     [one] мандат
     [few] мандата
@@ -105,7 +104,7 @@ text-rows-not-counted = { $rows } { $rows-plural ->
     [few] строки не учтены
    *[many] строк не учтено
 }.
-text-assumed = Допущение:
+text-assumed = Допущения
 text-spoilt = Недействительных
 text-ballots = Бюллетеней
 text-votes = Голосов
@@ -119,7 +118,7 @@ text-first-round-needed = Для победы в первом туре { $least-
     [one] голос
     [few] голоса
    *[many] голосов
-}.
+} ({ $bar }).
 text-runoff-base = Проценты второго тура – от { $base } { $base-plural ->
     [one] действительного голоса
    *[other] действительных голосов
@@ -157,15 +156,14 @@ rule-base-ballots = всех бюллетеней
 rule-by-largest-remainders = по наибольшим остаткам
 rule-by-d-hondt = по методу Д’Ондта
 rule-by-sainte-lague = по методу Сент-Лагю
-text-rule = Правило: { $rule }.
 text-rules = Каждое голосование решено по заданному для него правилу.
 text-protocol = Напечатать и подписать: { $command }
 
-text-other-edition = В день голосования действовала другая редакция – «{ $name }».
+text-other-edition = В день голосования действовала редакция { $name }.
 
 refusal = Результат не утверждён.
 refusal-again = Исправьте файлы и повторите команду.
-refusal-correct = Исправьте файлы: если принять, что чисел нет, подсчёт полным не станет.
+refusal-correct = Исправьте файлы. Пока чисел не хватает, подсчёт не полон.
 refusal-missing = Нет данных { $stations } { $stations-plural ->
     [one] участка
    *[other] участков
@@ -190,3 +188,38 @@ export-election = Выборы
 export-country = Казахстан
 export-defused = Перед текстом, который начинается с =, +, -, @, табуляции, возврата каретки или апострофа, стоит ещё один апостроф: табличные программы выполняют такие ячейки как формулы.
 digest-withheld = SHA-256 не публикуется: малые участки объединены, а по нему можно подобрать их числа
+row-law = Закон
+row-rule = Правило
+row-checks = Проверки
+act-amended-1998 = Конституция в редакции 1998 года
+act-as-of = { $act } по состоянию на { $date }
+checks-passed = Ошибок не найдено.
+checks-add-both = Чтобы сверить имена и итоги, добавьте --candidates и --expect.
+checks-add-candidates = Чтобы сверить имена, добавьте --candidates.
+checks-add-expect = Чтобы сверить итоги, добавьте --expect.
+report-unsigned = ещё не подписан
+read-ballots = { $number } { $number-plural ->
+    [one] бюллетень
+    [few] бюллетеня
+   *[many] бюллетеней
+}
+read-votes = { $number } { $number-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}
+read-contests = { $number } { $number-plural ->
+    [one] голосование
+    [few] голосования
+   *[many] голосований
+}
+read-stations = { $counted } с { $places } { $places-plural ->
+    [one] участка
+   *[other] участков
+}
+read-places = { $counted } из { $places } { $places-plural ->
+    [one] места
+   *[other] мест
+}
+read-runoff = { $counted }; во втором туре – { $runoff }
+text-each-needed = Для победы нужно { $bar }.

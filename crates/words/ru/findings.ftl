@@ -327,19 +327,19 @@ finding-stations-without-region = Регионы заданы, но у { $statio
 finding-votes-unchecked = В файлах есть голоса и нет числа бюллетеней, с которым их можно сверить.
     .heading = Голоса, которые не с чем сверить
     .help = Если в файле есть столбцы для in_boxes, invalid или valid, укажите их в [source.figures], а если задан layout — в [source.accounts].
-finding-rests-on = Основание: { $columns ->
-    [stated] столбцы заданы
-    [guessed] столбцы распознаны автоматически
-   *[described] столбцы по описанию
-}, { $ballot_paper ->
-    [given] состав бюллетеня задан
-    [as-found] состав бюллетеня взят из файлов
-   *[described] состав бюллетеня по описанию
-}, { $ballots ->
-    [reconciled] число бюллетеней сверено
-    [partly-reconciled] число бюллетеней сверено частично
-   *[not-reconciled] число бюллетеней не сверено
-}.
+finding-rests-on = { $columns ->
+    [stated] {"Столбцы заданы. "}
+    [guessed] {"Столбцы распознаны автоматически. "}
+   *[described] {""}
+}{ $ballot_paper ->
+    [given] {"Имена сверены с бюллетенем. "}
+    [as-found] {"Имена с бюллетенем не сверялись. "}
+   *[described] {""}
+}{ $ballots ->
+    [reconciled] Итоги сверены с контрольными числами.
+    [partly-reconciled] С контрольными числами сверена только часть итогов.
+   *[not-reconciled] Итоги с контрольными числами не сверялись.
+}
     .heading = На чём основан результат
     .help = Задайте столбцы стандартными заголовками или через --column, состав бюллетеня – через --candidates, число бюллетеней – через --expect.
 finding-control-figure-differs = { $figure ->
@@ -349,7 +349,7 @@ finding-control-figure-differs = { $figure ->
 }: должно быть { $expected }, учтено { $counted }, разница – { $difference }.
     .heading = Подсчёт расходится с контрольной цифрой
     .help = Проверьте, нет ли пропущенных или повторённых строк, листов и файлов. Если неверна контрольная цифра, укажите верную через --expect; таблицей можно задать свои цифры для каждого места, тура или голосования.
-finding-ballot-paper-assumed = В бюллетене были только те имена, которые встретились в файлах.
+finding-ballot-paper-assumed = Не проверено, совпадают ли имена в файлах с именами в бюллетене.
     .heading = Состав бюллетеня взят из файлов
     .help = Сверьте имена с печатным бюллетенем. Затем задайте их через --candidates или уберите "ballot-paper" из assumed в election.toml.
 finding-ballots-not-numbered = У бюллетеней нет номеров, поэтому повторы найти нельзя.
@@ -368,7 +368,7 @@ finding-second-round-day = День второго тура: { $date }.
     .heading = День второго тура
     .help = Делать ничего не нужно.
 
-finding-stations-not-stated = В файлах есть все участки.
+finding-stations-not-stated = Не проверено, все ли участки есть в файлах.
     .heading = Число участков не указано
     .help = Укажите его в начале election.toml: stations = N, или перечислите участки в --voters.
 
@@ -384,7 +384,7 @@ finding-empty-taken-for-zero = Пустая ячейка для «{ $option }» 
     .heading = Пустая ячейка засчитана как ноль
     .help = Впишите в ячейку число из протокола, даже если это 0.
 
-finding-law-not-available = Закон о выборах в редакции того дня есть в Saylau лишь частично.
+finding-law-not-available = В Saylau нет полного текста Закона о выборах в редакции того дня.
     .heading = Закон о выборах известен не полностью
     .help = Сверьте шаги с редакцией, действовавшей в день голосования.
 

@@ -49,11 +49,11 @@ base-of-ballots = Проценты – от { $base } { $base-plural ->
     [one] бюллетеня
    *[other] бюллетеней
 }, включая недействительные.
-needed-by-lists = Барьер – { $bar } ({ $least } { $least-plural ->
+needed-by-lists = Барьер – { $least } { $least-plural ->
     [one] голос
     [few] голоса
    *[many] голосов
-})
+} ({ $bar })
 needed-to-win = Для победы { $least-plural ->
     [one] нужен
    *[other] нужно
@@ -491,3 +491,14 @@ stations-merged = Эта строка – несколько малых учас
 stations-voters = { $voters } в списке
 stations-prove = Доказательство, что эти цифры вошли в итог:
 stand-as-they-are = По нынешним цифрам: { $said }
+bar-of-ballots = { $bar } всех бюллетеней
+bar-of-votes = { $bar } действительных голосов
+bar-of-counted-votes = { $bar } от { $base } { $base-plural ->
+    [one] действительного голоса
+   *[other] действительных голосов
+}
+needed-so-far = По текущим данным порог – { $least } { $least-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+} ({ $bar })

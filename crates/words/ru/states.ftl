@@ -12,7 +12,7 @@ state-counting-unknown = { $counted-plural ->
     [few] участка
    *[many] участков
 }; по остальным данных нет
-state-other-edition = По редакции «{ $name }», а не по закону того дня
+state-other-edition = Применена редакция { $name }, а не закон на день голосования
 state-open = Не решено
 state-certified = Утверждено: подписали { $signed } из { $members }
 state-unofficial = Неофициальный подсчёт
@@ -166,3 +166,4 @@ certain-seats-exactly = { $from } { $from-plural ->
 certain-one-station = Исход ещё может изменить один из этих участков: { $stations }.
 certain-stations = Ни один участок в одиночку уже не изменит исход; вместе их нужно не менее { $stations }.
 state-counted-by-hand = Окончательный подсчёт; подписи ставятся на бумажном протоколе
+state-other-edition-than = Применена редакция { $name }, а не действовавшая в день голосования ({ $day })

@@ -109,8 +109,8 @@ fn a_difference_is_told_with_its_size_and_place() {
     let election = |table: &str| Election::of(&PRESIDENT, STATIONS).and("--expect=b.csv", table);
     Election::of(&PRESIDENT, STATIONS).stops(&["--expect=stations=3"], "Stations: 3 expected and 2 counted");
     Election::of(&PRESIDENT, STATIONS).asks(&["--expect=ballots=1O"], "ballots=N");
-    election("Участок;Бюллетеней\n007;91\n008;77\nИтого;168\n").finds(&[], "ballots reconciled");
-    election("station,ballots\n7,91\n").finds(&[], "ballots partly reconciled");
+    election("Участок;Бюллетеней\n007;91\n008;77\nИтого;168\n").finds(&[], "Totals were checked");
+    election("station,ballots\n7,91\n").finds(&[], "Only some totals");
     election("station,ballots\n7,91\n8,77\n9,50\n").stops(&[], "Station 9. Ballots: 50 expected and 0 counted");
     election("region,invalid\nnorth,1\nsouth,5\n")
         .stops(&[], "Region South. Invalid ballots: 5 expected and 2 counted, a difference of 3");
@@ -118,7 +118,7 @@ fn a_difference_is_told_with_its_size_and_place() {
     election("round,ballots\n2,100\n").asks(&[], "a round that the files do not have");
     Election::of(&SENATE, "region,electors,Ash,Elm,invalid\nAkmola,100,45,14,1\n")
         .and("--expect=b.csv", "region,ballots\nAkmola,60\n")
-        .finds(&[], "ballots reconciled");
+        .finds(&[], "Totals were checked");
 }
 
 #[test]
@@ -126,10 +126,10 @@ fn a_folder_keeps_its_control_figures_and_takes_those_of_its_runoff() {
     let election = Election::of(&[], STATIONS).and("b.csv", "region,station,Ash,Elm\nNorth,7,45,41\nSouth,8,30,44\n");
     election.says("init a.csv --kind=president --date=1999-01-10 --expect=ballots=186 --out=folder", "election.toml");
     assert_eq!(election.run("certify folder").code, Some(3));
-    election.says("certify folder --expect=ballots=168", "ballots reconciled");
+    election.says("certify folder --expect=ballots=168", "Totals were checked");
     election.says(
         "certify folder --second-round=b.csv --second-date=1999-01-24 --expect=ballots=160",
-        "ballots reconciled",
+        "Totals were checked",
     );
 }
 
@@ -163,7 +163,7 @@ fn percentages_show_missing_votes() {
 fn a_lost_row_does_not_hide_behind_the_ballots_of_its_station() {
     let election =
         Election::of(&PRESIDENT, "station,ballots,candidate,votes\n1,100,Ash,60\n1,100,Elm,40\n2,100,Ash,30\n");
-    for text in ["“Elm” has no row", "partly reconciled"] {
+    for text in ["“Elm” has no row", "Only some totals"] {
         election.finds(&["--expect=ballots=200", "--candidates=Ash,Elm"], text);
     }
     election.stops(&["--expect=ballots=200,invalid=0"], "a difference of 70");
@@ -174,5 +174,5 @@ fn the_advice_accepts_all_findings_with_one_reason() {
     let election = Election::of(&PRESIDENT, "station,Ash,Elm,invalid,ballots\n1,60,39,1,100\n2,50,41,2,94\n");
     let accepted = "--accept control-figure-differs --accept boxes-not-accounted --reason TEXT";
     election.stops(&["--expect=ballots=200"], accepted);
-    election.finds(&accepted.split(' ').chain(["--expect=ballots=200"]).collect::<Vec<_>>(), "not reconciled");
+    election.finds(&accepted.split(' ').chain(["--expect=ballots=200"]).collect::<Vec<_>>(), "Totals were not checked");
 }

@@ -36,7 +36,7 @@ fn shows(election: &Election, lines: &[&str]) {
     let said = election.certify(&[]).run.said();
     let words = said.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        lines.iter().all(|line| words.contains(line)) && words.contains("Wrote") && !words.contains("warning"),
+        lines.iter().all(|line| words.contains(line)) && words.contains("report.html") && !words.contains("warning"),
         "{said}"
     );
 }

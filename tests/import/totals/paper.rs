@@ -33,8 +33,8 @@ fn all_unknown_names_are_asked_about_at_once() {
 #[test]
 fn a_result_says_everywhere_what_it_rests_on() {
     let plain = ballots(&[("Ash", 16), ("Elm", 13)]);
-    let all = "columns stated, ballot paper given, ballots reconciled";
-    let none = "columns guessed, ballot paper as found, ballots not reconciled";
+    let all = "The columns were stated. Names were checked against the ballot paper. Totals were checked against";
+    let none = "The columns were guessed. Names were not checked against a ballot paper. Totals were not checked";
     for (table, options, basis) in [
         (&*plain, " --candidates=Ash,Elm --expect=ballots=29", all),
         ("station,Ash,Elm\n1,7,8\n2,9,5\n", " --candidates=Ash,Elm --expect=ballots=29", all),
@@ -42,7 +42,9 @@ fn a_result_says_everywhere_what_it_rests_on() {
         ("Nominee,Votes received\nAsh,16\nElm,13\n", "", none),
     ] {
         let election = Election::of(&[], table);
-        election.says(&format!("certify a.csv --kind=president --date=2005-12-04 --out=r{options}"), basis);
+        let checks = if basis == all { "Totals were checked" } else { "add --candidates and --expect" };
+        election.says(&format!("certify a.csv --kind=president --date=2005-12-04 --out=r{options}"), checks);
+        election.says("certify r-election --out=r", basis);
         election.says("protocol r --lang=en --out=protocol.html", "protocol.html");
         for file in ["protocol.html", "r/report.html", "r/findings.csv"] {
             assert!(std::fs::read_to_string(election.folder.path().join(file)).unwrap().contains(basis), "{file}");
@@ -121,6 +123,6 @@ fn each_office_has_the_expected_ballots() {
     let treasurer = chair.replace("Ann Ash", "Cy Oak").replace("Bo Elm", "Di Fir");
     let election = Election::of_sheets(&CLUB, &[("Chair", chair), ("Treasurer", &treasurer)])
         .and("--candidates=paper.csv", "name\nAnn Ash\nBo Elm\nCy Oak\nDi Fir\n");
-    election.ends_in(&["--expect=ballots=5"], "ballots reconciled", "Ann Ash 3, Bo Elm 2, Cy Oak 3, Di Fir 2");
+    election.ends_in(&["--expect=ballots=5"], "Totals were checked", "Ann Ash 3, Bo Elm 2, Cy Oak 3, Di Fir 2");
     election.stops(&["--expect=ballots=6"], "control-figure-differs");
 }

@@ -215,7 +215,7 @@ fn initials_that_split_a_majority_are_named() {
 #[test]
 fn blank_ballots_are_among_those_expected() {
     let election = Election::of(&CLUB, "station,Ash,Elm,Blank\n1,52,30,9\n2,50,33,5\n");
-    election.finds(&["--candidates=Ash,Elm", "--column=blank=4", "--expect=ballots=179"], "ballots reconciled");
+    election.finds(&["--candidates=Ash,Elm", "--column=blank=4", "--expect=ballots=179"], "Totals were checked");
 }
 
 #[test]

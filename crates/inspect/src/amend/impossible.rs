@@ -76,7 +76,7 @@ fn ask_about_excess_ballots(loaded: &Loaded, count: &ContestCount, file: &str, l
         return;
     }
     let accepted = Answer::advice(say!(
-        "If the commission lets the figures stand, use `saylau init` in the place of `saylau certify`, and certify the folder that it writes."
+        "If the commission lets the figures stand, use `saylau init` instead of `saylau certify`, and certify the folder that it writes."
     ));
     let of_votes = loaded.mappings.iter().filter(|mapping| mapping.layout != Layout::Register);
     let column = of_votes

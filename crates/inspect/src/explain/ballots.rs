@@ -43,11 +43,16 @@ pub(crate) fn reading(election: &Election, all: &[BallotSet], within: &[Vec<usiz
     });
     let spoilt = meanings.filter(|(_, meaning)| matches!(meaning, Meaning::Spoilt(_))).map(|(value, _)| value.as_str());
     let spoilt: BTreeSet<&str> = spoilt.collect();
+    // The documented word needs no explanation beside the result.
+    let is_documented = spoilt.iter().eq(&["invalid"]);
     let words =
         Some(spoilt.iter().copied().filter(|value| !value.is_empty())).filter(|words| words.clone().next().is_some());
     let spoilt: Vec<Message> =
         words.map(quoted_names).into_iter().chain(spoilt.contains("").then(|| say!("no choice"))).collect();
-    shown.lines.extend((!spoilt.is_empty()).then(|| say!("Counted as spoilt ballots: {}.", joined(spoilt, ", "))));
+    match (!spoilt.is_empty()).then(|| say!("Counted as spoilt ballots: {}.", joined(spoilt, ", "))) {
+        Some(line) if is_documented => shown.add_detail(line),
+        line => shown.lines.extend(line),
+    }
     shown
 }
 
@@ -125,8 +130,10 @@ impl BallotSet {
         // Ranks and marks keep their own lines, which name the candidate.
         let is_plain =
             shown.columns.iter().all(|column| !matches!(column.role, Some(Role::Rank | Role::Option | Role::Score)));
-        let uses = ColumnSummary::new(roles, |role| role == Role::Choice).filter(|_| is_plain);
-        shown.shorten(of_columns, visible(&files.display_name), uses);
+        shown.shorten(
+            of_columns,
+            ColumnSummary::new(roles, |role| role == Role::Choice, |_| false).filter(|_| is_plain),
+        );
         if !self.finds_repeats() {
             // A result already states this among its assumptions.
             shown.add_detail(say!(

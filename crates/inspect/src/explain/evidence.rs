@@ -27,15 +27,15 @@ const EVERYWHERE_PERCENT: usize = 80;
 /// Places seem to share one contest if the choices that stand nearly everywhere hold this percentage of the votes.
 const MIN_SHARED_VOTES_PERCENT: u128 = 75;
 
-/// A sentence that says whether the file's own ballot counts, totals or percentages confirm the votes.
-pub(crate) fn describe_evidence(taken: &TableReading, counted: Option<&Loaded>) -> Message {
+/// A sentence that says whether the file's own ballot counts, totals or percentages confirm the votes. `None` if it has none.
+pub(crate) fn describe_evidence(taken: &TableReading, counted: Option<&Loaded>) -> Option<Message> {
     let stations = || counted.into_iter().flat_map(|loaded| &loaded.counts).flat_map(|count| &count.stations);
     let (all, confirmed) = (stations().count(), stations().filter(|station| adds_up(&station.count)).count());
     let has_total = |contest: &saylau_reading::Contest| {
         contest.accounts.iter().any(|(account, _)| *account == words::Account::Total)
     };
     let misfit = taken.reading.misfit.is_some() || taken.contests().any(|contest| contest.misfit().is_some());
-    if all > 0 && 100 * confirmed >= MIN_CONFIRMED_PERCENT * all {
+    Some(if all > 0 && 100 * confirmed >= MIN_CONFIRMED_PERCENT * all {
         say!("The votes add up to the ballots in {confirmed} of {all} {all|place|places}.")
     } else if misfit || excessive_total(taken).is_some() {
         say!("A total in the file is not the sum of its rows.")
@@ -46,8 +46,8 @@ pub(crate) fn describe_evidence(taken: &TableReading, counted: Option<&Loaded>) 
     } else if confirmed > 0 {
         say!("The votes add up to the ballots in only {confirmed} of {all} places.")
     } else {
-        say!("No totals or percentages in the file confirm the votes.")
-    }
+        return None;
+    })
 }
 
 fn adds_up(count: &Count) -> bool {

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_ingest::Loaded;
 use saylau_reading::grid::Class;
 use saylau_statement::compile::visible;
+use saylau_tally::finding::Severity;
 use saylau_tally::message::{Message, say};
 
 use self::evidence::{describe_evidence, describe_grouping};
@@ -49,8 +50,10 @@ pub struct Shown {
     pub(crate) unsettled: Vec<Answer>,
     /// The headers of the unused columns that have a line of their own.
     noted_columns: Vec<String>,
-    /// The file names and summary of each table that has a short form, keyed by the index of its first line.
-    pub(crate) tables: BTreeMap<usize, (String, ColumnSummary)>,
+    /// The summary of each table that has a short form, keyed by the index of its first line.
+    pub(crate) tables: BTreeMap<usize, ColumnSummary>,
+    /// The indices of the lines that the short form has only if a column was guessed.
+    evidence: BTreeSet<usize>,
     /// The indices of the lines that the short form omits.
     pub(crate) details: BTreeSet<usize>,
 }
@@ -64,6 +67,7 @@ impl Shown {
         let before = self.lines.len();
         self.tables.extend(other.tables.into_iter().map(|(at, table)| (before + at, table)));
         self.details.extend(other.details.into_iter().map(|at| before + at));
+        self.evidence.extend(other.evidence.into_iter().map(|at| before + at));
         self.lines.extend(other.lines);
         self.rows.extend(other.rows.into_iter().map(|(at, rows)| (self.columns.len() + at, rows)));
         self.columns.extend(other.columns);
@@ -121,16 +125,20 @@ pub(crate) fn explain_table(taken: &TableReading, counted: Option<&Loaded>, choi
     let holds_votes = |role| {
         if taken.reading.facts.ballots { role == Role::Choice } else { matches!(role, Role::Votes | Role::Option) }
     };
-    let uses = ColumnSummary::new(columns.map(|column| (column.header.as_str(), roles(column))), holds_votes);
-    shown.shorten(
-        shown.lines.len(),
-        table_name(taken),
-        uses.filter(|_| !taken.table.turned && !taken.open.is_rearranged && !taken.open.is_cut_out()),
-    );
-    let lines = &mut shown.lines;
-    lines.extend(uncounted_row_lines(taken));
-    lines.extend((!taken.reading.facts.ballots).then(|| describe_evidence(taken, counted)));
-    lines.extend(describe_grouping(taken, choices));
+    let columns = columns.map(|column| (column.header.as_str(), roles(column)));
+    let summary = ColumnSummary::new(columns, holds_votes, |role| holds_votes(role) || role == Role::Choice);
+    let is_plain = !taken.table.turned && !taken.open.is_rearranged && !taken.open.is_cut_out();
+    shown.shorten(shown.lines.len(), summary.filter(|_| is_plain));
+    for (line, has_finding) in uncounted_row_lines(taken, counted) {
+        if has_finding { shown.add_detail(line) } else { shown.lines.push(line) }
+    }
+    if !taken.reading.facts.ballots {
+        match describe_evidence(taken, counted) {
+            Some(evidence) => shown.lines.push(evidence),
+            None => shown.add_evidence(say!("No totals or percentages in the file confirm the votes.")),
+        }
+    }
+    shown.lines.extend(describe_grouping(taken, choices));
     if let Some(options) = equivalent_options(taken, choices).filter(|_| !taken.is_chosen) {
         shown.add_detail(say!("As options: {options}"));
     }
@@ -325,8 +333,12 @@ fn column_lines(all: &[ShownColumn]) -> Vec<Message> {
     lines
 }
 
-/// One line for each kind of uncounted row, such as totals or notes, with their line numbers.
-fn uncounted_row_lines(taken: &TableReading) -> Vec<Message> {
+/// One line for each kind of uncounted row, such as totals or notes, with their line numbers. Each comes with whether
+/// `counted` reports all of its rows as errors.
+fn uncounted_row_lines(taken: &TableReading, counted: Option<&Loaded>) -> Vec<(Message, bool)> {
+    let errors =
+        counted.into_iter().flat_map(|loaded| &loaded.findings).filter(|one| one.severity == Severity::Blocking);
+    let reported: BTreeSet<u64> = errors.filter_map(|finding| Some(finding.place.as_ref()?.line)).collect();
     let mut kinds: Vec<(Message, Vec<u64>)> = Vec::new();
     for (line, class) in taken.reading.classes.iter().chain(&taken.table.others) {
         let kind = match class {
@@ -350,10 +362,10 @@ fn uncounted_row_lines(taken: &TableReading) -> Vec<Message> {
         // The count does not precede the noun here, so every plural takes the form for two, even 21.
         let (listed, count) = (first_few(&numbers), numbers.len().min(2));
         if taken.table.turned {
-            say!("{count|Column|Columns} {listed} {count|is|are} not counted ({kind}).")
-        } else {
-            say!("{count|Line|Lines} {listed} {count|is|are} not counted ({kind}).")
+            return (say!("{count|Column|Columns} {listed} {count|is|are} not counted ({kind})."), false);
         }
+        let is_reported = lines.iter().all(|line| reported.contains(&taken.table.place(*line).1));
+        (say!("{count|Line|Lines} {listed} {count|is|are} not counted ({kind})."), is_reported)
     };
     kinds.into_iter().map(said).collect()
 }

@@ -1,5 +1,4 @@
-//! Summarises how files are read in two sentences per table: where the votes are, and what the other columns are used
-//! for.
+//! The short form of a reading: the columns that were guessed, and those that are not used.
 
 use saylau_tally::message::{Message, say};
 
@@ -10,50 +9,50 @@ use crate::words::wording::{joined, truncated};
 /// The most vote columns, or unused columns, that a summary names. A table with more keeps one line per column.
 const MAX_NAMED_COLUMNS: usize = 6;
 
-/// The columns of a table, grouped for the summary: votes, otherwise used, and unused.
+/// The columns of a table that the short form may name.
 #[derive(Clone, PartialEq)]
 pub(crate) struct ColumnSummary {
-    votes: Vec<Message>,
-    others: Vec<Message>,
+    /// The headers of the used columns, each with the labels of its roles.
+    used: Vec<(String, Message)>,
     unused: Vec<String>,
 }
 
 impl ColumnSummary {
-    /// Groups columns, each given as its header and its roles with their labels. `None` if a sentence could not name
-    /// them all.
+    /// Groups columns, each given as its header and its roles with their labels. Returns `None` if a sentence could not
+    /// name them all. A column whose role `is_assumed` is left to the result's assumptions.
     pub(crate) fn new<'h>(
         columns: impl Iterator<Item = (&'h str, Vec<(Role, Message)>)>,
         holds_votes: impl Fn(Role) -> bool,
+        is_assumed: impl Fn(Role) -> bool,
     ) -> Option<Self> {
-        let mut uses = Self { votes: Vec::new(), others: Vec::new(), unused: Vec::new() };
+        let (mut summary, mut votes) = (Self { used: Vec::new(), unused: Vec::new() }, 0);
         for (header, roles) in columns {
             if header.is_empty() {
                 return None;
             }
-            let quoted = say!("“{}”", truncated(header));
-            match &roles[..] {
-                [] => uses.unused.push(truncated(header)),
-                [(role, _)] if holds_votes(*role) => uses.votes.push(quoted),
-                // A documented header needs no label: it is the name of the role.
-                [(role, _)] if *role != Role::Voter && header.eq_ignore_ascii_case(role.option()) => {
-                    uses.others.push(Message::same(header));
-                }
-                _ => uses.others.push(say!("{quoted} ({})", joined(roles.into_iter().map(|(_, said)| said), ", "))),
+            votes += usize::from(matches!(roles[..], [(role, _)] if holds_votes(role)));
+            match roles[..] {
+                [] => summary.unused.push(truncated(header)),
+                [(role, _)] if is_assumed(role) => {}
+                _ => summary.used.push((header.to_owned(), joined(roles.into_iter().map(|(_, label)| label), ", "))),
             }
         }
-        ((1..=MAX_NAMED_COLUMNS).contains(&uses.votes.len()) && uses.unused.len() <= MAX_NAMED_COLUMNS).then_some(uses)
+        ((1..=MAX_NAMED_COLUMNS).contains(&votes) && summary.unused.len() <= MAX_NAMED_COLUMNS).then_some(summary)
     }
 
-    /// The summary sentences for `files`. Omits the unused columns that are `noted` already.
-    fn lines(&self, files: &[Message], noted: &[String]) -> Vec<Message> {
-        let unused: Vec<Message> =
-            self.unused.iter().filter(|header| !noted.contains(header)).map(|header| say!("“{}”", header)).collect();
-        let others = (!self.others.is_empty()).then(|| say!("Also used: {}.", joined(self.others.clone(), ", ")));
+    /// Names the guessed columns, and the unused ones that have no line of their own in `shown`.
+    fn lines(&self, shown: &Shown) -> Vec<Message> {
+        let is_guessed = |header: &String| shown.columns.iter().any(|one| one.is_guessed && one.header == *header);
+        let guessed: Vec<Message> = (self.used.iter().filter(|(header, _)| is_guessed(header)))
+            .map(|(header, label)| say!("{quoted} ({})", label, quoted = say!("“{}”", truncated(header))))
+            .collect();
+        let count = guessed.len().min(2);
+        let guessed = (count > 0).then(|| say!("Guessed {count|column|columns}: {}.", joined(guessed, ", ")));
+        let unused = self.unused.iter().filter(|header| !shown.noted_columns.contains(header));
+        let unused: Vec<Message> = unused.map(|header| say!("“{}”", header)).collect();
         let (names, count) = (join_with_and(&unused), unused.len());
-        let unused = (count > 0).then(|| say!("{names} {count|is|are} not used."));
-        let rest: Vec<Message> = others.into_iter().chain(unused).collect();
-        let read = say!("Read {}: votes in {}.", join_with_and(files), join_with_and(&self.votes));
-        [read].into_iter().chain((!rest.is_empty()).then(|| joined(rest, " "))).collect()
+        let unused = (count > 0).then(|| say!("The {count|column|columns} {names} {count|is|are} not used."));
+        guessed.into_iter().chain(unused).collect()
     }
 }
 
@@ -65,11 +64,11 @@ fn join_with_and(all: &[Message]) -> Message {
 }
 
 impl Shown {
-    /// Lets the summary `uses` of `files` replace the first `lines` lines in the short form.
-    pub(crate) fn shorten(&mut self, lines: usize, files: String, uses: Option<ColumnSummary>) {
-        if let Some(uses) = uses {
+    /// Lets `summary` replace the first `lines` lines in the short form.
+    pub(crate) fn shorten(&mut self, lines: usize, summary: Option<ColumnSummary>) {
+        if let Some(summary) = summary {
             self.details.extend(0..lines);
-            self.tables.insert(0, (files, uses));
+            self.tables.insert(0, summary);
         }
     }
 
@@ -79,22 +78,25 @@ impl Shown {
         self.lines.push(line);
     }
 
-    /// The short form of the lines. Tables that are read alike share one summary, unless a remark stands between them.
+    /// Adds a line that helps to judge a guess. The short form omits it if no column was guessed.
+    pub(crate) fn add_evidence(&mut self, line: Message) {
+        self.evidence.insert(self.lines.len());
+        self.lines.push(line);
+    }
+
+    /// Returns the short form of the lines. It omits columns whose roles are stated, and says nothing twice.
     pub fn in_short(&self) -> Vec<Message> {
-        let mut said = Vec::new();
-        let mut alike: Option<(Vec<Message>, &ColumnSummary)> = None;
-        let ended = |alike: Option<(Vec<Message>, &ColumnSummary)>| {
-            alike.map(|(files, uses)| uses.lines(&files, &self.noted_columns)).unwrap_or_default()
-        };
+        let has_guessed = self.columns.iter().any(|column| column.is_guessed);
+        let mut said: Vec<Message> = Vec::new();
         for (at, line) in self.lines.iter().enumerate() {
-            match (self.tables.get(&at), &mut alike) {
-                (Some((file, uses)), Some((files, same))) if uses == *same => files.push(Message::same(file)),
-                (Some((file, uses)), _) => said.extend(ended(alike.replace((vec![Message::same(file)], uses)))),
-                (None, _) if self.details.contains(&at) => {}
-                (None, _) => said.extend(ended(alike.take()).into_iter().chain([line.clone()])),
+            if let Some(summary) = self.tables.get(&at) {
+                let new: Vec<Message> = summary.lines(self).into_iter().filter(|line| !said.contains(line)).collect();
+                said.extend(new);
+            } else if !self.details.contains(&at) && (has_guessed || !self.evidence.contains(&at)) {
+                said.push(line.clone());
             }
         }
-        said.extend(ended(alike));
+        said.extend((has_guessed && self.tables.is_empty()).then(|| say!("The columns were guessed.")));
         said
     }
 }

@@ -107,7 +107,7 @@ fn read_lines(name: &str, path: &InputPath, wanted: &Wanted, bytes: u64) -> Resu
     let mut head = read[..end].strip_prefix(BYTE_ORDER_MARK).unwrap_or(&read[..end]).to_vec();
     mend_line_ends(&mut head);
     if !cut && head.trim_ascii().is_empty() {
-        return Err(Error::new(ErrorKind::Empty, name, say!("the file holds nothing")));
+        return Err(Error::new(ErrorKind::Empty, name, say!("the file is empty")));
     }
     Ok((head, Opened { text: Box::new(Cursor::new(read).chain(text)), read_as, stamp }))
 }

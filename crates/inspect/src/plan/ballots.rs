@@ -354,7 +354,7 @@ fn checked_contests(
 
 /// Names the options that may settle a ballot number which stands twice.
 fn tell_of_repeats(all: &[BallotSet], ledger: &mut Ledger) {
-    ledger.tell(say!("If a number that stands twice is one ballot, --keep first counts it once."));
+    ledger.tell(say!("If a repeated number is the same ballot, --keep first counts it once."));
     for option in all.iter().filter_map(|read| read.restart_option(all)) {
         ledger.tell(Remark::new(&say!("{option}"), option.arguments));
     }

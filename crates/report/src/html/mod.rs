@@ -21,7 +21,6 @@ use saylau_tally::text::{Id, Language, is_control};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 
-use crate::terminal::summary;
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, Near};
 use crate::view::commission::{CommissionView, signs_by_hand};
@@ -31,6 +30,7 @@ use crate::view::deputies::ListDeputies;
 use crate::view::facts::{self, Fact};
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
+use crate::view::law;
 use crate::view::near_bar::Lens;
 use crate::view::parts::PartsTable;
 use crate::view::since::Since;
@@ -363,7 +363,7 @@ fn part(
         corrections: record.corrections.as_ref().map(|corrections| CorrectionsView::of(corrections, record, words)),
         inputs,
         record_sha256,
-        law: summary::law(record, false, words),
+        law: law::sentences(record, words),
         by_edition: !record.is_all_custom(),
         stations: status::stations(record, words),
         made: words.say("verify-made", &Values::default().text("program", &record.program)),

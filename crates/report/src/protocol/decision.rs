@@ -6,10 +6,10 @@ use saylau_words::Words;
 use super::blocks::{Block, Column, Section, figure};
 use super::contest::{ContestPart, Race};
 use super::reading::without_advice;
-use crate::terminal::summary;
 use crate::view::chamber::Chamber;
 use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
+use crate::view::law;
 use crate::view::{assumed, places, rounds, status};
 
 /// So many lines of outcomes have room on the sheet of the signatures.
@@ -96,6 +96,6 @@ fn in_short(record: &Record, words: &Words) -> Vec<Block> {
     blocks.extend(Block::table(columns, seats, words));
     let has_stations = record.election.contests.iter().any(|contest| places::are_stations(record, contest));
     let stations = status::stations(record, words).filter(|_| has_stations || record.election.part.is_some());
-    blocks.extend(summary::law(record, false, words).into_iter().chain(stations).map(Block::note));
+    blocks.extend(law::sentences(record, words).into_iter().chain(stations).map(Block::note));
     blocks
 }

@@ -60,7 +60,10 @@ pub(super) fn lines(
     let head: Vec<String> = [corner].into_iter().chain(headings).collect();
     rows.insert(0, head);
     let columns = [Align::Left, Align::Right, Align::Right, Align::Right, Align::Right, Align::Left];
-    [above].into_iter().chain(table::lines(&rows, &columns)).filter(|line| !line.is_empty()).collect()
+    let share = result.determinations.iter().find_map(|one| contest::required_share(contest, one, false, words));
+    let needed = share.filter(|_| !contest.is_of_lists());
+    let needed = needed.map(|share| words.say("text-each-needed", &Values::default().text("bar", share)));
+    [above].into_iter().chain(table::lines(&rows, &columns)).chain(needed).filter(|line| !line.is_empty()).collect()
 }
 
 /// The usual outcomes with their votes, and how many were needed; nothing for the others, which take their whole sentence.

@@ -1,5 +1,7 @@
 //! Findings and open questions one by one, each in words and with what to do about it, for terminals and for programs.
 
+use std::path::Path;
+
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::outcome::{Outcome, QuestionKind};
@@ -29,7 +31,11 @@ impl FindingMessage<'_> {
     /// What it says, with its station unless it names that itself.
     #[doc(hidden)]
     pub fn with_station(&self, language: Language) -> String {
-        let Some(station) = &self.finding.station else { return self.message.clone() };
+        // A file without a column of stations is one station, which has the name of the file.
+        let file = self.finding.place.as_ref().and_then(|place| Path::new(&place.file).file_stem()?.to_str());
+        let Some(station) = self.finding.station.as_ref().filter(|station| Some(station.as_str()) != file) else {
+            return self.message.clone();
+        };
         let at = Words::of(language).say("at-station", &Values::default().text("station", station.as_str()));
         if self.message.to_lowercase().contains(&at.to_lowercase()) {
             return self.message.clone();

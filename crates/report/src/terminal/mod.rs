@@ -12,6 +12,6 @@ pub(crate) mod refusal;
 pub(crate) mod signatures;
 mod steps;
 pub(crate) mod summary;
-mod table;
+pub(crate) mod table;
 pub(crate) mod verification;
 mod votes;

@@ -3,12 +3,15 @@
 use std::collections::BTreeMap;
 
 use saylau_record::record::Record;
-use saylau_tally::finding::{Code, Severity};
+use saylau_record::state::State;
+use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, citation};
 
-use crate::terminal::summary::law;
-use crate::view::{assumed, rounds, status, titles};
+use crate::findings_csv;
+use crate::terminal::summary::Origin;
+use crate::terminal::table::Rows;
+use crate::view::{assumed, law, rounds, status, titles};
 
 /// So many places are named beside one doubt of the law.
 const PLACES: usize = 5;
@@ -16,25 +19,38 @@ const PLACES: usize = 5;
 /// So many different doubts are told, unless all are asked for.
 const FLAGS: usize = 10;
 
-/// The notes, without those that `headline` has said; with `all`, every doubt of the law.
-pub(super) fn lines(record: &Record, headline: &[String], all: bool, words: &Words) -> Vec<String> {
+/// The rows of the law, the assumptions and the checks, without what `headline` or a warning has said.
+pub(super) fn rows(record: &Record, state: &State, headline: &[String], origin: Origin, words: &Words) -> Rows {
     let mut assumed = assumed::by_code(record, words);
-    let law_in_part = assumed.extract_if(.., |(code, _)| *code == Code::LawNotAvailable.name()).count() > 0;
-    let others =
-        assumed.into_iter().map(|(_, line)| line).filter(|line| !headline.iter().any(|said| line.ends_with(said)));
-    let others: Vec<String> = others.map(|line| format!("  {line}")).collect();
+    let missing_wording = assumed.extract_if(.., |(code, _)| *code == Code::LawNotAvailable.name()).last();
+    let (label, mut law) = law::row(record, words);
+    law.extend(missing_wording.map(|(_, line)| line).filter(|_| law::rests_on_missing_wording(record)));
+    // In this state the headline names both editions.
+    law.extend(law::other_edition(record, words).filter(|_| !matches!(state, State::OtherEdition { .. })));
+    let warnings = listed(record).filter(|one| one.severity == Severity::Warning && origin != Origin::Record);
+    let warnings = warnings.map(|warning| findings_csv::message(warning, Some(&record.election), words));
+    let seen: Vec<String> = warnings.chain(headline.iter().cloned()).collect();
+    let assumed =
+        assumed.into_iter().map(|(_, line)| line).filter(|line| !seen.iter().any(|said| line.ends_with(said)));
 
-    let mut lines = flags(record, headline, words);
-    if let Some(more) = lines.len().checked_sub(FLAGS).filter(|more| *more > 1 && !all) {
-        lines.truncate(FLAGS);
-        lines.push(format!(
-            "! {}",
-            words.say("text-more-doubts", &Values::default().number("more", more as u64, words))
-        ));
-    }
-    lines.push(assumed::basis(record, words));
-    lines.extend((!others.is_empty()).then(|| words.plain("text-assumed")));
-    lines.extend(others);
+    let mut rows = Rows::default();
+    rows.push(&label, law);
+    rows.push(&words.plain("text-assumed"), assumed);
+    rows.push(&words.plain("row-checks"), checks(record, origin, words));
+    rows
+}
+
+fn listed(record: &Record) -> impl Iterator<Item = &Finding> {
+    record.findings.listed.iter().map(|listed| &listed.finding)
+}
+
+/// What the checks found, and what was not checked.
+fn checks(record: &Record, origin: Origin, words: &Words) -> Vec<String> {
+    let found = found(record, words).unwrap_or_else(|| words.plain("checks-passed"));
+    let mut lines = match further_checks(record, words).filter(|_| origin == Origin::Files) {
+        Some(advice) => vec![format!("{found} {advice}")],
+        None => vec![found, assumed::checked(record, origin != Origin::Files, words)],
+    };
     let counts = record.findings.counts.iter();
     let notes =
         counts.filter(|count| count.severity == Severity::Note && !assumed::are_all_told(&count.code, count.found));
@@ -42,14 +58,38 @@ pub(super) fn lines(record: &Record, headline: &[String], all: bool, words: &Wor
     lines.extend(
         (!notes.is_empty()).then(|| words.say("text-notes", &Values::default().text("notes", notes.join("; ")))),
     );
-    lines.extend(found(record, words));
     lines.extend(status::stations(record, words));
-    lines.extend(law(record, law_in_part, words));
+    lines
+}
+
+/// Names the options that would check more. `None` if there are none, or if a profile or lower commissions describe
+/// the figures.
+fn further_checks(record: &Record, words: &Words) -> Option<String> {
+    let basis = record.listed(LaterCode::RestsOn.name()).next()?;
+    let has_parts = record.listed(LaterCode::PartFigures.name()).next().is_some();
+    let key = match (basis.text("ballot_paper")?, basis.text("ballots")?) {
+        _ if has_parts || basis.text("columns")? == "described" => return None,
+        ("as-found", "not-reconciled") => "checks-add-both",
+        ("as-found", "reconciled") => "checks-add-candidates",
+        (_, "not-reconciled") => "checks-add-expect",
+        _ => return None,
+    };
+    Some(words.plain(key))
+}
+
+/// The doubts of the law that `headline` does not state: the first few, or `all`.
+pub(super) fn flags(record: &Record, headline: &[String], all: bool, words: &Words) -> Vec<String> {
+    let mut lines = distinct_flags(record, headline, words);
+    if let Some(more) = lines.len().checked_sub(FLAGS).filter(|more| *more > 1 && !all) {
+        lines.truncate(FLAGS);
+        let more = words.say("text-more-doubts", &Values::default().number("more", more as u64, words));
+        lines.push(format!("! {more}"));
+    }
     lines
 }
 
 /// Each doubt of the law once, with its places where the election has several.
-fn flags(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
+fn distinct_flags(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
     let mut flags: Vec<(String, Vec<String>)> = Vec::new();
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
     let is_alone = record.results.iter().flat_map(|result| &result.determinations).count() == 1;
@@ -85,6 +125,8 @@ fn found(record: &Record, words: &Words) -> Option<String> {
     let say =
         |key: &str, found: u64| (found > 0).then(|| words.say(key, &Values::default().number("found", found, words)));
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
+    let blocking =
+        blocking.saturating_sub(listed(record).filter(|one| one.is_caused_by(listed(record))).count() as u64);
     let accepted = say("found-accepted", accepted).map(|accepted| format!(" ({accepted})")).unwrap_or_default();
     let found = [
         say("found-blocking", blocking).map(|problems| problems + &accepted),

@@ -45,14 +45,14 @@ pub type Picture<'p> = &'p dyn Fn(&FindingMessage, bool) -> Option<String>;
 
 /// The same with a picture of the line that each finding is about.
 pub fn render_refusal_with(certification: &Certification, language: Language, picture: Picture) -> String {
-    Refusal { certification, picture, is_drafted: false, next: None }.text(language)
+    Refusal { certification, picture, is_drafted: false, reading: &[], next: None }.text(language)
 }
 
 /// The blocking findings alone: why an election that could not even be decided may have come to that. Empty where there are none.
 pub fn render_doubts(certification: &Certification, language: Language, picture: Picture) -> String {
     let (mut text, words) = (String::from("\n"), Words::of(language));
     findings(&mut text, certification, &words, picture);
-    let refusal = Refusal { certification, picture, is_drafted: false, next: None };
+    let refusal = Refusal { certification, picture, is_drafted: false, reading: &[], next: None };
     text += &refusal.about_findings(&words).unwrap_or_default();
     if text.trim().is_empty() { String::new() } else { text }
 }
@@ -66,6 +66,8 @@ pub struct Refusal<'a> {
     pub picture: Picture<'a>,
     /// Whether the election was drafted from files, so that its user answers with options and has written no `election.toml`.
     pub is_drafted: bool,
+    /// How the files were read, a line each. It follows the causes.
+    pub reading: &'a [String],
     /// The command that takes it further.
     pub next: Option<&'a str>,
 }
@@ -84,6 +86,9 @@ impl Refusal<'_> {
         say_by_code(&mut text, doubts.collect(), self.certification, words, self.picture, "refusal-all");
         findings(&mut text, self.certification, words, self.picture);
         self.questions(&mut text, words);
+        if !self.reading.is_empty() {
+            let _ = writeln!(text, "{}\n", self.reading.join("\n"));
+        }
         text += &words.plain("refusal");
         text += &self.about_findings(words).map_or_else(|| "\n".to_owned(), |advice| format!(" {advice}"));
         text.extend(self.next.map(|next| format!("{next}\n")));

@@ -6,15 +6,15 @@ use std::path::Path;
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
-use saylau_tally::count::Account;
-use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::law::{ContestResult, Edition};
+use saylau_tally::count::Count;
+use saylau_tally::election::Contest;
+use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Language;
-use saylau_words::{Values, Words, numbers, wording};
+use saylau_words::{Values, Words, numbers};
 
 use crate::shell::shell_word;
-use crate::terminal::table::{self, Align};
+use crate::terminal::table::{self, Align, Rows};
 use crate::terminal::votes::{self, Round};
 use crate::terminal::{constituencies, notes, steps};
 use crate::view::chamber::{Chamber, PartySeats};
@@ -22,7 +22,7 @@ use crate::view::closeness::{self, Certain};
 use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
 use crate::view::parts::PartsTable;
-use crate::view::{accounts, contest, rounds, standing, status, titles};
+use crate::view::{accounts, assumed, contest, law, rounds, standing, status, titles};
 
 /// A result in the parts that a terminal shows. No line has a control character.
 #[doc(hidden)]
@@ -31,47 +31,116 @@ pub struct Summary {
     pub title: String,
     /// What the result is called, such as a final count.
     pub state: String,
-    /// Whether a commission can sign it. If not, its state belongs beside the headline.
-    pub is_final: bool,
+    /// How far a final result is signed, in a few words. `None` if it is not final.
+    pub signing: Option<String>,
     /// Who won, and what must be said with that, a line each.
     pub headline: Vec<String>,
-    /// The tables, and with the steps the arithmetic: the lines of a paragraph each.
+    /// The tables, the doubts of the law and, with the steps, the arithmetic: the lines of a paragraph each.
     pub figures: Vec<Vec<String>>,
-    /// What was assumed and found, and the law that was applied.
-    pub notes: Vec<String>,
-    /// Whether no contest says how many may vote, so that there is no turnout.
-    pub lacks_voters: bool,
+    /// The law, the assumptions and the checks.
+    pub rows: Rows,
+}
+
+/// What the reader of a [`Summary`] has named, and so has already seen.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// A record. The reader has seen nothing else.
+    Record,
+    /// An election's folder. The reader has seen the warnings.
+    Folder,
+    /// Files. The reader has also seen how they were read, and can add options to check them.
+    Files,
 }
 
 impl Summary {
-    /// With `steps`, it has every option and constituency, the way from the votes to each outcome, and the margins.
-    pub fn of(record: &Record, signatures: Option<&Signatures>, language: Language, steps: bool) -> Self {
+    /// Summarizes a result. `steps` adds every option and constituency, every step and the margins.
+    pub fn new(
+        record: &Record,
+        signatures: Option<&Signatures>,
+        language: Language,
+        origin: Origin,
+        steps: bool,
+    ) -> Self {
         let words = &Words::of(language);
         let (title, date) = (titles::election(&record.election, words), rounds::days(record, words));
         let chamber = Chamber::of(record, words);
         let Headline { first, then, stand } = Headline::of(record, chamber.as_ref(), words);
         let then = then.map(|(_, name, rest)| format!(" {name} {rest}")).unwrap_or_default();
-        let headline: Vec<String> = [first + &then].into_iter().chain(stand).collect();
+        let mut headline: Vec<String> = [first + &then].into_iter().chain(stand).collect();
         let mut figures: Vec<Vec<String>> = chamber.iter().filter_map(|chamber| seats(chamber, words)).collect();
         figures.extend(contests(record, steps, words));
         figures.extend(ListDeputies::all(record, words).into_iter().map(deputies));
         if steps {
             figures.extend(PartsTable::all(record, words).into_iter().map(parts));
+            figures.extend(steps::paragraphs(record, words));
         }
-        figures.extend(if steps { steps::paragraphs(record, words) } else { Vec::new() });
+        figures.extend(Some(notes::flags(record, &headline, steps, words)).filter(|flags| !flags.is_empty()));
         let state = State::of(record, signatures);
-        let lacks_voters = |contest| accounts::in_all(record, contest).account(Account::OnList).is_none();
+        let label = match (&state, law::edition_of_the_day(record)) {
+            (State::OtherEdition { edition }, Some(day)) => {
+                words.say("state-other-edition-than", &Values::default().text("name", edition).text("day", day))
+            }
+            _ => status::label(record, &state, words),
+        };
+        let rows = notes::rows(record, &state, &headline, origin, words);
+        // A count so far must not pass for the result, however little is printed.
+        if !state.is_final() && origin != Origin::Record && headline[0] != words.plain("headline-open") {
+            headline.push(format!("{label}."));
+        }
+        let signing = match state {
+            State::OwnRule if record.commission.is_none() => Some(label.to_lowercase()),
+            State::OwnRule | State::Counted => Some(words.plain("report-unsigned")),
+            _ => state.is_final().then(|| label.to_lowercase()),
+        };
         Self {
             // A title that comes from a file often has the day in it.
             title: if title.contains(&date) { title } else { format!("{title}, {date}") },
-            state: status::label(record, &state, words),
-            is_final: state.is_final(),
-            notes: notes::lines(record, &headline, steps, words),
+            state: label,
+            signing,
             headline,
             figures,
-            lacks_voters: record.election.contests.iter().all(lacks_voters),
+            rows,
         }
     }
+
+    /// Says how much was counted, such as "500 ballots from 4 polling stations". Unless the places `are_stations`,
+    /// they are called places.
+    pub fn counted(record: &Record, are_stations: bool, language: Language) -> String {
+        let words = &Words::of(language);
+        let (first, second): (Vec<_>, Vec<_>) =
+            record.election.contests.iter().partition(|contest| contest.first_round().is_none());
+        let amount = |contests: &[&Contest]| {
+            let counts = contests.iter().map(|contest| (*contest, accounts::in_all(record, contest)));
+            let amounts: BTreeSet<_> =
+                counts.map(|(one, count)| (stated_ballots(record, one, &count), count.votes[0])).collect();
+            let ballots: BTreeSet<_> = amounts.iter().map(|(ballots, _)| *ballots).collect();
+            let (key, number) = match amounts.first()? {
+                (Some(cast), _) if ballots.len() == 1 => ("read-ballots", *cast),
+                (None, votes) if contests.len() == 1 => ("read-votes", *votes),
+                _ => ("read-contests", contests.len() as u64),
+            };
+            Some(words.say(key, &Values::default().number("number", number, words)))
+        };
+        let mut counted = amount(&first).unwrap_or_default();
+        let places: BTreeSet<u64> = first.iter().map(|contest| accounts::in_all(record, contest).stations).collect();
+        // Contests with different numbers of stations may share some, so their number is not known.
+        if let Some(&places) = places.first().filter(|least| places.len() == 1 && **least > 1) {
+            let values = Values::default().text("counted", counted).number("places", places, words);
+            counted = words.say(if are_stations { "read-stations" } else { "read-places" }, &values);
+        }
+        match amount(&second) {
+            Some(runoff) => {
+                words.say("read-runoff", &Values::default().text("counted", counted).text("runoff", runoff))
+            }
+            None => counted,
+        }
+    }
+}
+
+/// The number of ballots, unless it rests on the assumption that none are spoilt.
+fn stated_ballots(record: &Record, contest: &Contest, count: &Count) -> Option<u64> {
+    accounts::ballots(contest, count).filter(|_| !assumed::lacks_invalid(record, contest))
 }
 
 /// The result in short: who won, the figures, what was assumed; with `steps` the way from the votes to the outcome in every constituency, and how
@@ -82,9 +151,10 @@ pub fn render_text(record: &Record, language: Language, steps: bool) -> String {
 
 /// The same of a result that members of its commission have signed.
 pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, language: Language, steps: bool) -> String {
-    let Summary { title, state, headline, figures, mut notes, .. } = Summary::of(record, signatures, language, steps);
-    notes.extend(record.sha256().map(|sha256| format!("SHA-256 {sha256}")));
-    let paragraphs = [vec![title, state], headline].into_iter().chain(figures).chain([notes]);
+    let Summary { title, state, headline, figures, mut rows, .. } =
+        Summary::new(record, signatures, language, Origin::Record, steps);
+    rows.push("SHA-256", record.sha256().ok());
+    let paragraphs = [vec![title, state], headline].into_iter().chain(figures).chain([rows.lines()]);
     paragraphs.map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
 }
 
@@ -174,39 +244,15 @@ pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
 /// How the protocol of a written result is made, for its commission to print and sign.
 #[must_use]
 pub fn render_protocol_command(folder: &Path, language: Language) -> String {
-    // Without it, the protocol is in the language of the state.
+    Words::of(language).say("text-protocol", &Values::default().text("command", protocol_command(folder, language)))
+}
+
+/// The command alone.
+#[doc(hidden)]
+pub fn protocol_command(folder: &Path, language: Language) -> String {
+    // The protocol is in Kazakh by default.
     let lang = if language == Language::Kazakh { String::new() } else { format!(" --lang {}", language.code()) };
-    let command = format!("saylau protocol {}{lang}", shell_word(folder));
-    Words::of(language).say("text-protocol", &Values::default().text("command", command))
-}
-
-/// By which law the result is decided, in one or two sentences; `in_part` where they have to say that the program has only some of it.
-pub(crate) fn law(record: &Record, in_part: bool, words: &Words) -> Vec<String> {
-    if record.is_all_custom() {
-        return rules(record, words);
-    }
-    let since = Values::default().text("date", numbers::date(record.edition.in_force_from, words.language()));
-    let mut lines = vec![words.say(if in_part { "text-edition-in-part" } else { "text-edition" }, &since)];
-    // A what-if, decided by another edition than the one in force on the day of voting, must say so.
-    let in_force = Edition::on(record.election.date).map(Edition::name);
-    if let Some(in_force) = in_force.filter(|in_force| *in_force != record.edition.name) {
-        lines.push(words.say("text-other-edition", &Values::default().text("name", in_force)));
-    }
-    lines
-}
-
-/// The rule that was stated; where contests have their own, each stands with its contest.
-fn rules(record: &Record, words: &Words) -> Vec<String> {
-    let rule = |contest: &Contest| match &contest.kind {
-        ContestKind::Custom(rule) => Some(wording::rule(rule, words)),
-        _ => None,
-    };
-    let rules: BTreeSet<String> = record.election.contests.iter().filter_map(rule).collect();
-    let mut rules = rules.into_iter();
-    vec![match (rules.next(), rules.next()) {
-        (Some(rule), None) => words.say("text-rule", &Values::default().text("rule", rule)),
-        _ => words.plain("text-rules"),
-    }]
+    format!("saylau protocol {}{lang}", shell_word(folder))
 }
 
 /// What the shares of a constituency are taken of, as its steps say.

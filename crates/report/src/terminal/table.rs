@@ -32,6 +32,24 @@ pub(super) fn lines(rows: &[Vec<String>], columns: &[Align]) -> Vec<String> {
     rows.iter().map(line).collect()
 }
 
+/// Lines with a label to their left, such as `Law` or `Report`.
+#[doc(hidden)]
+#[derive(Default)]
+pub struct Rows(Vec<Vec<String>>);
+
+impl Rows {
+    /// Adds `lines`, with the label beside the first.
+    pub fn push(&mut self, label: &str, lines: impl IntoIterator<Item = String>) {
+        let labels = [label].into_iter().chain(std::iter::repeat(""));
+        self.0.extend(labels.zip(lines).map(|(label, line)| vec![label.to_owned(), line]));
+    }
+
+    /// Returns the aligned lines.
+    pub fn lines(&self) -> Vec<String> {
+        lines(&self.0, &[Align::Left; 2])
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

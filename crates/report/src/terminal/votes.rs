@@ -14,6 +14,7 @@ use crate::terminal::summary::base;
 use crate::terminal::table::{self, Align};
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
+use crate::view::regions::all_ballots;
 use crate::view::{accounts, contest, rounds};
 
 /// How many options of a ballot paper are listed without the steps, unless more have won.
@@ -142,19 +143,23 @@ impl<'r> Round<'r> {
         Some(self.words.say("mark-short", &Values::default().number("votes", lacks, self.words)))
     }
 
-    /// What the table needs said: the quorum, the votes that it takes, and what the percentages are of where that is not the last row.
+    /// The sentences below the table: the quorum, the votes that were needed, and the base of the percentages.
     fn sentences(&self, has_other_round: bool) -> Vec<String> {
         let words = self.words;
-        let needed = match self.least() {
+        let needed = match self.least().zip(contest::required_share(self.contest, self.of, true, words)) {
             _ if !self.is_whole => None,
-            Some(least) if has_other_round && self.contest.first_round().is_none() => {
-                Some(words.say("text-first-round-needed", &Values::default().number("least", least, words)))
+            Some((least, share)) if has_other_round && self.contest.first_round().is_none() => {
+                let values = Values::default().number("least", least, words).text("bar", share);
+                Some(words.say("text-first-round-needed", &values))
             }
-            _ => contest::needed(self.contest, self.of, words)
+            _ => contest::needed(self.contest, self.of, false, words)
                 .map(|needed| words.say("sentence", &Values::default().text("text", needed))),
         };
-        let base = self.ballots().filter(|ballots| *ballots != self.whole()).map(|_| {
-            if has_other_round && self.contest.first_round().is_some() {
+        let of_ballots = all_ballots(self.of);
+        // "All ballots" needs no number if it is the last row of the table.
+        let is_named = needed.is_some() && (!of_ballots || self.ballots() == Some(self.whole()));
+        let base = (!is_named && self.whole() > 0).then(|| {
+            if has_other_round && self.contest.first_round().is_some() && !of_ballots {
                 words.say("text-runoff-base", &Values::default().number("base", self.whole(), words))
             } else {
                 contest::base_line(self.of, self.whole(), words)
@@ -220,7 +225,6 @@ pub(super) fn lines(rounds: &[Round], is_alone: bool, all: bool) -> Vec<String> 
     });
     let mut lines =
         table::lines(&head.into_iter().chain(rows).collect::<Vec<_>>(), &vec![Align::Left; rounds.len() + 2]);
-    let sentences: Vec<String> = rounds.iter().rev().flat_map(|round| round.sentences(rounds.len() > 1)).collect();
-    lines.extend((!sentences.is_empty()).then(|| sentences.join(" ")));
+    lines.extend(rounds.iter().rev().flat_map(|round| round.sentences(rounds.len() > 1)));
     lines
 }

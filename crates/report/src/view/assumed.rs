@@ -39,16 +39,23 @@ pub(crate) fn are_all_told(code: &str, found: u64) -> bool {
         || (FIRST_FEW.iter().any(|few| few.name() == code) && found <= FEW as u64)
 }
 
-/// What the result rests on, in one line: its columns, its ballot paper and its number of ballots.
+/// Says whether the columns were guessed, and whether names and totals were checked.
 pub(crate) fn basis(record: &Record, words: &Words) -> String {
-    let find = |code: &str| record.findings.listed.iter().map(|listed| &listed.finding).find(|one| one.code == code);
-    if let Some(note) = find(LaterCode::RestsOn.name()) {
-        return findings_csv::message(note, None, words);
-    }
+    checked(record, true, words)
+}
+
+/// Says whether names and totals were checked and, `with_columns`, whether the columns were guessed.
+pub(crate) fn checked(record: &Record, with_columns: bool, words: &Words) -> String {
+    let note = record.listed(LaterCode::RestsOn.name()).next();
     // An `election.toml` that was written by hand or by an earlier release does not say what was guessed.
-    let paper = if find(Code::BallotPaperAssumed.name()).is_some() { "as-found" } else { "described" };
-    let values = Values::default().text("columns", "described").text("ballot_paper", paper);
-    words.say("finding-rests-on", &values.text("ballots", "not-reconciled"))
+    let stated = |key| note.and_then(|note| note.text(key));
+    let is_paper_assumed = record.listed(Code::BallotPaperAssumed.name()).next().is_some();
+    let paper = stated("ballot_paper").unwrap_or(if is_paper_assumed { "as-found" } else { "described" });
+    let values = Values::default()
+        .text("columns", stated("columns").filter(|_| with_columns).unwrap_or("described"))
+        .text("ballot_paper", paper)
+        .text("ballots", stated("ballots").unwrap_or("not-reconciled"));
+    words.say("finding-rests-on", &values)
 }
 
 /// A sentence for each assumption. One that holds of a single contest among several names it.

@@ -222,7 +222,7 @@ impl Decided {
             .map(|base| base_line(determination, base, words));
         let base = contest.ranked_reading().map(|_| words.plain("ranked-first-only")).or(base);
         let point = bar.map(|comparison| numbers::permille(bar_point(comparison), comparison.whole));
-        let bar = needed(contest, determination, words).zip(point);
+        let bar = needed(contest, determination, counting, words).zip(point);
         let (steps, flags) =
             if counting { Default::default() } else { (&determination.steps[..], &determination.flags[..]) };
         let kind = kind_of(record, contest, determination);
@@ -326,16 +326,46 @@ pub(crate) fn base_line(determination: &Determination, base: u64, words: &Words)
     words.say(key, &Values::default().number("base", base, words))
 }
 
-/// How many votes a list, a candidate or a question needs, as a sentence without its full stop.
-pub(crate) fn needed(contest: &Contest, determination: &Determination, words: &Words) -> Option<String> {
+/// How many votes a list, a candidate or a question needs, as a sentence without its full stop. While stations are
+/// missing, the count `is_partial`.
+pub(crate) fn needed(
+    contest: &Contest,
+    determination: &Determination,
+    is_partial: bool,
+    words: &Words,
+) -> Option<String> {
     let Comparison { bar, whole, .. } = bar(determination)?;
-    let (key, share) = match bar {
-        Bar::NotLessThan(_) if contest.is_of_lists() => ("needed-by-lists", numbers::bar(bar, words.language())),
-        _ if contest.is_of_lists() => ("needed-by-lists", wording::bar(bar, words)),
-        _ if is_question(contest) => ("needed-to-adopt", wording::bar(bar, words)),
-        _ => ("needed-to-win", wording::bar(bar, words)),
+    let key = if contest.is_of_lists() {
+        "needed-by-lists"
+    } else if is_partial {
+        "needed-so-far"
+    } else if is_question(contest) {
+        "needed-to-adopt"
+    } else {
+        "needed-to-win"
     };
+    let share = required_share(contest, determination, true, words)?;
     Some(words.say(key, &Values::default().text("bar", share).number("least", bar.least(whole)?, words)))
+}
+
+/// The share that is needed, with its base: "more than 50% of all ballots". `with_number` adds the number of valid votes.
+pub(crate) fn required_share(
+    contest: &Contest,
+    determination: &Determination,
+    with_number: bool,
+    words: &Words,
+) -> Option<String> {
+    let Comparison { bar, whole, .. } = bar(determination)?;
+    let share = match bar {
+        Bar::NotLessThan(_) if contest.is_of_lists() => numbers::bar(bar, words.language()),
+        _ => wording::bar(bar, words),
+    };
+    let values = Values::default().text("bar", share);
+    Some(match (all_ballots(determination), with_number) {
+        (true, _) => words.say("bar-of-ballots", &values),
+        (false, true) => words.say("bar-of-counted-votes", &values.number("base", whole, words)),
+        (false, false) => words.say("bar-of-votes", &values),
+    })
 }
 
 /// The comparison of an option's votes with a bar: what the line through the bars stands for.

@@ -15,6 +15,7 @@ pub(crate) mod facts;
 pub(crate) mod headline;
 pub(crate) mod hemicycle;
 pub(crate) mod inputs;
+pub(crate) mod law;
 pub(crate) mod map;
 pub(crate) mod mappings;
 pub(crate) mod margins;

@@ -79,7 +79,7 @@ impl List {
         files::expand(&[path.to_owned()])?;
         let open = |encoding| {
             let look = InspectOptions { encoding, max_bytes: look.max_bytes, ..InspectOptions::default() };
-            let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file holds nothing"));
+            let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file is empty"));
             Head::open(path, &open::wanted(&name, &look)?)?.ok_or_else(empty)
         };
         // A list in Unicode may stand beside ballots that need `--encoding`.
