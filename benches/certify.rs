@@ -1,4 +1,4 @@
-//! From files to a certified result: the ballots of a nation, the protocols of a thousand to a hundred thousand stations, and the report by itself.
+//! From files to a certified result: the ballots of a nation, the protocols of a thousand to a hundred thousand stations, and the three crates.
 //!
 //! Protocols are made up from the result of 2004 by `saylau generate`. Ten times the stations should take ten times as long, but for what every
 //! start takes.
@@ -12,11 +12,8 @@ use std::path::{Path, PathBuf};
 
 use criterion::{BenchmarkId, Criterion, SamplingMode, Throughput, criterion_group, criterion_main};
 use program::{NATION, ballots, saylau};
-use saylau_ingest::{Options, load};
-use saylau_record::certification::Certification;
-use saylau_record::reading::PROGRAM;
-use saylau_report::Documents;
-use saylau_tally::law::{Edition, decide_election};
+use saylau_ingest::{Column, ContestKind, Import, Options, load};
+use saylau_report::certify;
 
 /// A result whose sums the made-up stations have.
 const RESULT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/fixtures/history/majilis-2004-lists");
@@ -126,41 +123,25 @@ fn whole_job(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// The record, the tables and the page for the ballots of a nation in 10,000 stations, which are counted beforehand.
-fn report(criterion: &mut Criterion) {
+/// The three crates on the ballots of a nation in 10,000 stations.
+fn crates(criterion: &mut Criterion) {
+    const LISTS: [&str; 10] = ["OTAN", "AKZHOL", "ASAR", "AIST", "KOMDVK", "KNPK", "AUYL", "DPK", "PPK", "RUHANIYAT"];
     let folder = tempfile::tempdir().unwrap();
-    let (file, election) = (ballots(folder.path(), &[]), folder.path().join("election"));
-    saylau(&["init", &file, "--kind=majilis-list", "--date=2004-09-19", "--out", election.to_str().unwrap()]);
-    let loaded = load(&election, &Options::default()).unwrap();
-    let edition = Edition::on(loaded.election.date).unwrap();
-    let sums: Vec<_> = loaded.counts.iter().map(|count| count.sums().unwrap()).collect();
-    let results = decide_election(&loaded.election, &sums, &[], edition).unwrap();
-    let certification = Certification {
-        election: &loaded.election,
-        edition: saylau_record::record::Edition::of(edition).unwrap(),
-        counts: &loaded.counts,
-        paths: &[],
-        expected: &loaded.expected,
-        results: &results,
-        findings: &loaded.findings,
-        acceptances: &[],
-        set_aside: &[],
-        sources: &loaded.sources,
-        mappings: &loaded.mappings,
-        decisions: &[],
-        commission: None,
-        corrections: None,
-        min_ballots: &loaded.min_ballots,
-        replaces: None,
-        previous: None,
-        together: &[],
-        merge_small: false,
-        provisional: false,
-        program: PROGRAM.to_owned(),
-    };
-    let mut group = criterion.benchmark_group("report");
-    group.throughput(Throughput::Elements(NATION)).sample_size(20).sampling_mode(SamplingMode::Flat);
-    group.bench_function("10,000 stations", |bencher| bencher.iter(|| Documents::of(&certification).unwrap()));
+    let as_found = Import::new(ContestKind::MajilisList, "2004-09-19".parse().unwrap())
+        .file(ballots(folder.path(), &[]))
+        .column("contest", Column::Ignored);
+    let given = as_found.clone().candidates(LISTS);
+    let mut group = criterion.benchmark_group("crates");
+    group.throughput(Throughput::Elements(NATION)).sample_size(10).sampling_mode(SamplingMode::Flat);
+    for (name, import) in [
+        ("read and decide", given.clone().without_digests()),
+        ("read and decide, with the digest", given.clone()),
+        ("read and decide, without a ballot paper", as_found.without_digests()),
+    ] {
+        group.bench_function(name, |bencher| bencher.iter(|| import.read().unwrap().outcomes().unwrap()));
+    }
+    let count = given.read().unwrap();
+    group.bench_function("report", |bencher| bencher.iter(|| certify(&count).unwrap()));
     group.finish();
 }
 
@@ -187,5 +168,5 @@ fn options(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, whole_job, stated, report, protocols, options);
+criterion_group!(benches, whole_job, stated, crates, protocols, options);
 criterion_main!(benches);

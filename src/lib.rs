@@ -3,13 +3,13 @@
 //! [`Election`].
 //!
 //! ```
-//! use saylau::{Date, Election, Input, Kind, Language};
+//! use saylau::{Date, Election, Input, Kind, Language, Verdict};
 //!
 //! let result = Election::new(Kind::President, Date::new(2005, 12, 4)?)
 //!     .ballots(Input::bytes("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"))
 //!     .voters(400)
 //!     .certify()?;
-//! assert_eq!(result.outcome()[0].elected(Language::English), ["Ash"]);
+//! assert_eq!(result.outcome()[0].verdict(Language::English), Verdict::Elected("Ash".into()));
 //! assert!(saylau::verify(&result.files())?.passed());
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -32,16 +32,20 @@
 //!
 //! An [`Input`] is a file, bytes, or anything that can be read by ranges. Without files, no file system is used.
 //!
+//! To count without any guessing and with fewer dependencies, use `saylau-ingest`, `saylau-tally` and `saylau-report`.
+//!
 //! The default feature `cli` builds the program. Add the library with `--no-default-features` to leave that out.
 
 pub use jiff::civil::Date;
-pub use saylau_inspect::DraftKind as Kind;
+pub use saylau_inspect::{DraftKind as Kind, DraftRule as Rule};
 pub use saylau_job::{
-    Answer, BallotPaper, Column, Election, ElectionResult, Error, Files, Finding, Input, Outcome, Question, Reading,
-    Verification, verify, verify_with_inputs,
+    Answer, BallotPaper, Column, ControlFigure, Election, ElectionResult, Error, ErrorKind, Files, Finding, Input,
+    Outcome, Question, Reading, Verification, verify, verify_with_inputs,
 };
 pub use saylau_sheets::input::ReadAt;
+pub use saylau_tally::share::Ratio;
 pub use saylau_tally::text::Language;
+pub use saylau_tally::{Base, Method, Threshold, Verdict};
 
 /// The programs that the manual shows are compiled and run.
 #[cfg(doctest)]

@@ -21,7 +21,8 @@ fn settings(path: &str) -> toml::Table {
 
 /// The names of the crates, each a folder of that name.
 fn crates() -> Vec<String> {
-    let folders = fs::read_dir(root().join("crates")).unwrap().map(|entry| entry.unwrap().file_name());
+    let folders = fs::read_dir(root().join("crates")).unwrap().map(Result::unwrap);
+    let folders = folders.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name());
     let mut names: Vec<String> = folders.map(|name| name.into_string().unwrap()).collect();
     names.sort();
     names
@@ -77,7 +78,7 @@ fn no_stage_of_inspect_uses_a_later_one() {
 
 #[test]
 fn the_crates_import_what_their_page_says() {
-    let page = read("docs/development/crates.md");
+    let page = read("crates/README.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.strip_suffix(" |"));
     let told: Vec<(String, BTreeSet<String>)> = rows
         .filter_map(|row| {
@@ -95,6 +96,20 @@ fn the_crates_import_what_their_page_says() {
         rows
     };
     assert_eq!(sorted(told), sorted(found));
+}
+
+#[test]
+fn the_three_crates_do_not_import_the_guesser_and_the_others_say_that_they_are_internal() {
+    const PUBLIC: [&str; 3] = ["ingest", "report", "tally"];
+    let (mut reached, mut open) = (BTreeSet::new(), PUBLIC.map(str::to_owned).to_vec());
+    while let Some(name) = open.pop() {
+        open.extend(imports(&name).into_iter().filter(|import| reached.insert(import.clone())));
+    }
+    assert!(!reached.contains("inspect") && !reached.contains("reading"), "{reached:?}");
+    for name in crates() {
+        let is_internal = read(&format!("crates/{name}/src/lib.rs")).contains("This crate is internal to Saylau");
+        assert_eq!(is_internal, !PUBLIC.contains(&name.as_str()), "{name}");
+    }
 }
 
 #[test]

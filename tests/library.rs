@@ -9,7 +9,10 @@ use std::{env, fs, io, thread};
 
 use jiff::civil::date;
 use saylau::Language::{English, Russian};
-use saylau::{Election, ElectionResult, Error, Files, Input, Kind, ReadAt};
+use saylau::{
+    Base, ControlFigure, Election, ElectionResult, Error, ErrorKind, Files, Input, Kind, Method, ReadAt, Rule,
+    Threshold, Verdict,
+};
 use serde_json::Value;
 
 use crate::program::{Run, fixtures};
@@ -413,4 +416,41 @@ fn a_column_that_is_headed_like_a_placeholder_gives_a_complete_answer() {
     };
     assert!(!with("DAY=NAME").is_complete());
     election().answer(with("none=DAY")).certify().unwrap();
+}
+
+#[test]
+fn typed_methods_give_what_the_options_give() {
+    let votes = "party,votes\n\"River, Left\",570\nHill,361\nMarsh,69\ninvalid,0\n";
+    let election = Election::new(Kind::Custom, date(2024, 6, 9)).ballots(Input::bytes("lists.csv", votes));
+    let typed = election
+        .rule(Rule::PartyList)
+        .threshold(Threshold::percent(7).unwrap())
+        .seats(10)
+        .base(Base::Ballots)
+        .method(Method::DHondt)
+        .ballot_paper(["River, Left", "Hill", "Marsh"])
+        .strict(true);
+    let result = typed.clone().control_figure(ControlFigure::Ballots(1_000)).certify().unwrap();
+    let seats = [("River, Left", 6), ("Hill", 4), ("Marsh", 0)].map(|(name, seats)| (name.to_owned(), seats));
+    assert_eq!(result.outcome()[0].verdict(English), Verdict::Seats(seats.into()));
+    let quorum = typed.clone().voters(2_000).quorum(Threshold::MAJORITY).certify().unwrap();
+    assert_eq!(quorum.outcome()[0].verdict(English), Verdict::NoQuorum);
+    assert_eq!(typed.control_figure(ControlFigure::Ballots(999)).certify().unwrap_err().kind(), ErrorKind::Undecided);
+
+    let half = president().ballots(Input::bytes("a.csv", "candidate,votes\nAsh,50\nElm,30\nOak,18\ninvalid,2\n"));
+    assert_eq!(half.certify().unwrap().outcome()[0].verdict(English), Verdict::Elected("Ash".into()));
+    let by_1998 = half.law("1998").certify().unwrap();
+    assert_eq!(by_1998.outcome()[0].verdict(English), Verdict::Runoff("Ash".into(), "Elm".into()));
+}
+
+#[test]
+fn errors_have_a_kind_and_a_source() {
+    let error = |election: Election| election.certify().unwrap_err();
+    let missing = error(president().ballots(Input::path("no/such.csv")));
+    assert_eq!(missing.kind(), ErrorKind::Input);
+    assert!(std::error::Error::source(&missing).unwrap().to_string().contains("no such file"));
+    assert_eq!(error(president().ballots(Input::bytes("a.csv", CANCELLED))).kind(), ErrorKind::Question);
+    assert_eq!(error(president().ballots(Input::bytes("a.csv", TIE))).kind(), ErrorKind::Undecided);
+    let usage = error(president().ballots(Input::bytes("a.csv", TIE)).seats(0));
+    assert!(usage.kind() == ErrorKind::Usage && std::error::Error::source(&usage).is_none());
 }

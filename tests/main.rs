@@ -13,6 +13,7 @@ mod library;
 mod manual;
 mod parliament;
 mod program;
+mod three_crates;
 mod verify;
 
 impl program::Run {

@@ -102,6 +102,10 @@ def measure(shape, arguments, work):
         **{name: [arguments.python, str(HERE / "job.py"), name, file, *columns] for name in PEERS},
         "copy": ["sh", "-c", 'cp "$0" "$1" && sync "$1"', file, str(work / "out" / "copy")],
     }
+    if arguments.crates and shape == "grouped":
+        with open(file) as rows:
+            lists = sorted({row.rstrip().split(",")[-1] for row in rows} - {"choice"})
+        commands["crates"] = [arguments.crates, file, *lists]
     taken, answers = {name: [] for name in commands}, []
     for _ in range(arguments.rounds + 1):
         for name, command in commands.items():
@@ -115,6 +119,8 @@ def measure(shape, arguments, work):
             elif name == "tally":
                 found = re.findall(r"^ *([\d,]+) +[<>]?[\d.]+%  (.+)$", text, re.MULTILINE)
                 answers.append({choice: int(votes.replace(",", "")) for votes, choice in found})
+            elif name == "crates":
+                answers.append({choice: int(votes) for choice, votes in map(str.split, text.splitlines())})
             taken[name].append((seconds, memory))
     if any(answer != answers[0] for answer in answers):
         sys.exit(f"the answers for {shape} differ")
@@ -126,12 +132,14 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--saylau", default="saylau", help="the program; else the installed one")
     parser.add_argument("--python", default=sys.executable, help="one that has DuckDB and Polars")
+    parser.add_argument("--crates", help="the example decide_csv, to time on the grouped ballots too")
     parser.add_argument("--ballots", type=int, default=7_000_000)
     parser.add_argument("--rows", type=int, default=7_000_000, help="of the table of results")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--only", nargs="+", choices=SHAPES, default=list(SHAPES))
     arguments = parser.parse_args()
-    print("| processor seconds (MiB) | MB | `tally` | `certify` | Polars | DuckDB | plain copy |\n|---|---|---|---|---|---|---|")
+    columns = ["MB", "`tally`", "`certify`", "Polars", "DuckDB", "plain copy"] + ["the crates"] * bool(arguments.crates)
+    print(f"| processor seconds (MiB) | {' | '.join(columns)} |\n|---|{'---|' * len(columns)}")
     for shape in arguments.only:
         with tempfile.TemporaryDirectory() as work:
             size, figures = measure(shape, arguments, pathlib.Path(work))

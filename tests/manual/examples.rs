@@ -91,6 +91,12 @@ fn the_readme() {
 }
 
 #[test]
+fn the_readme_shows_the_example_of_the_three_crates() {
+    let (_, program) = include_str!("../../crates/report/examples/certify_csv.rs").split_once("\n\n").unwrap();
+    assert!(include_str!("../../README.md").contains(program));
+}
+
+#[test]
 fn your_first_election_in_three_languages() {
     follow("docs/guides/first-election.md");
     follow("docs/guides/first-election.kk.md");

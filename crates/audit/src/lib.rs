@@ -2,6 +2,8 @@
 //! crate draws the sample from a public seed and computes the risk as an exact fraction; it reads no files. Begin with
 //! [`record::Audit`], or with [`plan::Plan`] to estimate the sample size.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use saylau_audit::sampler::draw;
 //!

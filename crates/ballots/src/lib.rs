@@ -2,6 +2,8 @@
 //! finds repeated ballot numbers, and lists each rejected row with its line and reason. Begin with [`count`] and its
 //! [`Plan`], which names the columns, stations, contests and spellings of each choice.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use saylau_ballots::{
 //!     BallotPlan, Columns, Content, ContestPlan, Input, Marks, Plan, Settings, Stations, count,

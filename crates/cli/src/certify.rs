@@ -204,7 +204,7 @@ fn summary(result: &ElectionResult, written: &Written, arguments: &Arguments, (f
     summary.rows.push(say!("Report").get(lang), [path(written.folder.join("report.html")) + &signing]);
     // The command for the runoff names the folder too.
     summary.rows.push(say!("Inputs").get(lang), (from_files && runoff.is_none()).then(|| path(folder.join(""))));
-    summary.rows.push("SHA-256", [result.documents().record_sha256().to_owned()]);
+    summary.rows.push("SHA-256", [result.documents().record_sha256()]);
     summary.rows.push(say!("Next").get(lang), runoff.or(protocol));
     let text = title.unwrap_or_default() + &result_text(summary);
     match written.signed.as_ref().filter(|_| !quiet()) {

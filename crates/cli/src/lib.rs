@@ -1,6 +1,8 @@
 //! The `saylau` command line, with one module for each subcommand. It reads the arguments, the clock and the
 //! environment, calls the crates that do the work, and prints their answers. Begin with [`run`], then read `certify.rs`
 //! for the main command.
+//!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 
 #![forbid(unsafe_code)]
 

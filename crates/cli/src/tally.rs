@@ -85,7 +85,7 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         has_every_day(&plan)?;
     }
     let to_decide = plan.count.as_ref().ok().filter(|_| wanted.asks()).cloned();
-    let read = (wanted.asks() || matches!(printed, Format::Json)).then(|| Reading::of(&plan)).unwrap_or_default();
+    let read = if wanted.asks() || matches!(printed, Format::Json) { Reading::of(&plan) } else { Reading::default() };
     let loaded = plan.sums()?;
     ask_about_numbers(&loaded)?;
     let all_files = wanted.drafting.ballots.with_second_round(files);

@@ -4,6 +4,8 @@
 //! which takes the rows one by one and returns a [`Column`](column::Column) profile for each column and a
 //! [`Matrix`](matrix::Matrix) of sampled rows for comparing them.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use saylau_columns::column::ColumnType;
 //! use saylau_columns::matrix::At;

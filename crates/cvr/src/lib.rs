@@ -4,6 +4,8 @@
 //! [`read`], which dispatches to one module per format, or with [`describe`](describe()), which lists the contests of
 //! an export.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use saylau_cvr::{ExportFile, describe};
 //!

@@ -2,6 +2,8 @@
 //! file, and each error points at the line and column of the value at fault. Begin with [`ElectionFile`], which turns
 //! the raw keys of `format` into checked [`Settings`].
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use saylau_definition::ElectionFile;
 //!

@@ -2,6 +2,8 @@
 //! people have typed it alike, neither seeing the other's entry. Begin with [`evening`], which has the rules and uses
 //! no file, clock or network.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! Every screen is computed from one append-only log. What the desk collects is an ordinary election folder, from which
 //! `saylau certify` makes the same result.
 

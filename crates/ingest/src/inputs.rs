@@ -126,7 +126,7 @@ impl Inputs {
         let apart = scanned.iter().flat_map(ballot_source::ScanPlan::usages);
         let mut apart =
             apart.chain(of_records.iter().chain(&of_tables).flat_map(|&source| self.usages_of(source))).collect();
-        let mut read_apart = ballot_groups::count(scope, folder, self, &apart, drafted.grouped, options)?;
+        let mut read_apart = ballot_groups::count(scope, folder, self, &apart, drafted, options)?;
         apart.extend(read_apart.iter().map(|(usage, ..)| *usage));
         let mut files = Vec::new();
         let mut readings = Vec::new();
@@ -137,7 +137,7 @@ impl Inputs {
         }
         read_apart.extend(described::readings(scope, self, described));
         for plan in scanned {
-            read_apart.extend(plan.count(scope, folder, self, options)?);
+            read_apart.extend(plan.count(scope, folder, self, options, drafted.digests_of(self))?);
         }
         read_apart.extend(cvr::count(scope, folder, self, &of_records, options, drafted)?);
         for (usage, file, reading) in read_apart {

@@ -1,25 +1,34 @@
-//! Reads an election's folder, an `election.toml` and the data files it names, into a count for each contest and
-//! polling station. The result, [`Loaded`], also holds the findings and the rows set aside; who is elected is not
-//! decided here. Start reading at [`load()`] in `load.rs`, which runs the steps in order.
-//!
-//! `saylau_definition` parses `election.toml`. From there the data flows through these modules: `scope` indexes the
-//! contests, options and stations, `inputs` resolves the files, `described` reads tables by their description,
-//! `readers` has one reader for each other layout, `assemble` builds one count per station, and `doubts` checks for
-//! contradictions and gaps.
-//!
-//! An incomplete or invalid definition is an error that points at its line. A bad row or contradictory figures give a
-//! finding that says where and why, and everything else is still read. No figure is ever repaired or guessed, and the
-//! result depends neither on threads nor on the order in which files are named.
+//! Reads CSV files of ballots or totals into a checked count.
 //!
 //! ```
-//! use saylau_ingest::{Options, load};
+//! use saylau_ingest::{Column, ContestKind, CsvFile, Import, Verdict};
 //!
-//! let loaded = load("../../fixtures/history/majilis-2004-lists".as_ref(), &Options::default())?;
-//! let sums = loaded.counts[0].sums().expect("the figures can be added up");
-//! let most_votes = sums.constituencies.values().next().map(|count| count.votes.iter().max().copied());
-//! assert_eq!(most_votes, Some(Some(2_883_706)));
-//! # Ok::<(), saylau_sheets::error::Error>(())
+//! let ballots = "ballot,station,voted for\n1,101,Ash\n2,101,Elm\n3,102,Ash\n4,102,invalid\n5,102,Ash\n";
+//! let import = Import::new(ContestKind::President, "1999-01-10".parse()?)
+//!     .column("voted for", Column::Choice)
+//!     .candidates(["Ash", "Elm"]);
+//! let count = import.clone().file(CsvFile::bytes("ballots.csv", ballots)).read()?;
+//! let outcome = &count.outcomes()?[0];
+//! assert_eq!(outcome.votes, [("Ash".into(), 3), ("Elm".into(), 1)]);
+//! assert_eq!(outcome.verdict, Verdict::Elected("Ash".into()));
+//!
+//! // A name that is not on the ballot paper is reported with its line.
+//! let count = import.file(CsvFile::bytes("ballots.csv", ballots.replace("Elm", "Eln"))).read()?;
+//! let error = count.outcomes().unwrap_err();
+//! assert_eq!(error.to_string(), "ballots.csv:3: the count has the blocking finding `choice-unknown`");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! [`Import`] guesses nothing and repairs nothing. A file that cannot be read as described is an [`Error`]. A bad row or
+//! contradictory figures give a [`Finding`], and everything else is still read. The count depends neither on the number
+//! of threads nor on the order of the files. To certify a [`Count`], pass it to `saylau_report::certify`.
+//!
+//! # An election's folder
+//!
+//! [`load()`] reads a folder with an `election.toml`, which can also describe workbooks, forms, cast vote records,
+//! ranked ballots and corrections. [`Import`] writes such a description, so both run the same steps, in `load.rs`:
+//! `scope` indexes the contests, options and stations, `inputs` resolves the files, `described` and `readers` read them,
+//! `assemble` builds one count per station, and `doubts` checks for contradictions and gaps.
 
 #![deny(unsafe_code)]
 
@@ -27,10 +36,12 @@ mod assemble;
 #[doc(hidden)]
 pub mod below;
 mod corrections;
+mod decided;
 mod described;
 pub mod doubts;
 #[doc(hidden)]
 pub mod grouped;
+mod import;
 pub mod inputs;
 mod lists;
 mod load;
@@ -43,14 +54,23 @@ mod texts;
 mod unstated;
 mod withdrawals;
 
+#[doc(hidden)]
+pub use decided::Decided;
 pub use described::fitting;
 #[doc(hidden)]
 pub use described::fitting_input;
 pub use doubts::lines::lines_at;
+pub use import::{Column, Count, CsvFile, Import, Outcome, Undecided};
+pub use jiff::civil::Date;
 pub use load::{Loaded, Options, load, load_by_profile, load_files};
 #[doc(hidden)]
 pub use load::{load_folder, load_inputs_by_profile};
 /// The ballot file counter, re-exported for compatibility with earlier releases.
 pub use saylau_ballots as ballots;
+pub use saylau_sheets::error::{Error, ErrorKind};
+pub use saylau_tally::Verdict;
+pub use saylau_tally::election::ContestKind;
+pub use saylau_tally::finding::{Finding, Severity};
+pub use saylau_tally::rules::Rule;
 #[doc(hidden)]
 pub use unstated::ballots as ballots_cast;

@@ -11,6 +11,7 @@ mod commission;
 mod corrections;
 mod described;
 mod folder;
+mod import;
 mod impossible;
 mod mappings;
 mod mutated;

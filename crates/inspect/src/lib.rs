@@ -1,6 +1,8 @@
 //! Works out what undescribed election files contain, drafts an `election.toml` for them, and has the engine of
 //! `saylau_ingest` count by that draft.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! [`tally`](fn@tally) returns the count, [`settled`] the draft, and [`inspect`](fn@inspect) the contents and role of
 //! each column; all three use one plan, so they always agree. Each module is a stage and uses no later one:
 //! `words`, `ask`, `request`, `open`, `state`, `propose`, `compile`, `count`, `check`, `explain`, `amend`. Begin

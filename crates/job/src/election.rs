@@ -39,7 +39,7 @@ pub(crate) enum Holds {
 }
 
 impl Election {
-    /// An election under the law in force on the day of voting. For a rule of your own, take `Kind::Custom` and the [option](Self::option) `rule`.
+    /// An election under the law in force on the day of voting. For a rule of your own, take `Kind::Custom` and add a [`rule`](Self::rule).
     pub fn new(kind: DraftKind, date: Date) -> Self {
         let mut election = Self::default();
         (election.settings.choices.kind, election.settings.choices.date) = (kind, Some(date));
@@ -86,8 +86,8 @@ impl Election {
         self.replace(Holds::Candidates, input)
     }
 
-    /// Gives a table of control figures by place, round and contest. For those of the whole election, set the
-    /// [option](Self::option) `expect`: `option("expect", "ballots=500")`.
+    /// Gives a table of control figures by place, round and contest. For one of the whole election, use
+    /// [`control_figure`](Self::control_figure).
     pub fn control_figures(self, input: Input) -> Self {
         self.add(Holds::Controls, input)
     }
@@ -123,7 +123,7 @@ impl Election {
         self.add(Holds::Attachment, input)
     }
 
-    /// Sets an option of `saylau certify` by its name without the dashes: `option("skip", "status=cancelled")`, `option("lot", "Fir")`, `option("strict", "yes")`.
+    /// Sets an option of `saylau certify` by its name without the dashes: `option("skip", "status=cancelled")`, `option("lot", "Fir")`.
     ///
     /// An option that the command takes several times adds up; any other keeps its last value. One that names a file means an [attached](Self::attach) one.
     /// A wrong name or value is an error of [`certify`](Self::certify). The options about printing and writing are not taken.

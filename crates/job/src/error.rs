@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use saylau_inspect::DraftError;
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
-use saylau_sheets::error::{Error as InputError, ErrorKind};
+use saylau_sheets::error::{Error as InputError, ErrorKind as InputErrorKind};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::Language;
 
@@ -29,7 +29,43 @@ struct Inner {
     undecidable: Option<(Decided, PathBuf)>,
 }
 
+/// The category of an [`Error`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ErrorKind {
+    /// An option is missing, wrong, or does not fit the files.
+    Usage,
+    /// An input is missing or cannot be read.
+    Input,
+    /// The files can be read in several ways. Answer the [questions](Error::questions).
+    Question,
+    /// Everything was counted, but a blocking [finding](Error::findings), a missing station or a tie prevents the result.
+    Undecided,
+    /// The law cannot be applied to the count.
+    Law,
+    /// A result cannot be read, made or written.
+    Result,
+}
+
 impl Error {
+    /// Returns the category of the error.
+    pub fn kind(&self) -> ErrorKind {
+        let cause = self.cause();
+        if self.0.is_undecided {
+            ErrorKind::Undecided
+        } else if !self.0.questions.is_empty() {
+            ErrorKind::Question
+        } else if self.0.undecidable.is_some() {
+            ErrorKind::Law
+        } else if cause.is::<InputError>() || cause.is::<DraftError>() {
+            ErrorKind::Input
+        } else if cause.is::<saylau_record::error::Error>() || cause.is::<std::io::Error>() {
+            ErrorKind::Result
+        } else {
+            ErrorKind::Usage
+        }
+    }
+
     /// What is wrong and what to do, with the file and the line where there is one.
     pub fn text(&self, language: Language) -> String {
         match self.cause().downcast_ref::<InputError>() {
@@ -142,7 +178,8 @@ impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error
         let (message, cause): (_, Box<dyn std::error::Error + Send + Sync>) = (error.to_message(), Box::new(error));
         let questions = cause.downcast_ref::<DraftError>().map(Question::of_files).unwrap_or_default();
         let needs_toml = cause.downcast_ref::<InputError>().is_some_and(|error| {
-            error.file() == TOML || matches!(error.kind(), ErrorKind::ColumnMissing | ErrorKind::ColumnRepeated)
+            error.file() == TOML
+                || matches!(error.kind(), InputErrorKind::ColumnMissing | InputErrorKind::ColumnRepeated)
         });
         let (findings, reading, undecidable) = Default::default();
         Self(Box::new(Inner {
@@ -171,4 +208,9 @@ impl fmt::Debug for Error {
     }
 }
 
-impl std::error::Error for Error {}
+impl std::error::Error for Error {
+    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
+        // A plain message is the error itself.
+        (!self.cause().is::<Message>()).then_some(self.cause())
+    }
+}

@@ -2,6 +2,8 @@
 //! documents. The library `saylau` re-exports it, and the command line, the desk and the browser page all call it.
 //! Begin with [`Election::certify`], and follow it through `counted.rs` and `result.rs`.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! Items hidden from this documentation are for Saylau's own programs only.
 
 #![forbid(unsafe_code)]
@@ -34,6 +36,7 @@ mod replaced;
 mod result;
 mod settings;
 mod texts;
+mod typed;
 mod typed_paper;
 mod verify;
 
@@ -44,7 +47,7 @@ pub use self::counted::Counted;
 #[doc(hidden)]
 pub use self::decided::{Decided, edition_named};
 pub use self::election::Election;
-pub use self::error::Error;
+pub use self::error::{Error, ErrorKind};
 pub use self::finding::Finding;
 #[doc(hidden)]
 pub use self::history::HISTORY;
@@ -57,6 +60,7 @@ pub use self::reading::{Column, Reading};
 pub use self::result::ElectionResult;
 #[doc(hidden)]
 pub use self::result::Written;
+pub use self::typed::ControlFigure;
 #[doc(hidden)]
 pub use self::verify::{GoneOn, recount};
 pub use self::verify::{Verification, verify, verify_with_inputs};

@@ -2,6 +2,7 @@
 
 use saylau_record::deputies;
 use saylau_record::record::Record;
+use saylau_tally::Verdict;
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::outcome::Outcome as Decided;
@@ -96,6 +97,11 @@ impl Outcome {
     /// Its kind as `record.json` has it, such as `elected`, `runoff`, `seats`, `adopted`, `not-adopted`, or `not-valid` for want of a quorum.
     pub fn kind(&self) -> &'static str {
         self.decided.name()
+    }
+
+    /// Returns the outcome as an enum, with names in `language`.
+    pub fn verdict(&self, language: Language) -> Verdict {
+        Verdict::new(&self.decided, |id| self.paper.name(id, language).to_owned())
     }
 
     /// The candidates who are elected.

@@ -2,6 +2,8 @@
 //! module `texts`, with [`texts!`](macro@texts); an unused one is dead code. Begin with [`say!`](macro@say), which
 //! builds a listed message as `format!` builds a string.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! `saylau_tally::message` re-exports both macros and defines the message type.
 //!
 //! `{rows|row|rows}` picks the plural form for the number `rows`. Russian has three forms, as after 1, 2 and 5:

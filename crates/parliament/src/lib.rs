@@ -3,6 +3,8 @@
 //! an answer with its articles, or asks for a missing fact; it uses no file or clock. Begin with
 //! [`votes::chamber::decide`].
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use jiff::civil::date;
 //! use saylau_parliament::votes::chamber::{VoteOutcome, decide};

@@ -2,6 +2,8 @@
 //! values that `saylau_parliament` decides on, with each finding and its place in the file. Begin with [`load_vote`] or
 //! [`load_case`].
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! let vote = saylau_proceedings::load_vote("../../fixtures/votes/akim-with-spellings-of-its-own".as_ref())?;
 //! assert_eq!(vote.counts.len(), 1);

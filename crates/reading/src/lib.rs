@@ -4,6 +4,8 @@
 //! proven than every reading with a different result. Begin with [`table`], which classifies the lines of a file, and
 //! then [`verdict`], which weighs the readings.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! Sums can prove which figures are votes, but which rows form a contest is a guess, so a caller must show the reading
 //! along with its result. No single row or name decides what a table is. The module `checks` lists what turns a reading
 //! into a question, and `tolerance` holds the shared thresholds.

@@ -2,6 +2,8 @@
 //! it. With it, anyone can check that a result is intact, who signed it, and whether a station's protocol is included.
 //! Begin with [`record`] for the format and [`canonical`] for its reproducible bytes.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use saylau_record::digest::{list, sha256};
 //!

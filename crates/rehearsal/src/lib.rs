@@ -2,6 +2,8 @@
 //! commission uses it to test its people, its machines and this program on files of real size. Begin with [`generate`],
 //! then read `stations.rs`, `figures.rs` and `ballots.rs`.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! The right sums are written to `result.csv`, and any planted faults with their places to `faults.csv`. The same
 //! result and [`Settings`] give the same bytes everywhere; no float is used.
 

@@ -1,20 +1,29 @@
-//! Renders a result in Kazakh, Russian and English: the HTML report, the printed protocol, exports and terminal text.
-//! The same result always gives the same bytes, so [`verify`](fn@verify) checks one by rendering it again and
-//! comparing. Begin with [`Documents`], which holds the files of a result, and `view`, which selects what every format
-//! shows.
+//! Certifies a count in a report that anyone can verify, in Kazakh, Russian and English.
 //!
 //! ```
-//! use saylau_record::record::record_at;
-//! use saylau_report::render_text;
-//! use saylau_tally::text::Language;
+//! use saylau_report::{ContestKind, CsvFile, Import, Language, certify};
 //!
-//! let record = record_at("../../fixtures/oddities/a-nation-of-two-districts/below/burabay".as_ref())?;
-//! let text = render_text(&record, Language::English, true);
-//! assert!(text.contains(record.election.title.get(Language::English)));
-//! # Ok::<(), saylau_record::error::Error>(())
+//! let count = Import::new(ContestKind::President, "2005-12-04".parse()?)
+//!     .file(CsvFile::bytes("votes.csv", "station,candidate,votes\n1,Ash,210\n1,Elm,130\n1,invalid,4\n"))
+//!     .candidates(["Ash", "Elm"])
+//!     .read()?;
+//! let report = certify(&count)?;
+//! assert_eq!(report.headline(Language::English), "Ash is elected President.");
+//! assert!(report.documents().file("report.html").is_some());
+//!
+//! let folder = tempfile::tempdir()?;
+//! report.write(folder.path().join("result"))?;
+//! assert!(saylau_report::verify(&folder.path().join("result"), None)?.passed());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! [`write`](fn@write) puts the documents into a folder. The `render_` functions give the text for a terminal.
+//! [`certify()`] takes the [`Count`] of `saylau-ingest`, and gives the same documents as `saylau certify`. The same
+//! result always gives the same bytes, so [`verify`](fn@verify) checks one by rendering it again and comparing.
+//!
+//! # Other documents
+//!
+//! [`Documents`] holds the files of a result. [`protocol_page`] makes the protocol that a commission signs, and
+//! [`export`](fn@export) the tables for other programs. The `render_` functions give the text for a terminal.
 
 #![forbid(unsafe_code)]
 
@@ -22,6 +31,7 @@
 #[cfg(test)]
 extern crate self as saylau_report;
 
+mod certify;
 mod comparison;
 mod documents;
 mod export;
@@ -42,6 +52,7 @@ mod verify_vote;
 mod view;
 mod vote_record;
 
+pub use certify::{CertifyError, Report, certify};
 pub use comparison::{
     ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedOutcome, ComparedResult, Comparison,
     Held, compare,
@@ -54,6 +65,9 @@ pub use observed::Observation;
 #[cfg(feature = "pdf")]
 pub use pdf::protocol_pdf;
 pub use protocol::protocol_page;
+pub use saylau_ingest::{Column, ContestKind, Count, CsvFile, Date, Import, Rule, Verdict};
+pub use saylau_record::record::Record;
+pub use saylau_tally::text::Language;
 pub use shell::shell_word;
 pub use signing::{SignWith, Signed, ToSign, write_page};
 pub use terminal::audit::{render_audit, render_audit_plan, render_audit_stations};

@@ -2,6 +2,8 @@
 //! column, so that an [`error::Error`] can show where it is. Begin with [`folder::Folder`], which opens files only
 //! inside an election's folder, and [`sheet::Sheet`], which reads their rows.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use saylau_sheets::folder::Bytes;
 //! use saylau_sheets::sheet::{Shape, Sheet};

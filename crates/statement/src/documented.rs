@@ -107,6 +107,12 @@ impl Meaning {
     }
 }
 
+/// Returns the documented words for a spoilt ballot, in lower case.
+#[doc(hidden)]
+pub fn spoilt_words() -> impl Iterator<Item = &'static str> {
+    entries(WORDS).filter(|(_, meaning)| *meaning == "spoilt").map(|(word, _)| word)
+}
+
 /// Whether the name of a place says that its row is a total, as `Total`, `Итого по району` and `Ward 5 total` do.
 pub fn says_total(label: &str) -> bool {
     let mut words = label.split_whitespace();

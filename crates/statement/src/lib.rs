@@ -2,7 +2,7 @@
 //! paper. It sees no figure, so no figure can change it; a guesser may only fill what it leaves open. The module
 //! `compile` writes the completed statement of an election as its `election.toml`.
 //!
-//! This crate serves `saylau_inspect`, and may change in any release.
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
 //! ```
 //! use saylau_statement::{Paper, Role, Shape, Statement, Vote};
@@ -24,7 +24,7 @@ mod texts;
 
 pub use self::compile::{Assumed, DraftRule, Open};
 #[doc(hidden)]
-pub use self::documented::{Meaning, are_code_and_name, documented, documented_above, says_total};
+pub use self::documented::{Meaning, are_code_and_name, documented, documented_above, says_total, spoilt_words};
 pub use self::role::Role;
 #[doc(hidden)]
 pub use self::role::role_names;

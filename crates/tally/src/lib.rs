@@ -1,28 +1,49 @@
-//! Decides an [`election`] from its [`count`], and gives each [`outcome`] with its steps, figures and articles. It is
-//! pure and exact: no files, no clock and no floats. Begin with [`law::decide_election`] for Kazakhstan's [`law`] on
-//! the day of voting, or with [`rules`] for majority, runoff, plurality, party lists and quorum in any country.
-//!
-//! A rule can be used by itself:
+//! Decides elections by majority, runoff, party lists with a threshold, and the quorum of Kazakhstan's Senate.
 //!
 //! ```
-//! use saylau_tally::rules::party_list::largest_remainders;
+//! use saylau_tally::{Base, Method, Threshold, Verdict, Votes};
 //!
-//! // The lists over the bar of 7 % in 2004, and the ten seats they shared.
-//! let votes = [2_883_706, 572_672, 541_239, 336_177];
-//! let seats = largest_remainders(&votes, &[0, 1, 2, 3], 10, &[])?;
-//! assert_eq!(seats.lists.iter().map(|list| list.seats()).collect::<Vec<_>>(), [7, 1, 1, 1]);
-//! # Ok::<(), saylau_tally::rules::party_list::Error>(())
+//! // Majority: exactly half of the ballots is not enough.
+//! let first = Votes::new([("Ash", 50), ("Elm", 30), ("Oak", 18)]).invalid(2);
+//! assert_eq!(first.majority(Base::Ballots)?, Verdict::Runoff("Ash".into(), "Elm".into()));
+//!
+//! // Runoff: the most votes win, and a tie is an outcome like any other.
+//! match Votes::new([("Ash", 44), ("Elm", 47)]).runoff()? {
+//!     Verdict::Elected(name) => assert_eq!(name, "Elm"),
+//!     Verdict::Tie { among, .. } => panic!("draw a lot among {among:?}"),
+//!     other => panic!("{other:?}"),
+//! }
+//!
+//! // Party lists: Marsh misses the threshold of 7% by one vote.
+//! let lists = Votes::new([("River", 570), ("Hill", 361), ("Marsh", 69)]);
+//! let seats = lists.party_list(10, Threshold::percent(7)?, Base::Ballots, Method::LargestRemainders)?;
+//! assert_eq!(seats, Verdict::Seats(vec![("River".into(), 6), ("Hill".into(), 4), ("Marsh".into(), 0)]));
+//!
+//! // Senate: more than half of the 100 electors must vote.
+//! assert_eq!(Votes::new([("Ash", 35), ("Elm", 14)]).invalid(1).senate(100)?, Verdict::NoQuorum);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! The crate is pure and exact: it uses no files, no clock and no floating point. To read votes from CSV, use
+//! `saylau-ingest`. To certify them, use `saylau-report`.
+//!
+//! # Beyond the four rules
+//!
+//! - [`rules`] has the arithmetic by itself, including plurality and ranked ballots.
+//! - [`law::decide_election`] decides a whole [`election`] from its [`count`] by the [`law`] in force on its day. Each
+//!   [`outcome`] has its steps, figures and articles.
 
 // The macros for messages name this crate.
 extern crate self as saylau_tally;
 
 pub mod accounts;
+#[doc(hidden)]
 pub mod base64;
 pub mod commission;
 pub mod comparisons;
 pub mod correction;
 pub mod count;
+#[doc(hidden)]
 pub mod digest;
 pub mod election;
 pub mod expected;
@@ -30,9 +51,12 @@ pub mod finding;
 mod finding_code;
 pub mod law;
 pub mod mapping;
+#[doc(hidden)]
 pub mod message;
+#[doc(hidden)]
 pub mod natural;
 pub mod outcome;
+#[doc(hidden)]
 pub mod public_key;
 pub mod relations;
 pub mod rules;
@@ -40,4 +64,14 @@ pub mod secrecy;
 pub mod share;
 pub mod text;
 mod texts;
+#[doc(hidden)]
 pub mod titles;
+mod verdict;
+mod votes;
+
+#[doc(inline)]
+pub use rules::{Base, Method};
+#[doc(inline)]
+pub use share::Bar as Threshold;
+pub use verdict::Verdict;
+pub use votes::{Votes, VotesError};

@@ -37,6 +37,9 @@ pub enum RatioError {
     /// The number has more digits than a fraction of two 64-bit numbers holds.
     #[error("the number has too many digits")]
     TooLarge,
+    /// The share is greater than 100 per cent.
+    #[error("a share cannot be more than the whole")]
+    MoreThanWhole,
 }
 
 impl Ratio {
@@ -154,6 +157,18 @@ impl Bar {
 
     /// More than one half.
     pub const MAJORITY: Self = Self::MoreThan(Ratio::HALF);
+
+    /// Returns the threshold "at least `percent` per cent". For a fraction of a per cent, use
+    /// [`Ratio::from_percent`].
+    ///
+    /// # Errors
+    /// Fails if `percent` is greater than 100.
+    pub fn percent(percent: u8) -> Result<Self, RatioError> {
+        if percent > 100 {
+            return Err(RatioError::MoreThanWhole);
+        }
+        Ratio::new(percent.into(), 100).map(Self::NotLessThan)
+    }
 
     /// The fraction the bar stands at.
     pub fn ratio(self) -> Ratio {

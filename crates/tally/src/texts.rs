@@ -61,4 +61,7 @@ crate::message::texts! {
     "an identifier cannot hold a control character"
         "идентификаторда басқару таңбасы болмауы тиіс"
         "в идентификаторе не может быть управляющего символа"
+    "a share cannot be more than the whole"
+        "үлес бүтіннен артық бола алмайды"
+        "доля не может быть больше целого"
 }

@@ -2,6 +2,8 @@
 //! `<language>/*.ftl`, and tests require every key, with the same values, in all three languages. Begin with [`Words`],
 //! then [`wording`] for election outcomes and [`answers`] for the rest of the law.
 //!
+//! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
+//!
 //! ```
 //! use jiff::civil::date;
 //! use saylau_parliament::succession::{Able, Cause, succession};

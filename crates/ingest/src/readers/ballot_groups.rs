@@ -15,7 +15,7 @@ use saylau_sheets::folder::{Bytes, Folder, ReadFile};
 use saylau_sheets::row_rules::{Cells, Fits};
 use saylau_sheets::sheet::Sheet;
 
-use crate::grouped::{BallotFile, Digests, Grouped};
+use crate::grouped::{BallotFile, DraftHints, Grouped};
 use crate::inputs::Inputs;
 use crate::load::Options;
 use crate::readers::ballot_rows::{GroupOutcome, GroupedRows};
@@ -31,14 +31,14 @@ struct GroupedFile {
     input: usize,
 }
 
-/// Counts, by grouping, the ballot files not `taken` by another reader, reusing `at_hand` if it fits. Returns an empty
+/// Counts, by grouping, the ballot files not `taken` by another reader, reusing `drafted` groups that fit. Returns an empty
 /// list if any file cannot be grouped, because all ballot numbers must be compared by the same method.
 pub(crate) fn count(
     scope: &Scope,
     folder: &Folder,
     inputs: &Inputs,
     taken: &BTreeSet<usize>,
-    at_hand: Option<&Grouped>,
+    drafted: DraftHints,
     options: &Options,
 ) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
     let source = |usage: usize| &scope.settings.sources[inputs.usages[usage].source];
@@ -47,6 +47,7 @@ pub(crate) fn count(
     if all.is_empty() || options.scanner == Scanner::Csv || !all.iter().all(|uses| uses.clone().all(is_open)) {
         return Ok(Vec::new());
     }
+    let at_hand = drafted.grouped;
     let known = at_hand.map(Grouped::by_name).unwrap_or_default();
     let (mut files, mut found) = (Vec::new(), Vec::new());
     for uses in &all {
@@ -65,7 +66,7 @@ pub(crate) fn count(
     let (grouped, found) = if let Some(at_hand) = at_hand.zip(found.into_iter().collect::<Option<Vec<_>>>()) {
         at_hand
     } else {
-        anew = Grouped::of(files, options, Digests::Wanted)?;
+        anew = Grouped::of(files, options, drafted.digests_of(inputs))?;
         (&anew, (0..all.len()).collect())
     };
     let used: Vec<GroupedFile> = all.into_iter().zip(found).map(|(uses, input)| GroupedFile { uses, input }).collect();

@@ -16,6 +16,7 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 use toml::Spanned;
 
+use crate::grouped::Digests;
 use crate::inputs::{InputFile, Inputs};
 use crate::load::Options;
 use crate::readers::mapping;
@@ -274,11 +275,12 @@ impl ScanPlan {
 
     /// Runs the scanner over the plan's files; returns (usage, file, rows) for each.
     pub(crate) fn count(
-        &self,
+        mut self,
         scope: &Scope,
         folder: &Folder,
         inputs: &Inputs,
         options: &Options,
+        digests: Digests,
     ) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
         let mut files = Vec::new();
         let mut unpacked: Vec<Option<Arc<Unpacked>>> = Vec::new();
@@ -289,7 +291,7 @@ impl ScanPlan {
                 unpacked.push(None);
                 super::unpacked::plain(&path)
             } else {
-                let (open, found) = Unpacked::with(&file.path, path, &file.opening, crate::grouped::Digests::Wanted);
+                let (open, found) = Unpacked::with(&file.path, path, &file.opening, digests);
                 unpacked.push(Some(found));
                 Again::Open(open)
             };
@@ -302,6 +304,7 @@ impl ScanPlan {
                 progress(so_far.saturating_sub(before));
             }
         };
+        self.plan.settings.digest = digests == Digests::Wanted;
         let scanned = saylau_ballots::count(files, &self.plan, &progress).map_err(cannot_count)?;
         self.readings(scope, inputs, scanned, &unpacked)
     }
@@ -323,12 +326,10 @@ impl ScanPlan {
         for (((&usage, mapping), source), unpacked) in uses.zip(&scanned.sources).zip(unpacked) {
             let file = match unpacked {
                 Some(unpacked) => unpacked.file(),
-                None => source.sha256.clone().map(|sha256| ReadFile {
-                    sha256,
-                    length: source.bytes,
-                    read_as: None,
-                    bytes: None,
-                }),
+                None => {
+                    let sha256 = source.sha256.clone().unwrap_or_default();
+                    Some(ReadFile { sha256, length: source.bytes, read_as: None, bytes: None })
+                }
             };
             let file = file.ok_or_else(|| Error::internal("a file was counted without its digest"))?;
             let reading = SourceRows {

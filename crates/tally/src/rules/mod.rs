@@ -94,6 +94,16 @@ pub enum Base {
     Valid,
 }
 
+impl Base {
+    /// Returns its name in `election.toml` and on the command line.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Ballots => "ballots",
+            Self::Valid => "valid",
+        }
+    }
+}
+
 /// How a party-list rule turns votes into seats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -104,4 +114,15 @@ pub enum Method {
     DHondt,
     /// Highest averages with the divisors 1, 3, 5, ...
     SainteLague,
+}
+
+impl Method {
+    /// Returns its name in `election.toml` and on the command line.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::LargestRemainders => "largest-remainders",
+            Self::DHondt => "d-hondt",
+            Self::SainteLague => "sainte-lague",
+        }
+    }
 }

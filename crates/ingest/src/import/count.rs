@@ -1,0 +1,128 @@
+//! The result of an import: findings, votes and outcomes.
+
+use std::fmt;
+use std::sync::Arc;
+
+use saylau_sheets::input::InputPath;
+use saylau_tally::Verdict;
+use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::law;
+use saylau_tally::text::Id;
+
+use crate::{Decided, Loaded};
+
+/// The counted and checked files of an [`Import`](crate::Import).
+pub struct Count {
+    decided: Arc<Decided>,
+    law_error: Option<law::Error>,
+    toml: String,
+    files: Vec<(InputPath, String)>,
+}
+
+/// The votes and the outcome of one round in one constituency.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// Whether this is the runoff.
+    pub is_runoff: bool,
+    /// The constituency; `nation` if the contest has no others.
+    pub constituency: String,
+    /// Each name with its votes, in the order of the ballot paper.
+    pub votes: Vec<(String, u64)>,
+    /// What the votes decide.
+    pub verdict: Verdict,
+}
+
+/// Why a [`Count`] has no outcome.
+#[derive(Clone, Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum Undecided {
+    /// A row was not counted, or figures contradict each other. This is the first such [finding](Count::findings).
+    #[error("{}the count has the blocking finding `{}`", place(.0), .0.code)]
+    Finding(Box<Finding>),
+    /// The law cannot be applied: the first round calls for no runoff, for example.
+    #[error(transparent)]
+    Law(Box<law::Error>),
+}
+
+fn place(finding: &Finding) -> String {
+    finding.place.as_ref().map(|place| format!("{}:{}: ", place.file, place.line)).unwrap_or_default()
+}
+
+impl Count {
+    pub(super) fn new(
+        decided: Decided,
+        law_error: Option<law::Error>,
+        toml: String,
+        files: Vec<(InputPath, String)>,
+    ) -> Self {
+        Self { decided: Arc::new(decided), law_error, toml, files }
+    }
+
+    /// Returns the errors, warnings and notes, each with its code and, if it concerns a row, its file and line.
+    pub fn findings(&self) -> &[Finding] {
+        &self.decided.loaded.findings
+    }
+
+    /// Returns the outcome in each constituency, those of the first round first. Show the warnings among the
+    /// [`findings`](Self::findings) beside them.
+    ///
+    /// # Errors
+    /// Fails if a finding is blocking or the law cannot be applied. A tie is an outcome, not an error.
+    pub fn outcomes(&self) -> Result<Vec<Outcome>, Undecided> {
+        let blocking = || self.findings().iter().filter(|finding| finding.severity == Severity::Blocking);
+        if let Some(finding) = blocking().find(|finding| !finding.is_caused_by(blocking())) {
+            return Err(Undecided::Finding(Box::new(finding.clone())));
+        }
+        if let Some(error) = &self.law_error {
+            return Err(Undecided::Law(Box::new(error.clone())));
+        }
+        let (decided, mut outcomes) = (&self.decided, Vec::new());
+        let name = |id: &Id| id.as_str().to_owned();
+        for ((contest, sums), result) in decided.election().contests.iter().zip(decided.sums()).zip(decided.results()) {
+            for (paper, determination) in contest.constituencies.iter().zip(&result.determinations) {
+                let votes =
+                    sums.constituencies.get(&paper.id).into_iter().flat_map(|count| count.votes.iter().copied());
+                outcomes.push(Outcome {
+                    is_runoff: contest.first_round().is_some(),
+                    constituency: name(&paper.id),
+                    votes: paper
+                        .options
+                        .iter()
+                        .map(|option| name(&option.id))
+                        .zip(votes.chain(std::iter::repeat(0)))
+                        .collect(),
+                    verdict: Verdict::new(&determination.outcome, name),
+                });
+            }
+        }
+        Ok(outcomes)
+    }
+
+    /// Returns all that was read, with the figures of each polling station and the rows that were not counted.
+    pub fn loaded(&self) -> &Loaded {
+        &self.decided.loaded
+    }
+
+    /// Returns the `election.toml` by which the files were counted.
+    pub fn election_toml(&self) -> &str {
+        &self.toml
+    }
+
+    #[doc(hidden)]
+    pub fn decided(&self) -> &Arc<Decided> {
+        &self.decided
+    }
+
+    /// Each file with its name in the election's folder.
+    #[doc(hidden)]
+    pub fn files(&self) -> &[(InputPath, String)] {
+        &self.files
+    }
+}
+
+impl fmt::Debug for Count {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_struct("Count").field("findings", &self.findings()).finish_non_exhaustive()
+    }
+}

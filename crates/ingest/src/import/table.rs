@@ -1,0 +1,253 @@
+//! The columns of one file, and the names and places that occur in it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::Read;
+
+use saylau_ballots::groups::Grouping;
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::folder::{Bytes, cannot_read};
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::Wanted;
+use saylau_statement::{Paper, Role, Shape, Statement, Vote, documented, says_total};
+use saylau_tally::count::Account;
+use saylau_tally::election::ContestKind;
+use saylau_tally::message::{Message, say};
+use saylau_tally::rules::Rule;
+
+use super::Import;
+use crate::Options;
+use crate::grouped::{BallotFile, Digests, Grouped};
+
+/// The header must end within this many bytes.
+const HEAD_BYTES: u64 = 1 << 20;
+
+/// The role of a column.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Column {
+    /// The number of the ballot. A repeated number is a finding.
+    Ballot,
+    /// The polling station.
+    Station,
+    /// The constituency, in which a separate outcome is decided.
+    Constituency,
+    /// The region. For the Senate, it is the constituency too.
+    Region,
+    /// The candidate, list or answer.
+    Choice,
+    /// The number of votes for the choice in this row.
+    Votes,
+    /// The votes of the candidate or list that the header names.
+    Candidate,
+    /// In totals, how many may vote.
+    Voters,
+    /// In totals, all ballots cast.
+    Ballots,
+    /// In totals, the valid ballots.
+    Valid,
+    /// In totals, the invalid ballots.
+    Invalid,
+    /// A column that is not read, although its header is documented.
+    Ignored,
+}
+
+impl Column {
+    fn role(self) -> Role {
+        match self {
+            Self::Ballot => Role::Ballot,
+            Self::Station => Role::Station,
+            Self::Constituency => Role::Constituency,
+            Self::Region => Role::Region,
+            Self::Choice => Role::Choice,
+            Self::Votes => Role::Votes,
+            Self::Candidate => Role::Option,
+            Self::Voters => Role::Account(Account::OnList),
+            Self::Ballots => Role::Account(Account::InBoxes),
+            Self::Valid => Role::Account(Account::Valid),
+            Self::Invalid => Role::Account(Account::Invalid),
+            Self::Ignored => Role::Beside,
+        }
+    }
+}
+
+/// A file with the roles of its columns. Columns are counted from 0.
+pub(super) struct Table {
+    pub name: String,
+    path: InputPath,
+    /// The bytes of the header row.
+    head: Vec<u8>,
+    pub headers: Vec<String>,
+    pub statement: Statement,
+    pub shape: Shape,
+    /// The choices in each constituency; `None` stands for a file without constituencies.
+    pub choices: BTreeMap<Option<String>, BTreeSet<String>>,
+    /// The names of stations that mark their rows as totals.
+    pub totals: BTreeSet<String>,
+}
+
+impl Table {
+    /// Reads the header, and gives each column its role.
+    pub(super) fn open(import: &Import, path: &InputPath, name: &str) -> Result<Self, Error> {
+        let mut head = Vec::new();
+        let read = path.open().and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
+        read.map_err(|error| cannot_read(&path.display().to_string(), &error))?;
+        let mut reader = reader(import, &head[..]);
+        let mut header = csv::StringRecord::new();
+        match reader.read_record(&mut header) {
+            Ok(true) => {}
+            Ok(false) => return Err(Error::new(ErrorKind::Empty, name, say!("the file has no header"))),
+            Err(_) => return Err(Error::new(ErrorKind::NotUtf8, name, say!("the header is not UTF-8 text"))),
+        }
+        let length = usize::try_from(reader.position().byte()).unwrap_or(head.len());
+        head.truncate(length);
+
+        let headers: Vec<&str> = header.iter().collect();
+        let role = |header| import.columns.iter().find(|(named, _)| named == header).map(|(_, column)| column.role());
+        let stated: Vec<_> = headers.iter().enumerate().filter_map(|(at, header)| Some((at, role(*header)?))).collect();
+        let paper = Paper::new(import.papers.values().flatten().map(String::as_str));
+        let statement = Statement::new(&headers, &stated, &paper, vote(&import.kind));
+        let invalid = |message| Error::new(ErrorKind::Setting, name, message);
+        let shape = shape(&statement).map_err(|message| Error::new(ErrorKind::ColumnMissing, name, message))?;
+        check_roles(&statement, &headers, shape).map_err(invalid)?;
+        Ok(Self {
+            name: name.to_owned(),
+            path: path.clone(),
+            head,
+            headers: headers.into_iter().map(str::to_owned).collect(),
+            statement,
+            shape,
+            choices: BTreeMap::new(),
+            totals: BTreeSet::new(),
+        })
+    }
+
+    /// Returns the first column with this role.
+    pub(super) fn column(&self, role: Role) -> Option<usize> {
+        self.statement.columns(role).first().copied()
+    }
+
+    pub(super) fn choice(&self) -> Option<usize> {
+        self.statement.choice().first().copied()
+    }
+
+    pub(super) fn constituency(&self) -> Option<usize> {
+        self.statement.constituency().first().copied()
+    }
+
+    /// Returns the column of the smallest places.
+    pub(super) fn station(&self) -> Option<usize> {
+        [Role::Station, Role::Constituency, Role::Region].into_iter().find_map(|role| self.column(role))
+    }
+
+    /// Collects the choices and the totals from rows without a header. Faulty rows are left for the count to report.
+    fn collect(&mut self, rows: impl Iterator<Item = csv::Result<csv::ByteRecord>>) -> Result<(), Error> {
+        let (choice, constituency, station) = (self.choice(), self.constituency(), self.station());
+        for row in rows {
+            let row = row.map_err(|error| cannot_read(&self.name, &error.into()))?;
+            if row.len() != self.headers.len() {
+                continue;
+            }
+            let cell = |column: Option<usize>| std::str::from_utf8(&row[column?]).ok();
+            if let Some(total) = cell(station).filter(|name| self.shape != Shape::Ballots && says_total(name)) {
+                self.totals.insert(total.to_owned());
+                continue;
+            }
+            let choices = self.choices.entry(cell(constituency).map(str::to_owned)).or_default();
+            choices.extend(cell(choice).filter(|name| !choices.contains(*name)).map(str::to_owned));
+        }
+        Ok(())
+    }
+
+    fn ballot_file(&self, delimiter: u8) -> BallotFile {
+        let used =
+            [self.column(Role::Ballot), self.column(Role::Region), self.station(), self.constituency(), self.choice()];
+        let grouping = Grouping {
+            delimiter,
+            header_rows: 1,
+            width: self.headers.len(),
+            min_cells: None,
+            number: self.column(Role::Ballot),
+            keeps_words: false,
+            left_out: (0..self.headers.len()).filter(|at| !used.contains(&Some(*at))).collect(),
+            weight: None,
+        };
+        let head = Bytes { path: self.name.clone(), content: self.head.clone(), ..Bytes::default() };
+        BallotFile { path: self.path.clone(), opening: Wanted { delimiter, ..Wanted::default() }, head, grouping }
+    }
+}
+
+fn reader<R: Read>(import: &Import, input: R) -> csv::Reader<R> {
+    csv::ReaderBuilder::new().delimiter(import.delimiter).has_headers(false).flexible(true).from_reader(input)
+}
+
+fn vote(kind: &ContestKind) -> Vote {
+    match kind {
+        ContestKind::President => Vote::Nationwide,
+        ContestKind::MajilisList | ContestKind::Custom(Rule::PartyList { .. }) => Vote::Lists,
+        ContestKind::Referendum { .. } | ContestKind::Custom(Rule::Question { .. }) => Vote::Question,
+        ContestKind::Senate => Vote::Regions,
+        _ => Vote::Constituencies,
+    }
+}
+
+fn shape(statement: &Statement) -> Result<Shape, Message> {
+    match (statement.has(Role::Option), statement.choice().is_empty(), statement.has(Role::Votes)) {
+        (true, ..) => Ok(Shape::Wide),
+        (false, false, true) => Ok(Shape::Long),
+        // Without its number, only the absence of other columns shows that a row is one ballot.
+        (false, false, false) if statement.has(Role::Ballot) || statement.open().next().is_none() => Ok(Shape::Ballots),
+        (false, false, false) => Err(say!(
+            "a row may be one ballot or a total; name the column of votes, or ignore the columns that are not used"
+        )),
+        (false, true, _) => {
+            Err(say!("no column holds the choice or a candidate's votes; name one, or give the ballot paper"))
+        }
+    }
+}
+
+/// Rejects a column that would change the count and cannot be read here, and a role that two columns claim.
+fn check_roles(statement: &Statement, headers: &[&str], shape: Shape) -> Result<(), Message> {
+    for (at, header) in headers.iter().enumerate() {
+        let is_supported = match statement.role(at) {
+            None => documented(header).is_none(),
+            Some(Role::Option | Role::Beside | Role::Time) => true,
+            Some(Role::Account(_) | Role::Votes) if shape == Shape::Ballots => false,
+            Some(Role::Voter | Role::Status | Role::Weight | Role::Contest | Role::Round) => false,
+            Some(role) => statement.columns(role).len() == 1,
+        };
+        if !is_supported {
+            return Err(say!(
+                "the column “{header}” cannot be read as its header says; give it another role, or ignore it"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Fails if the caller names a column that no file has.
+pub(super) fn check_named_columns(import: &Import, tables: &[Table]) -> Result<(), Error> {
+    let is_missing = |header: &&String| !tables.iter().any(|table| table.headers.contains(header));
+    match import.columns.iter().map(|(header, _)| header).find(is_missing) {
+        Some(header) => Err(Error::new(ErrorKind::ColumnMissing, "", say!("no file has a column “{header}”"))),
+        None => Ok(()),
+    }
+}
+
+/// Finds the names and places in the files. Ballots are not read if the ballot paper is enough to count them. Otherwise
+/// the scanner groups them, and the count reuses the groups that this returns.
+pub(super) fn survey(import: &Import, tables: &mut [Table], digests: Digests) -> Result<Option<Grouped>, Error> {
+    let (mut ballots, totals): (Vec<_>, Vec<_>) = tables.iter_mut().partition(|table| table.shape == Shape::Ballots);
+    for table in totals {
+        let file = table.path.open().map_err(|error| cannot_read(&table.name, &error))?;
+        table.collect(reader(import, file).into_byte_records().skip(1))?;
+    }
+    if ballots.is_empty() || (!import.papers.is_empty() && import.runoff.is_none()) {
+        return Ok(None);
+    }
+    let files = ballots.iter().map(|table| table.ballot_file(import.delimiter)).collect();
+    let grouped = Grouped::of(files, &Options::default(), digests)?;
+    for (input, table) in ballots.iter_mut().enumerate() {
+        table.collect(reader(import, &grouped.groups.of(input).1[..]).into_byte_records())?;
+    }
+    Ok(Some(grouped))
+}

@@ -1,0 +1,186 @@
+//! The four rules for votes that are already added up. Each goes through [`law::decide`], as an election does.
+
+use crate::count::{Account, ContestCount, Count, Overflow, StationCount};
+use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
+use crate::law::{self, Case, Edition};
+use crate::rules::{Base, Method, Rule};
+use crate::share::Bar;
+use crate::text::{Id, IdError, Text};
+use crate::verdict::Verdict;
+
+/// The edition of the law whose Senate quorum [`Votes::senate`] applies.
+const SENATE_EDITION: &str = "1998";
+
+/// The votes of each candidate or list in one contest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[must_use]
+pub struct Votes {
+    votes: Vec<(String, u64)>,
+    invalid: u64,
+}
+
+/// Why [`Votes`] cannot be decided.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum VotesError {
+    /// A name is empty, too long, or has surrounding spaces or invisible characters.
+    #[error("invalid name {name:?}")]
+    InvalidName {
+        /// The name.
+        name: String,
+        /// What is wrong with it.
+        source: IdError,
+    },
+    /// A name occurs twice.
+    #[error("the name {0:?} occurs twice")]
+    DuplicateName(String),
+    /// The votes add up to more than `u64::MAX`.
+    #[error(transparent)]
+    Overflow(#[from] Overflow),
+    /// There are no seats to allocate.
+    #[error("there must be at least one seat")]
+    NoSeats,
+    /// There are more ballots than electors.
+    #[error("there are {ballots} ballots but only {electors} electors")]
+    MoreBallotsThanElectors {
+        /// The valid and invalid ballots.
+        ballots: u64,
+        /// The electors.
+        electors: u64,
+    },
+    /// The rule does not apply to these votes: a runoff has three candidates, for example.
+    #[error(transparent)]
+    Rule(#[from] Box<law::Error>),
+}
+
+impl Votes {
+    /// Creates the votes of a contest without invalid ballots.
+    pub fn new(votes: impl IntoIterator<Item = (impl Into<String>, u64)>) -> Self {
+        Self { votes: votes.into_iter().map(|(name, votes)| (name.into(), votes)).collect(), invalid: 0 }
+    }
+
+    /// Sets the number of invalid ballots. They count in [`Base::Ballots`] and towards a quorum.
+    pub fn invalid(self, invalid: u64) -> Self {
+        Self { invalid, ..self }
+    }
+
+    /// Decides a first round: more than half of `base` elects, and otherwise the top two go to a runoff.
+    ///
+    /// # Errors
+    /// Fails if a name is invalid or repeated, there is no candidate, or the sum overflows.
+    pub fn majority(&self, base: Base) -> Result<Verdict, VotesError> {
+        self.decide(majority(base), Round::First, None)
+    }
+
+    /// Decides a runoff: the one of two candidates with more votes is elected.
+    ///
+    /// # Errors
+    /// As for [`majority`](Self::majority), and if there are not exactly two candidates.
+    pub fn runoff(&self) -> Result<Verdict, VotesError> {
+        self.decide(majority(Base::Valid), Round::Second { follows: Id::nation(), dropped_out: Vec::new() }, None)
+    }
+
+    /// Allocates `seats` by `method` among the lists whose share of `base` reaches `threshold`.
+    ///
+    /// # Errors
+    /// As for [`majority`](Self::majority), and if `seats` is 0.
+    pub fn party_list(&self, seats: u64, threshold: Bar, base: Base, method: Method) -> Result<Verdict, VotesError> {
+        if seats == 0 {
+            return Err(VotesError::NoSeats);
+        }
+        let rule = Rule::PartyList { seats, bar: Some(threshold), base, method };
+        self.decide(ContestKind::Custom(rule), Round::First, None)
+    }
+
+    /// Decides the first round for a senator by Art. 51(5) of the Constitution as amended in 1998. More than half of
+    /// the `electors` must cast a ballot, and more than half of all ballots elect.
+    ///
+    /// # Errors
+    /// As for [`majority`](Self::majority), and if there are more ballots than electors.
+    pub fn senate(&self, electors: u64) -> Result<Verdict, VotesError> {
+        self.decide(ContestKind::Senate, Round::First, Some(electors))
+    }
+
+    fn decide(&self, kind: ContestKind, round: Round, electors: Option<u64>) -> Result<Verdict, VotesError> {
+        let count =
+            Count::of_station(self.votes.iter().map(|(_, votes)| *votes).collect(), [(Account::Invalid, self.invalid)]);
+        let ballots = count.votes_cast()?.checked_add(self.invalid).ok_or(Overflow)?;
+        if let Some(electors) = electors.filter(|electors| ballots > *electors) {
+            return Err(VotesError::MoreBallotsThanElectors { ballots, electors });
+        }
+        let (id, name) = (Id::nation(), Text::same(Id::nation().as_str()));
+        let options = self.options()?;
+        let paper =
+            Constituency { id: id.clone(), name: name.clone(), region: None, seats: None, entitled: electors, options };
+        let station = StationCount { station: id.clone(), region: None, constituency: id.clone(), count };
+        let sums = ContestCount { contest: id.clone(), stations: vec![station] }.sums()?;
+        let contest =
+            Contest { id, title: name, kind, round, votes_each: 1, ranked: false, constituencies: vec![paper] };
+        let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };
+        let edition = Edition::named(SENATE_EDITION).expect("the program has the edition of 1998");
+        let decided = law::decide(case, edition).map_err(Box::new)?;
+        Ok(Verdict::new(&decided[0].outcome, |id| id.as_str().to_owned()))
+    }
+
+    fn options(&self) -> Result<Vec<BallotOption>, VotesError> {
+        let mut seen = std::collections::BTreeSet::new();
+        let option = |(name, _): &(String, u64)| {
+            let id = Id::new(name.as_str()).map_err(|source| VotesError::InvalidName { name: name.clone(), source })?;
+            if !seen.insert(id.clone()) {
+                return Err(VotesError::DuplicateName(name.clone()));
+            }
+            let name = Text::same(name);
+            Ok(BallotOption { id, name, role: Role::Contender, registered: None, candidates: None, party: None })
+        };
+        self.votes.iter().map(option).collect()
+    }
+}
+
+fn majority(base: Base) -> ContestKind {
+    ContestKind::Custom(Rule::Majority { bar: Bar::MAJORITY, base, runoff: true })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn tie(among: [&str; 2]) -> Verdict {
+        Verdict::Tie { among: among.map(str::to_owned).into(), places: 1 }
+    }
+
+    #[test]
+    fn the_base_decides_whether_half_of_the_ballots_is_enough() {
+        let votes = Votes::new([("Ash", 50), ("Elm", 30), ("Oak", 18)]).invalid(2);
+        assert_eq!(votes.majority(Base::Ballots).unwrap(), Verdict::Runoff("Ash".into(), "Elm".into()));
+        assert_eq!(votes.majority(Base::Valid).unwrap(), Verdict::Elected("Ash".into()));
+    }
+
+    #[test]
+    fn a_tie_is_an_outcome_of_each_rule() {
+        let second = Votes::new([("Ash", 40), ("Elm", 30), ("Oak", 30)]);
+        assert_eq!(second.majority(Base::Valid).unwrap(), tie(["Elm", "Oak"]));
+        assert_eq!(second.senate(150).unwrap(), tie(["Elm", "Oak"]));
+        let equal = Votes::new([("Ash", 50), ("Elm", 50)]);
+        assert_eq!(equal.runoff().unwrap(), tie(["Ash", "Elm"]));
+        let seven = Bar::percent(7).unwrap();
+        assert_eq!(equal.party_list(3, seven, Base::Valid, Method::DHondt).unwrap(), tie(["Ash", "Elm"]));
+    }
+
+    #[test]
+    fn one_ballot_more_than_half_of_the_electors_is_a_quorum() {
+        let votes = Votes::new([("Ash", 35), ("Elm", 14)]);
+        assert_eq!(votes.clone().invalid(1).senate(100).unwrap(), Verdict::NoQuorum);
+        assert_eq!(votes.invalid(2).senate(100).unwrap(), Verdict::Elected("Ash".into()));
+    }
+
+    #[test]
+    fn impossible_votes_are_errors() {
+        assert!(matches!(Votes::new([("Ash", 1), ("Ash", 2)]).runoff(), Err(VotesError::DuplicateName(_))));
+        assert!(matches!(Votes::new([("", 1), ("Ash", 2)]).runoff(), Err(VotesError::InvalidName { .. })));
+        assert!(matches!(Votes::new([("A", 1), ("B", 2), ("C", 3)]).runoff(), Err(VotesError::Rule(_))));
+        assert!(matches!(Votes::new([("A", u64::MAX), ("B", 2)]).runoff(), Err(VotesError::Overflow(_))));
+        assert!(matches!(Votes::new([("A", 6), ("B", 5)]).senate(10), Err(VotesError::MoreBallotsThanElectors { .. })));
+        let no_seats = Votes::new([("A", 6)]).party_list(0, Bar::MAJORITY, Base::Valid, Method::DHondt);
+        assert!(matches!(no_seats, Err(VotesError::NoSeats)), "{no_seats:?}");
+    }
+}

@@ -1,0 +1,144 @@
+//! `saylau-ingest`, `saylau-tally` and `saylau-report` give what the command gives.
+
+use std::fmt::Write as _;
+use std::fs;
+use std::path::Path;
+
+use saylau_ingest::{ContestKind, CsvFile, Import};
+use saylau_record::record::Record;
+use saylau_report::{CertifyError, Language, certify};
+use saylau_tally::{Base, Method, Threshold, Verdict, Votes};
+
+use crate::program::saylau;
+
+const NAMES: [&str; 4] = ["Akhmetov", "Berikova", "Omarov", "Valiev"];
+const DAY: &str = "1999-10-10";
+
+/// A linear congruential generator.
+struct Random(u64);
+
+impl Random {
+    fn below(&mut self, limit: u64) -> u64 {
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) % limit
+    }
+}
+
+/// Writes these votes of one region as ballots, long totals or wide totals. `invalid` is among the names.
+fn write(path: &Path, votes: &[(&str, u64)], layout: u64) {
+    let mut text =
+        String::from(["ballot,region,choice\n", "region,choice,votes\n", "region"][usize::try_from(layout).unwrap()]);
+    let ballots = votes.iter().flat_map(|(name, votes)| (0..*votes).map(move |_| name));
+    match layout {
+        0 => ballots.zip(1..).try_for_each(|(name, number)| writeln!(text, "{number},Akmola,{name}")),
+        1 => votes.iter().try_for_each(|(name, votes)| writeln!(text, "Akmola,{name},{votes}")),
+        _ => {
+            let (names, figures): (Vec<_>, Vec<_>) =
+                votes.iter().map(|(name, votes)| (*name, votes.to_string())).unzip();
+            writeln!(text, ",{}\nAkmola,{}", names.join(","), figures.join(","))
+        }
+    }
+    .unwrap();
+    fs::write(path, text).unwrap();
+}
+
+/// The votes and the verdict of the last round, as `saylau certify` records them.
+fn by_command(arguments: &[&str], out: &Path) -> (Vec<(String, u64)>, Verdict) {
+    let common = ["--date", DAY, "--provisional", "--json", "--out", out.to_str().unwrap()];
+    let run = saylau([&["certify"], arguments, &common].concat());
+    let record: Record = serde_json::from_str(&run.stdout).expect(&run.stderr);
+    let contest = record.election.contests.last().unwrap();
+    let paper = &contest.constituencies[0];
+    let name = |id: &_| paper.option(id).unwrap().name.get(Language::English).to_owned();
+    let votes = record.count_of(&contest.id, &paper.id).unwrap().votes.clone();
+    let outcome = &record.results.last().unwrap().determinations[0].outcome;
+    (paper.options.iter().map(|option| name(&option.id)).zip(votes).collect(), Verdict::new(outcome, name))
+}
+
+#[test]
+fn all_four_rules_agree_with_the_command() {
+    let (mut random, mut kinds) = (Random(2004), std::collections::HashSet::new());
+    for round in 0..48 {
+        let folder = tempfile::tempdir().unwrap();
+        let [first, second, out] = ["first.csv", "second.csv", "out"].map(|name| folder.path().join(name));
+        let (first_path, second_path) = (first.to_str().unwrap(), second.to_str().unwrap());
+        // Few different figures, so that there are ties and exact shares.
+        let is_runoff = round % 4 == 1;
+        let mut draw = |name| (name, [1, 5, 10, 10, 40][usize::try_from(random.below(5)).unwrap()]);
+        let votes: Vec<(&str, u64)> = NAMES[..if is_runoff { 2 } else { 4 }].iter().copied().map(&mut draw).collect();
+        let (invalid, layout) = (random.below(4), random.below(3));
+        let all = [&votes[..], &[("invalid", invalid)]].concat();
+        let electors = all.iter().map(|(_, votes)| votes).sum::<u64>() * 2 - random.below(3).min(1);
+        let sums = Votes::new(votes.clone()).invalid(invalid);
+        write(if is_runoff { &second } else { &first }, &all, layout);
+
+        let import = |kind| Import::new(kind, DAY.parse().unwrap()).file(&first).candidates(NAMES);
+        let voters = electors.to_string();
+        let (import, options, expected) = match round % 4 {
+            0 => (import(ContestKind::President), vec!["--kind=president"], sums.majority(Base::Ballots)),
+            1 => {
+                write(&first, &NAMES.into_iter().zip([9, 8, 3, 2]).chain([("invalid", 1)]).collect::<Vec<_>>(), layout);
+                let options = vec!["--kind=president", "--second-round", second_path, "--second-date=1999-10-24"];
+                (import(ContestKind::President).runoff("1999-10-24".parse().unwrap(), &second), options, sums.runoff())
+            }
+            2 => {
+                let seats =
+                    sums.party_list(10, Threshold::percent(7).unwrap(), Base::Ballots, Method::LargestRemainders);
+                (import(ContestKind::MajilisList), vec!["--kind=majilis-list"], seats)
+            }
+            _ => {
+                let import = import(ContestKind::Senate).voters_in("Akmola", electors);
+                (import, vec!["--kind=senate", "--voters", &voters], sums.senate(electors))
+            }
+        };
+        let outcome = import.read().unwrap().outcomes().unwrap().pop().unwrap();
+        let candidates = NAMES.join(",");
+        let command = by_command(&[&[first_path, "--candidates", &candidates], &options[..]].concat(), &out);
+        assert_eq!((&outcome.votes, &outcome.verdict), (&command.0, &command.1), "round {round}");
+        assert_eq!(outcome.verdict, expected.unwrap(), "round {round}");
+        assert!(outcome.votes.iter().map(|(name, votes)| (name.as_str(), *votes)).eq(votes), "round {round}");
+        kinds.insert(std::mem::discriminant(&outcome.verdict));
+    }
+    assert_eq!(kinds.len(), 5, "a winner, a runoff, seats, a tie and no quorum");
+}
+
+fn president(file: impl Into<CsvFile>) -> Import {
+    Import::new(ContestKind::President, DAY.parse().unwrap()).file(file)
+}
+
+#[test]
+fn the_command_verifies_what_the_crates_write() {
+    let folder = tempfile::tempdir().unwrap();
+    let on_disk = crate::program::fixtures().join("examples/president/ballots.csv");
+    let in_memory = CsvFile::bytes("../votes.csv", "station,candidate,votes\n1,Ash,210\n1,Elm,130\n");
+    let imports = [president(&on_disk), president(&on_disk).candidates(NAMES), president(in_memory)];
+    for (at, import) in imports.iter().enumerate() {
+        let (count, out) = (import.read().unwrap(), folder.path().join(format!("new/{at}")));
+        let report = certify(&count).unwrap();
+        let inputs = report.write(&out).unwrap();
+        assert_eq!(report.write(&out).unwrap(), inputs);
+        let run = saylau([Path::new("verify"), &out, Path::new("--inputs"), &inputs]);
+        assert_eq!(run.code, Some(0), "{}{}", run.stdout, run.stderr);
+    }
+}
+
+#[test]
+fn nothing_doubtful_is_certified_and_nothing_is_overwritten() {
+    let refusal = |import: Import| certify(&import.read().unwrap()).map(drop).unwrap_err();
+    let bad = refusal(president(CsvFile::bytes("a.csv", "candidate,votes\nAsh,5\nElm,4O\n")));
+    assert_eq!(bad.to_string(), "not certified: a.csv:3:5: 4O is not a whole number.");
+    let tie = refusal(president(CsvFile::bytes("a.csv", "candidate,votes\nAsh,4\nElm,3\nOak,3\n")));
+    assert!(matches!(tie, CertifyError::Refused(reasons) if reasons.len() == 1));
+    let ballots = president(CsvFile::bytes("a.csv", "choice\nAsh\nAsh\nElm\n"));
+    assert!(matches!(refusal(ballots.clone().without_digests()), CertifyError::NoDigests));
+
+    let folder = tempfile::tempdir().unwrap();
+    let (file, out) = (folder.path().join("a.csv"), folder.path().join("out"));
+    fs::write(&file, "choice\nElm\nAsh\nElm\n").unwrap();
+    let count = president(&file).read().unwrap();
+    fs::write(&file, "choice\nAsh\nAsh\nElm\n").unwrap();
+    assert!(matches!(certify(&count).unwrap().write(&out), Err(CertifyError::InputChanged(_))));
+    assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
+    certify(&ballots.read().unwrap()).unwrap().write(&out).unwrap();
+    assert!(matches!(certify(&count).unwrap().write(&out), Err(CertifyError::InputsExist(_))));
+}
