@@ -73,7 +73,7 @@ fn all_four_rules_agree_with_the_command() {
         write(if is_runoff { &second } else { &first }, &all, layout);
 
         let import = |kind| Import::new(kind, DAY.parse().unwrap()).file(&first).candidates(NAMES);
-        let voters = electors.to_string();
+        let entitled = electors.to_string();
         let (import, options, expected) = match round % 4 {
             0 => (import(ContestKind::President), vec!["--kind=president"], sums.majority(Base::Ballots)),
             1 => {
@@ -88,7 +88,7 @@ fn all_four_rules_agree_with_the_command() {
             }
             _ => {
                 let import = import(ContestKind::Senate).voters_in("Akmola", electors);
-                (import, vec!["--kind=senate", "--voters", &voters], sums.senate(electors))
+                (import, vec!["--kind=senate", "--voters", &entitled], sums.senate(electors))
             }
         };
         let outcome = import.read().unwrap().outcomes().unwrap().pop().unwrap();

@@ -324,12 +324,11 @@ impl ScanPlan {
         let mut readings = Vec::new();
         let uses = self.usages.iter().zip(&self.mappings);
         for (((&usage, mapping), source), unpacked) in uses.zip(&scanned.sources).zip(unpacked) {
-            let file = match unpacked {
-                Some(unpacked) => unpacked.file(),
-                None => {
-                    let sha256 = source.sha256.clone().unwrap_or_default();
-                    Some(ReadFile { sha256, length: source.bytes, read_as: None, bytes: None })
-                }
+            let file = if let Some(unpacked) = unpacked {
+                unpacked.file()
+            } else {
+                let sha256 = source.sha256.clone().unwrap_or_default();
+                Some(ReadFile { sha256, length: source.bytes, read_as: None, bytes: None })
             };
             let file = file.ok_or_else(|| Error::internal("a file was counted without its digest"))?;
             let reading = SourceRows {
