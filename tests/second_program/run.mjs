@@ -63,6 +63,33 @@ function resultOf(name) {
 }
 
 const GROUPS = {
+  notes() {
+    /** @param {string} name @param {string} text */
+    const file = (name, text) => { writeFileSync(join(work, name), text); return join(work, name); };
+    /** @param {string[]} words */
+    const does = (...words) => { const { status, stderr } = saylau(...words); expect(status === 0, `${words.join(" ")}: ${stderr}`); };
+    const seven = join(ROOT, "fixtures/oddities/a-commission-of-seven");
+    const member = `Aigul,chairperson,${/"(ssh-.*?)"/.exec(readFileSync(join(seven, "election.toml"), "utf8"))[1]}`;
+    const [north, nation] = [join(work, "north"), join(work, "nation")];
+    does("certify", file("north.csv", "station,on_list,invalid,Unity,Labour\n1,900,4,350,100\n2,800,2,250,200\n"), "--kind", "majilis-list", "--date", "2004-09-19",
+      "--part", "North", "--commission", file("members.csv", `name,role,key\n${member}\n`), "--key", join(seven, "keys/aigul"), "--out", north);
+    does("certify", north, "--lower-commissions", file("lower.csv", `part,name,role,key\nNorth,${member}\n`), "--out", nation);
+    does("certify", `${nation}-election`, "--lists", file("lists.csv", "party,position,name\nUnity,1,Ash\nUnity,2,Elm\nLabour,1,Oak\n"), "--out", `${nation}-2`);
+    const inputs = filesOf(`${nation}-election`);
+    for (const result of [nation, `${nation}-2`]) expect(mine(filesOf(result), { inputs }).failed.length === 0, `${result} is refused beside its folder`);
+    const edited = new Map(inputs).set("election.toml", Saylau.utf8("# edited"));
+    expect(mine(filesOf(nation), { inputs: edited }).failed[0]?.id === "inputs", "the history vouches for an edited file");
+    for (const [reason, from, to] of [["parts-sum", "600 300", "601 300"], ["deputies", "positions=1;seats", "positions=2;seats"]]) {
+      const result = new Result(filesOf(`${nation}-2`));
+      result.rows("findings.csv", lines => lines.map(line => line.replace(from, to)));
+      for (const { finding: { values = {} } } of result.record.findings.listed) {
+        if (reason === "parts-sum" && values.votes) values.votes.text = to;
+        if (reason === "deputies" && values.positions?.text === "1") values.positions.text = "2";
+      }
+      const { files } = result.seal();
+      expect(mine(files).failed.some(one => one.reason === reason) && theirs(files).status === 1, `${reason}: ${JSON.stringify(mine(files).failed)}`);
+    }
+  },
   page() {
     expect(sealed(html) === html, "verify.html is not sealed: run node tests/second_program/seal.mjs");
     expect(!/https?:|@import|url\(|<link|<img|<iframe|fetch\(|XMLHttpRequest|innerHTML|insertAdjacentHTML|document\.write|eval\(/.test(html.replace(/"https:\/\/json-schema\.org[^"]*"/g, "")), "verify.html reaches for the network or writes markup");

@@ -60,6 +60,11 @@ fn the_second_program_comes_to_the_same_result_for_every_election() {
 }
 
 #[test]
+fn both_programs_check_the_summary_table_the_deputies_and_earlier_states() {
+    run("notes");
+}
+
+#[test]
 fn a_result_with_one_thing_wrong_is_refused_by_both_programs_for_that_reason() {
     run("changes");
 }

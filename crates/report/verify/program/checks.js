@@ -58,6 +58,19 @@ function* checkResult({ files, schema, voteSchema, inputs = new Map(), proofs = 
   return result.record;
 }
 
+/**
+ * Returns the copy of a source in the folder's history, if the file was replaced or removed since. The history must know the present file: a
+ * hidden copy does not vouch for one that somebody has altered.
+ * @param {{ path: string, sha256?: string }} source @param {Map<string, Uint8Array>} inputs @param {string} folder
+ */
+function earlierCopy({ path, sha256: wanted }, inputs, folder) {
+  const [list, copy] = ["states.json", wanted].map(name => inputs.get(`${folder}.saylau-history/${name}`));
+  if (!list || !copy) return undefined;
+  const states = JSON.parse(decode(list)), now = inputs.get(folder + path), digest = now && sha256(now);
+  const isReplaced = now ? digest !== wanted && states.some(({ files }) => files[path] === digest) : !(path in states.at(-1).files);
+  return isReplaced ? copy : undefined;
+}
+
 /** The digests of inputs that lie beside the result; counting them again is left to saylau. */
 function checkInputs(record, inputs) {
   // The folder they were dropped in may have any name.
@@ -65,7 +78,7 @@ function checkInputs(record, inputs) {
   const within = first && [...inputs.keys()].find(path => path === first.path || path.endsWith(`/${first.path}`));
   const folder = within ? within.slice(0, -first.path.length) : "";
   for (const source of record.sources) {
-    const bytes = inputs.get(folder + source.path);
+    const bytes = earlierCopy(source, inputs, folder) ?? inputs.get(folder + source.path);
     if (!bytes) fail("input-missing", source.path);
     if (source.sha256 === undefined) continue;
     if (bytes.length !== source.bytes) fail("input-bytes", source.path, `${source.bytes}`, `${bytes.length}`);

@@ -1,4 +1,4 @@
-// What ranked.js uses of law.js, for the type checker.
+// What ranked.js and notes.js use of the other files, for the type checker.
 
 interface OnBallot { id: string; role: string; at: number; votes: bigint }
 
@@ -23,3 +23,8 @@ declare const value: { number(n: number | bigint): object; option(o: OnBallot): 
 declare class Impossible { constructor(reason: string, about: object) }
 declare function total(numbers: bigint[]): bigint;
 declare function outcomeOf<T>(c: RankedCase, decide: () => T): T | { kind: "unresolved" };
+
+declare const ACCOUNTS: string[];
+declare function canonical(value: unknown): string;
+declare function fail(reason: string, where: string, expected?: string, found?: string): never;
+declare function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[]>;
