@@ -48,6 +48,14 @@ impl Desk {
         assert!(said.contains(words), "{said}");
     }
 
+    /// The text of the English protocol of a result.
+    fn protocol_text(&self, result: &str) -> String {
+        self.said(&format!("protocol {result} --lang en --out {result}.html"));
+        let page = self.read(&format!("{result}.html"));
+        let texts = page.split('<').filter_map(|piece| Some(piece.split_once('>')?.1));
+        texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+    }
+
     fn recount(&self, station: u64, figure: &str, old: u64, new: u64) {
         self.save(
             "recount.csv",
@@ -190,8 +198,11 @@ fn a_replaced_result_stops_and_so_do_two_of_which_neither_replaces_the_other() {
     desk.stops(&format!("B1 {BOTH}"), 3, "B has two results, below/B/B and below/B/B1");
     desk.recount(1, "Ash", 400, 401);
     desk.said(&format!("certify A-election --corrections recount.csv {} --out A2", desk.commission("lower", "A")));
-    desk.stops(&format!("A2 {BOTH}"), 3, "below/A/A is replaced by below/A/A2");
     desk.stops(BOTH, 2, "the commission of A has replaced this result; name A2 instead");
+    desk.recount(1, "Ash", 401, 403);
+    desk.said(&format!("certify A-election --corrections recount.csv {} --out A3", desk.commission("lower", "A")));
+    let last = outcome(&[("Ash", 773), ("Elm", 1300), ("Fir", 140)], "elected", &["Elm"]);
+    assert_eq!(desk.certify(&format!("A3 A2 {BOTH}"), &[]), [last].into());
 }
 
 #[test]
@@ -363,4 +374,128 @@ fn a_late_part_ends_a_lot_and_brings_no_new_name_unseen() {
     desk.said(&format!("certify {BOTH} --accept part-missing --accept part-lacks-option --reason Late --lot Ash"));
     let said = desk.printed("certify total-election C --out all");
     assert!(said.contains("no longer holds") && said.contains("“Ashe” is in none of the earlier results"), "{said}");
+}
+
+#[test]
+fn what_a_region_accepted_is_named_in_the_documents_of_the_nation() {
+    let desk = two_districts();
+    let region = format!("A --lower-commissions lower --part North {}", desk.commission("regions", "North"));
+    desk.stops(&region, 3, "accepts a result without the votes of B: saylau certify");
+    desk.said(&format!("certify {region} --accept part-missing --reason Snowstorm --out North"));
+    assert!(desk.protocol_text("North").contains("Territory: North"));
+    assert!(
+        desk.said("certify North --lower-commissions regions --out nation")
+            .contains("North: No result of B is counted.")
+    );
+    for text in [desk.protocol_text("nation"), desk.read("nation/report.html")] {
+        assert!(text.contains("Accepted by lower commissions") && text.contains("Snowstorm"), "{text}");
+    }
+    desk.said("verify nation --inputs nation-election");
+}
+
+#[test]
+fn accepting_a_station_in_two_parts_says_what_is_left_out() {
+    let desk = two_districts();
+    desk.sign_part("C", &format!("{HEADER}2,900,5,100,200,50\n5,800,3,130,250,20\n"), PRESIDENT);
+    desk.stops(&format!("C {BOTH}"), 3, "If the commission accepts it, with 1 row not counted");
+    desk.said(&format!("certify C {BOTH} --accept station-in-two-parts --reason Twice --out nation"));
+    let text = desk.protocol_text("nation");
+    assert!(text.contains("That of C is not counted.") && text.contains("Rows of the files that are not counted: 1."));
+}
+
+#[test]
+fn the_whole_takes_no_title_of_a_part_and_warns_of_two_questions() {
+    let (desk, vote) = (Desk::new(), "--kind referendum --date 2024-10-06 --amends-constitution no");
+    desk.sign_part("A", "station,on_list,invalid,yes,no\n1,150,0,70,40\n", &format!("{vote} --title Plant?"));
+    desk.sign_part("B", "station,on_list,invalid,yes,no\n2,150,0,50,50\n", &format!("{vote} --title Dam?"));
+    let warning = "“Plant?” and “Dam?” are added up as one question";
+    assert!(desk.printed(&format!("certify {BOTH} --out nation")).contains(warning));
+    let text = desk.protocol_text("nation");
+    assert!(text.contains(warning) && !text.replace(warning, "").contains("Plant?"), "{text}");
+    desk.said("certify A --lower-commissions lower --provisional --out early");
+    assert!(desk.printed("certify early-election B --out late").contains(warning));
+}
+
+#[test]
+fn parts_add_up_under_the_law_that_they_name() {
+    let (desk, vote) = (Desk::new(), "--kind president --law 1998 --date 2026-12-20");
+    desk.sign_part("A", &format!("{HEADER}1,900,5,400,200,50\n"), vote);
+    desk.sign_part("B", &format!("{HEADER}2,900,5,300,100,50\n"), vote);
+    assert_eq!(
+        desk.certify(BOTH, &[]),
+        [outcome(&[("Ash", 700), ("Elm", 300), ("Fir", 100)], "elected", &["Ash"])].into()
+    );
+    assert_eq!(desk.record("out").edition, desk.record("A").edition);
+}
+
+#[test]
+fn rows_that_are_no_stations_below_are_none_above() {
+    let desk = Desk::new();
+    desk.sign_part("A", "district,invalid,Ash,Elm\nEast,5,4000,2000\nWest,5,3000,2500\n", PRESIDENT);
+    desk.said("certify A --lower-commissions lower --out nation");
+    assert!(!desk.protocol_text("nation").to_lowercase().contains("stations counted"));
+}
+
+#[test]
+fn a_trial_is_not_replaced_and_a_runoff_replaces_nothing() {
+    let desk = Desk::new();
+    desk.sign_part("A", &format!("{HEADER}1,900,5,400,300,150\n"), PRESIDENT);
+    let signing = desk.commission("lower", "A");
+    desk.said("certify A --lower-commissions lower --out nation");
+    desk.recount(1, "Ash", 400, 401);
+    desk.said("certify A-election --corrections recount.csv --out trial");
+    fs::remove_dir_all(desk.path().join("trial")).unwrap();
+    desk.recount(1, "Elm", 300, 299);
+    desk.said(&format!("certify A-election --corrections recount.csv {signing} --out A2"));
+    desk.said("verify A2 --former A");
+    desk.save("second.csv", "station,on_list,invalid,Ash,Elm\n1,900,2,400,440\n");
+    desk.said(&format!("certify A-election --second-round second.csv --second-date 2005-12-18 {signing} --out A3"));
+    assert_eq!(desk.record("A3").replaces, None);
+    // The nation never saw the recount, so its first round changes too.
+    desk.said("certify nation-election A3 --out final");
+    assert_eq!(desk.record("final").replaces, desk.record("nation").sha256().ok());
+}
+
+#[test]
+fn the_printed_command_for_a_runoff_leaves_a_signed_result_alone() {
+    let desk = Desk::new();
+    desk.save("first.csv", format!("{HEADER}1,900,5,400,300,150\n"));
+    let said = desk.said(&format!("certify first.csv {PRESIDENT} {} --out first", desk.commission(".", "Central")));
+    assert!(said.contains("saylau certify first-election --out first-runoff --second-round FILE"), "{said}");
+}
+
+#[test]
+fn a_chamber_has_the_party_of_a_runoff_winner_and_a_list_without_candidates() {
+    let desk = Desk::new();
+    desk.save("first.csv", "constituency,candidate,votes\n1,Ash,45\n1,Elm,40\n1,Fir,15\n")
+        .save("lists.csv", "party,votes\nUnity,50\nLabour,30\nGreen,20\n")
+        .save("second.csv", "constituency,candidate,votes\n1,Ash,40\n1,Elm,60\n")
+        .save("names.csv", "constituency,name,party\n1,Ash,Unity\n1,Elm,Labour\n1,Fir,Unity\n");
+    let line = "certify first.csv lists.csv --kind majilis --date 2004-09-19 --second-round second.csv --second-date 2004-10-03";
+    desk.said(&format!("{line} --candidates names.csv --out once"));
+    desk.said(&format!("{line} --out plain"));
+    desk.said("certify plain-election --candidates names.csv --out later");
+    for text in ["once", "later"].map(|result| desk.protocol_text(result)) {
+        assert!(
+            text.contains("Labour 4 four") && text.contains("Green 2 two") && !text.contains("Party not stated"),
+            "{text}"
+        );
+    }
+
+    desk.save("few.csv", "party,position,name\nGreen,1,Reed\n")
+        .said("certify plain-election --lists few.csv --out few");
+    let text = desk.protocol_text("few");
+    assert!(
+        text.contains("Vacant 1 one") && !text.contains("seat is still open") && !text.contains("Not filled yet"),
+        "{text}"
+    );
+}
+
+#[test]
+fn an_observers_stations_are_compared_across_constituencies() {
+    let desk = Desk::new();
+    desk.save("all.csv", "constituency,station,candidate,votes\n1,11,Ash,60\n1,11,Elm,40\n2,21,Fir,51\n2,21,Oak,44\n")
+        .save("seen.csv", "station,candidate,votes\n11,Ash,60\n11,Elm,40\n21,Fir,51\n21,Oak,44\n")
+        .said("certify all.csv --kind majilis-constituency --date 2023-03-19 --out o");
+    assert!(desk.said("diff o seen.csv").contains("agree: 2 of 2"));
 }

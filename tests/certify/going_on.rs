@@ -228,6 +228,10 @@ fn a_total_row_is_settled_by_the_corrections_that_make_it_add_up() {
             .contains("1,280")
     );
     desk.said("verify o --inputs o-election");
+    assert!(
+        !desk.read("o/findings.csv").contains("isn't the sum")
+            && !desk.read("o/findings.csv").contains("the places make")
+    );
 
     // An election that was stored without the key keeps its finding.
     desk.save("o-election/election.toml", desk.read("o-election/election.toml").replace("settle_totals = true", ""));

@@ -57,12 +57,12 @@ fn a_tie_a_correction_and_a_runoff_lead_to_a_signed_result() {
         let runoff = desk.follow(&corrected, &[("FILE", "b.csv"), ("DAY", "2005-12-18")], signed);
         ends(&runoff, 0, "Fir is elected President");
     }
-    desk.said("verify a-result --inputs a-election --commission members.csv --require-signatures");
-    let record = desk.read("a-result/record.json");
+    desk.said("verify a-result-runoff --inputs a-election --commission members.csv --require-signatures");
+    let record = desk.read("a-result-runoff/record.json");
     for kept in ["recount", "2005-12-06", "A. Abenova", "[42,30,30]"] {
         assert!(record.contains(kept), "{kept}");
     }
-    assert_eq!(desk.names(), "a-election a-result a.csv b.csv c.csv chair chair.pub members.csv");
+    assert_eq!(desk.names(), "a-election a-result a-result-runoff a.csv b.csv c.csv chair chair.pub members.csv");
 }
 
 #[test]

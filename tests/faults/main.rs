@@ -22,4 +22,6 @@ mod history;
 #[cfg(unix)]
 mod killed;
 #[cfg(unix)]
+mod levels;
+#[cfg(unix)]
 mod work;

@@ -187,13 +187,17 @@ fn summary(result: &ElectionResult, written: &Written, arguments: &Arguments, (f
     let mut summary = Summary::new(record, signatures, lang, origin, arguments.steps);
     // The command line does not show which election a folder holds.
     let title = (!from_files && !quiet()).then(|| format!("{}\n\n", summary.title));
+    // A signed result is never overwritten.
+    let has_keys = record.commission.iter().flat_map(|commission| &commission.members).any(|one| one.key.is_some());
+    let mut out = out.components().as_path().as_os_str().to_owned();
+    out.push(if has_keys { "-runoff" } else { "" });
     let law = arguments
         .drafting
         .law
         .iter()
         .flat_map(|law| ["--law", law])
         .chain(arguments.merge_small.then_some("--merge-small"));
-    let again = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), out.as_os_str()];
+    let again = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), &out];
     let again: Vec<OsString> = again.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
     let runoff = advice::after_the_runoff(record, &advice::typed(&again));
     let can_sign = !arguments.provisional && summary.signing.is_some();

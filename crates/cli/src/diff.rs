@@ -3,15 +3,18 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::Purpose;
 use saylau_job::Election;
+use saylau_record::places::says_station;
 use saylau_record::record::record_at;
 use saylau_report::{Observation, compare, render_comparison, render_observation};
 use saylau_sheets::alike::fold;
 use saylau_tally::election::ContestKind;
+use saylau_tally::mapping::{Mapping, Meaning};
 use saylau_tally::message::say;
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Language};
 use saylau_words::Words;
 
 use crate::arguments::Lang;
@@ -99,6 +102,25 @@ fn of_results(arguments: &Arguments, second: &Path) -> Result<Exit, Failure> {
     Ok(if comparison.equal { Exit::Done } else { Exit::Differs })
 }
 
+/// Stations with different candidates are read as contests. Names the only row of each after its station, and returns
+/// whether that was needed.
+fn restore_stations(loaded: &mut Loaded) -> bool {
+    let has_station_as_contest = |mapping: &Mapping| {
+        let headers =
+            |meaning| mapping.columns.get(&meaning).into_iter().flatten().filter_map(|one| one.header.as_deref());
+        headers(Meaning::Station).next().is_none() && headers(Meaning::Contest).any(says_station)
+    };
+    if loaded.mappings.is_empty() || !loaded.mappings.iter().all(has_station_as_contest) {
+        return false;
+    }
+    for (contest, count) in loaded.election.contests.iter().zip(&mut loaded.counts) {
+        for row in &mut count.stations {
+            row.station = Id::new(contest.title.get(Language::English)).unwrap_or_else(|_| contest.id.clone());
+        }
+    }
+    true
+}
+
 fn of_observer(arguments: &Arguments, files: Election, format: MessageFormat) -> Result<Exit, Failure> {
     let (result, against, language) = (&arguments.first, arguments.against.as_ref(), arguments.lang.into());
     let election = record_at(result)?.election;
@@ -110,10 +132,11 @@ fn of_observer(arguments: &Arguments, files: Election, format: MessageFormat) ->
     let files = if is_referendum { files.option("kind", "referendum").option("date", election.date) } else { files };
     // Some stations decide nothing, so the questions that guard an outcome are not asked.
     let mut plan = files.plan(Purpose::Sums, Digests::Unseen)?.plan;
-    let loaded = plan.sums()?;
-    match format {
-        MessageFormat::Text => say_what_was_read(&plan, &loaded, false, &Words::of(language))?,
-        MessageFormat::Json => say_rows(&loaded.findings, &loaded.set_aside, language, format)?,
+    let mut loaded = plan.sums()?;
+    if restore_stations(&mut loaded) || format == MessageFormat::Json {
+        say_rows(&loaded.findings, &loaded.set_aside, language, format)?;
+    } else {
+        say_what_was_read(&plan, &loaded, false, &Words::of(language))?;
     }
     let observation = Observation::of(result, against, (&loaded.election, &loaded.counts, &loaded.findings), fold)?;
     let text = if arguments.json {

@@ -72,6 +72,7 @@ pub(crate) struct ElectionFormat {
     pub corrections: Option<CorrectionsFormat>,
     pub secrecy: Option<SecrecyFormat>,
     pub replaces: Option<Spanned<String>>,
+    pub earlier: Option<crate::Earlier>,
     pub previous: Option<Spanned<String>>,
 }
 
@@ -91,6 +92,7 @@ pub(crate) struct AssumptionFormat {
 pub(crate) struct BelowFormat {
     pub result: Spanned<String>,
     pub commission: Option<Spanned<String>>,
+    pub revision: Option<Spanned<u64>>,
     #[serde(default)]
     pub contests: BTreeMap<String, String>,
     #[serde(default)]

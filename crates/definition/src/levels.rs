@@ -8,9 +8,9 @@ use saylau_tally::text::Id;
 use serde::Deserialize;
 use toml::Spanned;
 
-use crate::ElectionFile;
 use crate::commission::public_key;
 use crate::format::{BelowFormat, ElectionFormat};
+use crate::{ElectionFile, premises};
 
 /// One `[[lower_commission]]`, as it was published before the vote.
 #[derive(Clone, Debug, Deserialize)]
@@ -32,6 +32,8 @@ pub struct LowerCommission {
 pub struct PartSettings {
     /// The folder of the result.
     pub result: Spanned<String>,
+    /// From revision 2, its corrections and acceptances are shown here, and it may be decided under a named edition.
+    pub revision: u64,
     /// Its contests that have another identifier here.
     pub contests: BTreeMap<String, String>,
     /// Its names that are spelt otherwise here: of the part, of options, constituencies and regions.
@@ -60,13 +62,18 @@ pub(super) fn commissions(file: &ElectionFile, format: &ElectionFormat) -> Resul
 
 pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<PartSettings>, Error> {
     let mut all = Vec::new();
-    for BelowFormat { result, commission, contests, names } in &format.below {
+    for BelowFormat { result, commission, revision, contests, names } in &format.below {
         match commission {
             None if format.lower_commission.is_empty() => {
                 let error = file.complain(result.span(), say!("nothing says who has to sign this result"));
                 return Err(error.help(say!("add `commission` with its digest, or a table `[[lower_commission]]`")));
             }
-            None => all.push(PartSettings { result: result.clone(), contests: contests.clone(), names: names.clone() }),
+            None => all.push(PartSettings {
+                result: result.clone(),
+                revision: premises::revision(file, revision.as_ref())?,
+                contests: contests.clone(),
+                names: names.clone(),
+            }),
             Some(_) if contests.is_empty() && names.is_empty() => {}
             Some(digest) => {
                 let why = say!("`contests` and `names` need a table `[[lower_commission]]` instead of this digest");

@@ -20,6 +20,7 @@ mod commission;
 mod contests;
 mod decisions;
 mod described;
+mod earlier;
 mod format;
 mod layouts;
 mod levels;
@@ -53,6 +54,8 @@ use toml::value::Datetime;
 pub use self::calendar::CalendarSettings;
 pub use self::commission::announced;
 pub use self::described::{Description, Lines, Rule};
+#[doc(hidden)]
+pub use self::earlier::Earlier;
 use self::format::BelowFormat;
 #[doc(hidden)]
 pub use self::format::Original;

@@ -11,7 +11,7 @@ use toml::Spanned;
 
 use crate::format::{BarFormat, ElectionFormat};
 use crate::values::OneOrMany;
-use crate::{ElectionFile, LowerCommission, PartSettings, PartyList, levels, lists, rule};
+use crate::{Earlier, ElectionFile, LowerCommission, PartSettings, PartyList, levels, lists, rule};
 
 /// What `[law]`, `[[reading]]`, `[[expect]]`, `[[lower_commission]]` and `[[list]]` say.
 #[derive(Debug, Default)]
@@ -33,6 +33,8 @@ pub struct Premises {
     pub lower_commissions: Vec<LowerCommission>,
     /// The results that are held against them.
     pub parts: Vec<PartSettings>,
+    /// The results that came before this one.
+    pub earlier: Option<Earlier>,
     /// The candidates of the party lists.
     pub lists: Vec<Spanned<PartyList>>,
 }
@@ -94,6 +96,15 @@ enum BallotPaper {
     AsFound,
 }
 
+/// Validates a stated revision. Without one, the first applies.
+pub(super) fn revision(file: &ElectionFile, stated: Option<&Spanned<u64>>) -> Result<u64, Error> {
+    match stated {
+        None => Ok(1),
+        Some(revision) if (1..=2).contains(revision.get_ref()) => Ok(*revision.get_ref()),
+        Some(revision) => Err(file.complain(revision.span(), say!("this release knows the revisions 1 and 2"))),
+    }
+}
+
 pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Election) -> Result<Premises, Error> {
     let edition = |name: &Spanned<String>| {
         Edition::named(name.get_ref()).ok_or_else(|| {
@@ -109,12 +120,10 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         let contests = figures.contest.0.iter().map(|name| file.contest(name, election)).collect::<Result<_, _>>()?;
         Ok(ControlFigures { contests, ..figures.clone() })
     };
-    if let Some(revision) = format.revision.as_ref().filter(|revision| !(1..=2).contains(revision.get_ref())) {
-        return Err(file.complain(revision.span(), say!("this release knows the revisions 1 and 2")));
-    }
     let readings = || format.reading.iter();
     Ok(Premises {
-        revision: format.revision.as_ref().map_or(1, |revision| *revision.get_ref()),
+        revision: revision(file, format.revision.as_ref())?,
+        earlier: format.earlier.clone(),
         lower_commissions: levels::commissions(file, format)?,
         parts: levels::parts(file, format)?,
         lists: lists::read(file, format)?,

@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use saylau_definition::{Assumption, Premises};
+use saylau_definition::{Assumption, Earlier, Premises};
+use saylau_record::replaced;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
@@ -14,11 +15,16 @@ use crate::Loaded;
 use crate::doubts::controls::{self, Reconciled};
 use crate::scope::Scope;
 
-/// Checks the control figures, and adds the note.
+/// Checks the control figures, and adds the note and those about earlier results.
 pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount], findings: &mut Vec<Finding>) {
     let (differences, reconciled) = controls::check(&scope.file.premises().controls, election, counts);
     findings.retain(|finding| reconciled != Reconciled::All || finding.code != Code::VotesUnchecked);
     findings.extend(differences.into_iter().chain(finding(scope, reconciled)));
+    if let Some(Earlier { results, outcomes }) = &scope.file.premises().earlier {
+        // If `replaces` was edited by hand, the outcomes are those of another result.
+        let outcomes = outcomes.as_deref().filter(|_| results.last() == scope.settings.replaces.as_ref());
+        findings.extend(replaced::notes(results, outcomes));
+    }
 }
 
 /// The note; `None` if `election.toml` says nothing of all this, so that a stored election keeps its findings.

@@ -2857,4 +2857,7 @@ saylau_tally::message::texts! {
     "The columns were guessed."
         "Бағандар автоматты түрде танылды."
         "Столбцы распознаны автоматически."
+    "the parts were certified under different editions of the law; say which holds with --law"
+        "бөліктердің қорытындылары заңның әртүрлі редакциялары бойынша бекітілген; қажеттісін --law арқылы көрсетіңіз"
+        "итоги частей утверждены по разным редакциям закона; укажите нужную через --law"
 }

@@ -67,6 +67,19 @@ pub(crate) fn keep_with<T>(
 /// same, and is found where it lies beside the folder.
 pub(crate) fn note_result(place: &Path, mut history: History, record: &Record) {
     history.add_result(record);
+    write_states(place, &history);
+}
+
+/// Notes that the result with this `record` digest is signed, so that a later one can tell it from a trial.
+pub(crate) fn note_signed(place: &Path, record: &str) {
+    let Ok(mut history) = History::of(&InputPath::on_disk(place)) else { return };
+    for made in history.states.iter_mut().flat_map(|state| &mut state.result) {
+        made.signed |= made.record == record;
+    }
+    write_states(place, &history);
+}
+
+fn write_states(place: &Path, history: &History) {
     let (path, list) = (place.join(HISTORY).join(STATES), history.list());
     if fs::read(&path).is_ok_and(|there| there != list) {
         let _ = put_files(&[(&path, &list)]);

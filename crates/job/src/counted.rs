@@ -16,6 +16,7 @@ use crate::election_folder::TOML;
 use crate::history::{History, is_amended};
 use crate::paths::{result_beside, without_endings};
 use crate::planned::Given;
+use crate::replaced::Succession;
 use crate::{Decided, Election, Error, Planned, Reading, guards, replaced};
 
 /// An election with its count, and what the law makes of it.
@@ -114,10 +115,10 @@ impl Given<'_> {
     fn take_count(
         &self,
         planned: &mut Planned,
-        replaced: impl FnOnce(&Loaded) -> Result<Option<String>, Error>,
+        replaced: impl FnOnce(&Loaded) -> Result<Option<Succession>, Error>,
     ) -> Result<Loaded, Error> {
         let loaded = planned.plan.take_count()?;
-        replaced(&loaded)?.map_or(Ok(loaded), |record| self.replacing(planned, &record))
+        replaced(&loaded)?.map_or(Ok(loaded), |succession| self.following(planned, &succession))
     }
 
     fn of_continued(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {

@@ -123,6 +123,12 @@ impl Error {
         error
     }
 
+    /// Attaches the question that settles it.
+    pub(crate) fn asking(mut self, question: Question) -> Self {
+        self.0.questions = vec![question];
+        self
+    }
+
     pub(crate) fn after(mut self, decided: Decided, folder: &Path) -> Self {
         self.0.findings = Finding::all(&decided.loaded.findings, &decided.loaded.acceptances, decided.election());
         self.0.undecidable = Some((decided, folder.to_owned()));

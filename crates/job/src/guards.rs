@@ -7,8 +7,8 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::message::{Message, say};
 use saylau_words::Phrases;
 
-use crate::Error;
 use crate::planned::Given;
+use crate::{Error, Question};
 
 /// One ballot in so many may be there twice by mistake.
 const MOST_REPEATED: u64 = 10;
@@ -148,7 +148,10 @@ pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
 /// A result that is kept has to say on which day each round was held.
 pub fn has_every_day(plan: &Plan) -> Result<(), Error> {
     if plan.lacks_second_date {
-        return Err(say!("add the day of the second round, such as --second-date 1999-01-24").into());
+        let error = Error::from(say!("add the day of the second round, such as --second-date 1999-01-24"));
+        let question = Question::stated(say!("Say on which day the second round was held"), "second-date", "DAY");
+        // The message is the advice.
+        return Err(error.asking(Question { advice: None, ..question }));
     }
     Ok(())
 }

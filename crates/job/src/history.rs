@@ -8,9 +8,13 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use saylau_ingest::Loaded;
+use saylau_record::digest::sha256;
 use saylau_record::record::Record;
+use saylau_record::replaced;
 use saylau_sheets::input::{Entry, InputPath, Store};
+use saylau_tally::count::ContestSums;
 use saylau_tally::finding::Source;
+use saylau_tally::law::ChangedOutcome;
 use saylau_tally::mapping::Layout;
 use saylau_tally::message::say;
 use serde::{Deserialize, Serialize};
@@ -58,15 +62,38 @@ pub(crate) struct Made {
     pub record: String,
     pub replaces: Option<String>,
     pub corrections: usize,
+    /// Its outcomes. Histories of earlier releases lack them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outcomes: Option<Vec<ChangedOutcome>>,
+    /// The [digests](count_digests) of its sums.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub counts: Vec<String>,
+    /// Whether it was signed when it was written.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub signed: bool,
 }
 
 impl Made {
     /// Nothing for a result that no commission can sign.
     pub(crate) fn of(record: &Record) -> Option<Self> {
-        let corrections = record.corrections.as_ref().map_or(0, |corrections| corrections.made.len());
-        let made = Self { record: record.sha256().ok()?, replaces: record.replaces.clone(), corrections };
-        (!record.provisional && !record.is_what_if()).then_some(made)
+        if record.provisional || (record.is_what_if() && record.named_edition() != Some(&record.edition.name)) {
+            return None;
+        }
+        Some(Self {
+            record: record.sha256().ok()?,
+            replaces: record.replaces.clone(),
+            corrections: record.corrections.as_ref().map_or(0, |corrections| corrections.made.len()),
+            outcomes: Some(replaced::outcomes(record)),
+            counts: record.sums.iter().flat_map(count_digests).collect(),
+            signed: false,
+        })
     }
+}
+
+/// A digest of the sums of each constituency of a contest.
+pub(crate) fn count_digests(sums: &ContestSums) -> impl Iterator<Item = String> {
+    let counts = sums.constituencies.iter().map(|(id, count)| (&sums.contest, id, &count.votes, &count.accounts));
+    counts.map(|count| sha256(&serde_json::to_vec(&count).unwrap_or_default()))
 }
 
 #[derive(Default)]
@@ -132,7 +159,8 @@ impl History {
     /// Notes the result of the latest state.
     pub(crate) fn add_result(&mut self, record: &Record) {
         if let Some((state, made)) = self.states.last_mut().zip(Made::of(record)) {
-            state.result = Some(made);
+            let signed = state.result.as_ref().is_some_and(|known| known.signed && known.record == made.record);
+            state.result = Some(Made { signed, ..made });
         }
     }
 

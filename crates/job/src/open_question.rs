@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_record::certification::Certification;
 use saylau_tally::election::Election;
+use saylau_tally::finding::LaterCode;
 use saylau_tally::law::ContestResult;
 use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{self, Determination, Outcome, QuestionKind};
@@ -26,7 +27,37 @@ fn with_placeholder(options: &[(&str, &str)], meaning: Message) -> Answer {
     Answer { placeholder: options.len().checked_sub(1), ..answer(options, meaning) }
 }
 
+/// Returns the words that introduce an acceptance, with the votes that the result would leave out.
+fn effect_of_accepting(certification: &Certification) -> Message {
+    let open: Vec<_> = certification.open_findings().collect();
+    let missing = open.iter().filter(|finding| finding.code == LaterCode::PartMissing.name());
+    let parts: BTreeSet<&str> = missing.filter_map(|finding| finding.text("part")).collect();
+    let parts = parts.into_iter().map(visible).collect::<Vec<_>>().join(", ");
+    let lines: BTreeSet<_> =
+        open.iter().filter_map(|finding| finding.place.as_ref()).map(|at| (&at.file, at.line)).collect();
+    let rows = certification.set_aside.iter().filter(|row| lines.contains(&(&row.place.file, row.place.line))).count();
+    match (parts.is_empty(), rows) {
+        (true, 0) => say!("If the commission accepts it"),
+        (true, rows) => say!("If the commission accepts it, with {} {0|row|rows} not counted", rows),
+        (false, 0) => say!("If the commission accepts a result without the votes of {parts}"),
+        (false, rows) => say!(
+            "If the commission accepts a result without the votes of {parts}, and with {} {0|row|rows} not counted",
+            rows
+        ),
+    }
+}
+
 impl Question {
+    /// A question that is answered by the value of one option.
+    pub(crate) fn stated(text: Message, option: &str, placeholder: &str) -> Self {
+        Self {
+            answers: vec![with_placeholder(&[(option, placeholder)], text.clone())],
+            advice: Some((text.clone(), format!("--{option} {placeholder}"))),
+            choose: 1,
+            text,
+        }
+    }
+
     /// What stands against a certification. Findings come first, for with other figures a question of the law may go away.
     #[doc(hidden)]
     pub fn of_refusal(certification: &Certification) -> Vec<Self> {
@@ -39,8 +70,9 @@ impl Question {
         // The command takes one reason, so its advice accepts all findings at once.
         let acceptable = firsts.iter().filter(|finding| !finding.lacks_figures());
         let all: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
+        let accepts = effect_of_accepting(certification);
         let asked = |(finding, worded): (&saylau_tally::finding::Finding, Finding)| {
-            let (accepts, may_be_accepted) = (say!("If the commission accepts it"), !finding.lacks_figures());
+            let (accepts, may_be_accepted) = (accepts.clone(), !finding.lacks_figures());
             let accepted = with_placeholder(&[("accept", &finding.code), ("reason", "TEXT")], accepts.clone());
             Self {
                 text: Message::in_each_language(|language| worded.text(language)),
@@ -81,12 +113,7 @@ impl Unresolved<'_> {
             determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
         let among: Vec<&str> = question.among.iter().map(Id::as_str).collect();
         let is_one_sitting = election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1);
-        let stated = |text: Message, option: &str, placeholder: &str| Question {
-            answers: vec![with_placeholder(&[(option, placeholder)], text.clone())],
-            advice: Some((text.clone(), format!("--{option} {placeholder}"))),
-            choose: 1,
-            text,
-        };
+        let stated = Question::stated;
         Some(match (question.kind, &among[..]) {
             (QuestionKind::MissingFigure, ["on_list"]) => stated(
                 say!(

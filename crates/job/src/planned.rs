@@ -14,6 +14,7 @@ use saylau_tally::message::{ToMessage, say};
 use crate::election::Holds;
 use crate::election_folder::TOML;
 use crate::history::in_memory;
+use crate::replaced::Succession;
 use crate::settings::Settings;
 use crate::{Election, Error, edition_named, guards, input, typed_paper};
 
@@ -205,10 +206,10 @@ impl Given<'_> {
         self.planned(purpose, digests, plan).map_err(Error::without_its_draft)
     }
 
-    /// Has a plan name the result that it replaces, and gives its new count.
-    pub(crate) fn replacing(&self, planned: &mut Planned, record: &str) -> Result<Loaded, Error> {
+    /// Has a plan name the results that it follows, and returns its new count.
+    pub(crate) fn following(&self, planned: &mut Planned, succession: &Succession) -> Result<Loaded, Error> {
         let request = Request::new(&self.files, &self.look(), &self.settings.choices, &self.options());
-        Ok(planned.plan.replace_result(record, &request)?)
+        Ok(planned.plan.follow_results(succession.replaces.as_deref(), &succession.earlier, &request)?)
     }
 
     /// Adds what is said to the election in a folder, and counts it.

@@ -139,6 +139,9 @@ impl ElectionResult {
             Origin::Stored(_) => write(),
         }?;
         let signed = to_sign.zip(signatures).map(|(to_sign, made)| to_sign.attach(made, &[])).transpose()?;
+        if let Some(folder) = counted.folder(out).ok().filter(|_| signed.is_some()) {
+            continued_folder::note_signed(&folder, &documents.record_sha256());
+        }
         Ok(Written { folder: written.folder, signed })
     }
 

@@ -13,6 +13,7 @@ use crate::digest;
 use crate::known::Known;
 use crate::reading::{self, Unread};
 use crate::record::Record;
+use crate::replaced;
 use crate::signatures::{SignatureFiles, Signatures, Standing};
 use crate::state::State;
 
@@ -25,8 +26,8 @@ pub struct Below {
     pub sha256: String,
     /// The digest of the commission that signed it.
     commission: String,
-    /// The digest of the record that it replaces.
-    replaces: Option<String>,
+    /// The digests of the records that it supersedes.
+    superseded: Vec<String>,
 }
 
 /// The files of a result of the level below, and what is known of it.
@@ -51,7 +52,7 @@ impl Below {
         let record = Self::read(given.path, given.record)?;
         match json_difference("election", &election(&record.election), &record.election) {
             Some(difference) => Err(differs(Code::BelowOtherElection, given.path, &difference)),
-            None => Self::of_record(given, &record),
+            None => Self::of_record(given, &record)?.under_law_in_force(&record),
         }
     }
 
@@ -92,7 +93,11 @@ impl Below {
         if record.digests.results_csv != given.results_csv {
             return altered(&difference("results.csv", "SHA-256", &record.digests.results_csv, given.results_csv));
         }
-        if !State::of(record, None).is_final() {
+        let is_final = match State::of(record, None) {
+            State::OtherEdition { .. } => record.named_edition().is_some() && !record.has_open_question(),
+            state => state.is_final(),
+        };
+        if !is_final {
             return Err(Box::new(refused(Code::BelowNotFinal)));
         }
         if !record.secrecy.merged.is_empty() {
@@ -102,8 +107,14 @@ impl Below {
             path: given.path.to_owned(),
             sha256: digest::sha256(given.record),
             commission: given.commission.to_owned(),
-            replaces: record.replaces.clone(),
+            superseded: replaced::superseded(record).map(str::to_owned).collect(),
         })
+    }
+
+    /// Refuses a result that was decided under another edition of the law than that of its day.
+    #[doc(hidden)]
+    pub fn under_law_in_force(self, record: &Record) -> Result<Self, Box<Finding>> {
+        if record.is_what_if() { Err(Box::new(refused(Code::BelowNotFinal, &self.path))) } else { Ok(self) }
     }
 
     /// Why one of several results does not count that all count by themselves: an earlier one is the same, or one of its commission replaces it.
@@ -114,8 +125,7 @@ impl Below {
         if let Some(same) = all[..at].iter().find(|other| other.sha256 == this.sha256) {
             return Some(refused(Code::BelowRepeated, same));
         }
-        let replaces =
-            |other: &&Self| other.commission == this.commission && other.replaces.as_ref() == Some(&this.sha256);
+        let replaces = |other: &&Self| other.commission == this.commission && other.superseded.contains(&this.sha256);
         all.iter().find(replaces).map(|other| refused(Code::BelowReplaced, other))
     }
 }

@@ -40,7 +40,11 @@ pub mod mappings;
 #[doc(hidden)]
 pub mod openssh;
 #[doc(hidden)]
+pub mod part_acts;
+#[doc(hidden)]
 pub mod parts;
+#[doc(hidden)]
+pub mod places;
 pub mod previous;
 pub mod private_key;
 pub mod proof;
@@ -49,6 +53,8 @@ pub mod put_files;
 pub mod reading;
 pub mod record;
 pub mod rejected_csv;
+#[doc(hidden)]
+pub mod replaced;
 pub mod result_file;
 pub mod results_csv;
 pub mod secrecy;

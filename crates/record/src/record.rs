@@ -52,7 +52,17 @@ pub const ALWAYS_LISTED: [Code; 8] = [
 /// Whether the notes of this code are rows of a table, which a record holds in full.
 #[doc(hidden)]
 pub fn is_table_row(code: &str) -> bool {
-    [LaterCode::PartFigures, LaterCode::ListCandidates, LaterCode::ListDeputies].iter().any(|row| row.name() == code)
+    const ROWS: [LaterCode; 8] = [
+        LaterCode::EarlierResults,
+        LaterCode::ListCandidates,
+        LaterCode::ListDeputies,
+        LaterCode::PartAccepted,
+        LaterCode::PartCorrection,
+        LaterCode::PartFigures,
+        LaterCode::PartNotStations,
+        LaterCode::ReplacedOutcome,
+    ];
+    ROWS.iter().any(|row| row.name() == code)
 }
 
 /// What was counted, what the law makes of it, and why.
@@ -257,6 +267,12 @@ impl Record {
     pub fn is_what_if(&self) -> bool {
         let in_force = law::Edition::on(self.election.date).map(law::Edition::name);
         !self.is_all_custom() && in_force != Some(self.edition.name.as_str())
+    }
+
+    /// The edition of the law that `election.toml` names, if it names one.
+    #[doc(hidden)]
+    pub fn named_edition(&self) -> Option<&str> {
+        self.listed(LaterCode::RestsOn.name()).next()?.text("edition")
     }
 
     /// Whether every contest is decided by a rule of its own, and none by an edition of the law.

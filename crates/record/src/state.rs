@@ -59,8 +59,7 @@ impl State {
         if record.is_what_if() {
             return Self::OtherEdition { edition: record.edition.name.clone() };
         }
-        let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
-        if accepted < blocking || !record.results.iter().all(is_resolved) {
+        if record.has_open_question() {
             return Self::Open;
         }
         let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
@@ -80,6 +79,12 @@ impl State {
 }
 
 impl Record {
+    /// Whether an outcome is open, or nobody has accepted a blocking finding.
+    pub(crate) fn has_open_question(&self) -> bool {
+        let (blocking, accepted) = self.findings.of_severity(Severity::Blocking);
+        accepted < blocking || !self.results.iter().all(is_resolved)
+    }
+
     /// How far the count of a contest is; nothing where all stations are in, as far as anybody says. What a commission accepted to be
     /// without a protocol is no longer waited for, and without anything open the result is not provisional.
     pub fn progress(&self, contest: &Id) -> Option<Progress> {

@@ -9,7 +9,7 @@ use std::path::Path;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::digest::{Hasher, hexadecimal};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::{Code, Finding, LaterCode, SetAside, Severity};
+use saylau_tally::finding::{Code, Finding, SetAside, Severity};
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Id;
 
@@ -25,6 +25,7 @@ use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
 use saylau_record::write::{Pieces, Streamed, Written};
 use saylau_record::{deputies, digest, rejected_csv, results_csv, tree};
+use saylau_record::{part_acts, replaced};
 
 /// What the result of an election looks like in a folder.
 pub(crate) static ELECTION: Form = Form {
@@ -130,7 +131,8 @@ impl Documents {
             ));
         }
         // The sum of a part could give away a station that is merged with one of another part.
-        findings.retain(|finding| merged.is_empty() || finding.code != LaterCode::PartFigures.name());
+        findings.retain(|finding| merged.is_empty() || !part_acts::has_figures(finding));
+        findings.retain(|finding| !replaced::is_unchanged(finding, certification.results));
         findings.extend(told.iter().cloned());
         let secrecy = Secrecy { merged, min_ballots: certification.bounds().map(|(_, bound)| bound).collect() };
         let ordered = findings_csv::ordered(&findings, certification.acceptances);

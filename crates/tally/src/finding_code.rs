@@ -89,6 +89,8 @@ codes! {
     ListCandidates = "list-candidates", ListDeputies = "list-deputies",
     MoreVotesThanValidBallots = "more-votes-than-valid-ballots",
     StationOverVoters = "station-over-voters", LastLineUnfinished = "last-line-unfinished",
+    PartCorrection = "part-correction", PartAccepted = "part-accepted", PartNotStations = "part-not-stations",
+    EarlierResults = "earlier-results", ReplacedOutcome = "replaced-outcome",
 }
 
 impl Code {

@@ -16,3 +16,7 @@ correction-not-reported = not reported
 correction-no-outcome = the law gives no outcome for the figures as they were
 corrections-outcomes-same = The corrections changed no outcome.
 corrections-totals = Totals before and after the corrections
+column-outcome-replaced = Outcome in the replaced result
+column-outcome-now = Outcome now
+replaced-outcomes-same = No outcome differs from that of the replaced result.
+replaced-outcome-changed = The outcome differs from that of the replaced result.

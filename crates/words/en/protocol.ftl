@@ -5,6 +5,7 @@ protocol-day = Day of voting
 protocol-office = Office
 protocol-question = Question
 protocol-constituency = Constituency
+protocol-part = Territory
 protocol-constituencies = { $constituencies } { $constituencies-plural ->
     [one] constituency
    *[other] constituencies
@@ -70,6 +71,7 @@ protocol-annex-reading = { $warnings-any ->
 }
 protocol-law-in-part = Some rules of the Law on Elections of that day are inferred from its other versions.
 protocol-corrected = The decision rests on the corrected figures above.
+protocol-rows-not-counted = Rows of the files that are not counted: { $rows }. They are listed in the electronic copy.
 parts-title = Summary table
 parts-commission = Lower commission
 parts-total = Total

@@ -36,6 +36,11 @@ decided-station = { $station } ({ $voters } { $voters-plural ->
 decided-could-turn = The voters of the missing stations could have changed an outcome.
 decided-accepted = The commission accepted: { $list }.
 decided-replaces = This result replaces an earlier one, whose SHA-256 begins with { $former }.
+decided-outcome-was = The outcome has changed. It was: { $outcome }.
+decided-outcomes-changed = Outcomes that differ from the replaced result: { $changed }.
+below-corrected = Lower commissions corrected figures: { $list }.
+below-accepted = Lower commissions accepted findings: { $list }.
+below-unlisted = { $more } more are listed in the result of that commission.
 
 leads = { $leader } leads with { $votes } { $votes-plural ->
     [one] vote

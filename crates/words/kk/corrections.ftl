@@ -16,3 +16,7 @@ correction-not-reported = көрсетілмеген
 correction-no-outcome = бұрынғы сандар бойынша заң қорытынды бермейді
 corrections-outcomes-same = Түзетулер бірде-бір қорытындыны өзгерткен жоқ.
 corrections-totals = Түзетулерге дейінгі және кейінгі қорытынды
+column-outcome-replaced = Алмастырылған нәтижедегі қорытынды
+column-outcome-now = Қазіргі қорытынды
+replaced-outcomes-same = Бірде-бір қорытынды алмастырылған нәтижедегіден өзгеше емес.
+replaced-outcome-changed = Қорытынды алмастырылған нәтижедегіден өзгеше.

@@ -5,6 +5,7 @@ protocol-day = Дауыс беру күні
 protocol-office = Сайланатын лауазым
 protocol-question = Сұрақ
 protocol-constituency = Сайлау округі
+protocol-part = Аумақ
 protocol-constituencies = { $constituencies } сайлау округі
 protocol-regions = { $constituencies } өңір
 protocol-nation = бүкіл республика
@@ -55,6 +56,7 @@ protocol-annex-reading = { $warnings-any ->
 }
 protocol-law-in-part = Сайлау туралы заңның сол күнгі кейбір нормалары оның басқа редакциялары бойынша анықталды.
 protocol-corrected = Шешім жоғарыда көрсетілген түзетілген деректерге негізделген.
+protocol-rows-not-counted = Файлдардың есепке алынбаған жолдары: { $rows }. Олардың тізімі электрондық данада.
 parts-title = Жиынтық кесте
 parts-commission = Төменгі комиссия
 parts-total = Барлығы

@@ -18,6 +18,11 @@ decided-station = { $station } ({ $voters } сайлаушы)
 decided-could-turn = Жетіспейтін учаскелердің сайлаушылары қорытындыны өзгерте алар еді.
 decided-accepted = Комиссия осы күйінде қабылдады: { $list }.
 decided-replaces = Бұл қорытынды бұрынғысын алмастырады; оның SHA-256 сомасы { $former } деп басталады.
+decided-outcome-was = Қорытынды өзгерді. Бұрынғысы: { $outcome }.
+decided-outcomes-changed = Алмастырылған нәтижеден өзгеше қорытындылар саны: { $changed }.
+below-corrected = Сандарды төменгі комиссиялар түзеткен: { $list }.
+below-accepted = Ескертулерді төменгі комиссиялар қабылдаған: { $list }.
+below-unlisted = Тағы { $more } ескерту сол комиссияның нәтижесінде бар.
 
 leads = { $leader } { $votes } дауыспен алда; келесіден ({ $second }) { $ahead } дауыс артық.
 leads-alone = { $leader } { $votes } дауыс алды.

@@ -16,3 +16,7 @@ correction-not-reported = не указано
 correction-no-outcome = по числам, какими они были, закон итога не даёт
 corrections-outcomes-same = Исправления не изменили ни одного итога.
 corrections-totals = Итоги до и после исправлений
+column-outcome-replaced = Итог в заменённом результате
+column-outcome-now = Итог теперь
+replaced-outcomes-same = Ни один итог не отличается от заменённого результата.
+replaced-outcome-changed = Итог отличается от итога заменённого результата.

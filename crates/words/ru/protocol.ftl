@@ -5,6 +5,7 @@ protocol-day = День голосования
 protocol-office = Выборная должность
 protocol-question = Вопрос
 protocol-constituency = Избирательный округ
+protocol-part = Территория
 protocol-constituencies = { $constituencies } { $constituencies-plural ->
     [one] избирательный округ
     [few] избирательных округа
@@ -84,6 +85,7 @@ protocol-annex-reading = { $warnings-any ->
 }
 protocol-law-in-part = Отдельные нормы Закона о выборах на тот день определены по другим его редакциям.
 protocol-corrected = Решение принято с учётом приведённых выше исправлений.
+protocol-rows-not-counted = Строк файлов, которые не учтены: { $rows }. Они перечислены в электронном экземпляре.
 parts-title = Сводная таблица
 parts-commission = Нижестоящая комиссия
 parts-total = Итого

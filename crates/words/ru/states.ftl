@@ -44,6 +44,11 @@ decided-station = { $station } ({ $voters } { $voters-plural ->
 decided-could-turn = Голоса избирателей недостающих участков могли изменить исход.
 decided-accepted = Комиссия приняла как есть: { $list }.
 decided-replaces = Эти итоги заменяют прежние, SHA-256 которых начинается с { $former }.
+decided-outcome-was = Итог изменился. Прежний: { $outcome }.
+decided-outcomes-changed = Итогов, отличающихся от заменённого результата: { $changed }.
+below-corrected = Числа исправлены нижестоящими комиссиями: { $list }.
+below-accepted = Замечания приняты нижестоящими комиссиями: { $list }.
+below-unlisted = Ещё { $more } — в результате этой комиссии.
 
 leads = { $leader } лидирует: { $votes } { $votes-plural ->
     [one] голос

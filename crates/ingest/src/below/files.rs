@@ -8,6 +8,7 @@ use saylau_definition::{ElectionFile, LowerCommission};
 use saylau_record::below::{Below, Given, differs};
 use saylau_record::difference::difference;
 use saylau_record::record::Record;
+use saylau_record::replaced;
 use saylau_record::signatures::{FOLDER, SignatureFiles};
 use saylau_record::signers::commission_sha256;
 use saylau_sheets::error::{Error, ErrorKind};
@@ -88,6 +89,11 @@ impl Received {
 
     pub(super) fn results_sha256(&self) -> &str {
         &self.files.results_sha256
+    }
+
+    /// Whether it replaces `earlier`, directly or through other results.
+    pub fn supersedes(&self, earlier: &Self) -> bool {
+        self.part() == earlier.part() && replaced::superseded(&self.record).any(|digest| digest == earlier.sha256())
     }
 
     /// The name of its part.

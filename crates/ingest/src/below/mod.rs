@@ -1,5 +1,6 @@
 //! Imports the signed results of lower-level commissions, whose station rows are counted like protocols.
 
+mod acts;
 mod files;
 pub(crate) mod papers;
 pub(crate) mod parts;

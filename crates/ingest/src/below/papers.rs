@@ -22,6 +22,8 @@ pub(crate) struct Paper {
     pub constituency: usize,
     /// For each option here, its column in `results.csv`, counted from the end, if the part has it.
     pub columns: Vec<Option<usize>>,
+    /// For each of its options, the identifier here.
+    pub options: BTreeMap<Id, Id>,
     /// The voters that the part states apart from its protocols.
     pub entitled: Option<u64>,
     /// The voters in its protocols.
@@ -65,10 +67,13 @@ pub(super) fn of(received: &Received, part: &PartSettings, settings: &Settings) 
             if let Some((here, there)) = own.seats.zip(paper.seats).filter(|(here, there)| here != there) {
                 return Err(received.differs(Code::BelowOtherElection, "seats", here, there));
             }
-            let mut found = vec![None; own.options.len()];
+            let (mut found, mut options) = (vec![None; own.options.len()], BTreeMap::new());
             for (at, option) in paper.options.iter().enumerate() {
                 match option_here(option, own, part).filter(|here| found[*here].is_none()) {
-                    Some(here) => found[here] = Some(columns.len() - columns[&option.id]),
+                    Some(here) => {
+                        found[here] = Some(columns.len() - columns[&option.id]);
+                        options.insert(option.id.clone(), own.options[here].id.clone());
+                    }
                     None if count.is_none_or(|count| count.votes[at] == 0) => {}
                     None => return Err(strange(received, "options", option.name.get(Language::English))),
                 }
@@ -78,6 +83,7 @@ pub(super) fn of(received: &Received, part: &PartSettings, settings: &Settings) 
                 contest,
                 constituency,
                 columns: found,
+                options,
                 entitled: paper.entitled,
                 on_list: count.and_then(|count| count.account(Account::OnList)),
                 assumes_no_invalid: received.assumes_no_invalid(theirs),

@@ -15,7 +15,7 @@ use saylau_tally::text::Id;
 use toml::Spanned;
 
 use super::papers::{self, Paper};
-use super::{ResultFiles, results_csv_source};
+use super::{ResultFiles, acts, results_csv_source};
 
 /// The results that count, by the index of the source that reads each.
 pub(crate) type Parts<'f> = BTreeMap<usize, Part<'f>>;
@@ -30,6 +30,8 @@ pub(crate) struct Part<'f> {
     pub papers: Vec<Paper>,
     /// The codes of its warnings and accepted errors.
     doubts: Vec<String>,
+    /// The notes on what its commission corrected and accepted.
+    acts: Vec<Finding>,
 }
 
 /// Adds a source to `settings` for each result that counts, and a finding for each that does not.
@@ -91,14 +93,17 @@ impl<'f> Part<'f> {
         let name = received.part().map(|name| settings.spelt(name));
         let commission = commissions.iter().find(|one| Some(one.part.as_str()) == name);
         let commission = commission.ok_or_else(|| papers::strange(&received, "part", name.unwrap_or("–")))?;
-        Ok(Self {
-            commission,
-            settings,
-            below: received.check(commission)?,
-            results_sha256: received.results_sha256().to_owned(),
-            papers: papers::of(&received, settings, whole)?,
-            doubts: doubts(&received.record),
-        })
+        let (record, is_first_revision) = (&received.record, settings.revision < 2);
+        let below = received.check(commission)?;
+        let below = if is_first_revision { below.under_law_in_force(record)? } else { below };
+        let papers = papers::of(&received, settings, whole)?;
+        let acts = if is_first_revision {
+            Vec::new()
+        } else {
+            acts::notes(commission.part.as_str(), record, &papers, &whole.election)
+        };
+        let results_sha256 = received.results_sha256().to_owned();
+        Ok(Self { commission, settings, below, results_sha256, papers, doubts: doubts(record), acts })
     }
 
     /// The finding that the part has another result for one of its ballot papers. Nothing says which is right.
@@ -133,7 +138,7 @@ impl<'f> Part<'f> {
             finding(LaterCode::PartHasFindings, Severity::Warning, self.commission)
                 .with("codes", Value::Text(self.doubts.join(", ")))
         });
-        self.papers.iter().filter_map(lacks).chain(doubts).collect()
+        self.papers.iter().filter_map(lacks).chain(doubts).chain(self.acts.iter().cloned()).collect()
     }
 }
 

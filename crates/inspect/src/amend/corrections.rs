@@ -9,6 +9,7 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Item, Table};
 
+use super::text::tables;
 use super::{Election, is_second};
 use crate::ask::error::TallyError;
 use crate::open::lists::List;
@@ -49,6 +50,14 @@ impl Row {
     }
 }
 
+/// Whether an `[[assumption]]` says that a total row differs from the sum of the others. Folders store only its text.
+fn is_about_wrong_total(assumption: &Table) -> bool {
+    let english = assumption.get("text").and_then(|text| text.get("en")?.as_str()).unwrap_or_default();
+    [", and the places make ", " is called a total and isn't the sum of the others"]
+        .iter()
+        .any(|phrase| english.contains(phrase))
+}
+
 impl Election<'_> {
     pub(super) fn enter_corrections(&mut self) -> Result<(), TallyError> {
         let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
@@ -69,7 +78,7 @@ impl Election<'_> {
         ensure_contests(&list, &new, &self.loaded.election)?;
         self.plan.draft.files.retain(|(_, other)| *other != name);
         self.plan.copies.push((name.clone(), table(&made.iter().chain(&new).collect::<Vec<_>>())));
-        let has_wrong_total = self.loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows);
+        let has_wrong_total = self.has_wrong_total();
         let own =
             self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", &name)])));
         if has_wrong_total {
@@ -79,9 +88,17 @@ impl Election<'_> {
             let row = error.line().and_then(|line| new.get(line.checked_sub(made.len() + 2)?));
             match row.filter(|_| error.file() == name) {
                 Some(row) => said_of(&list, row, &error).into(),
-                None => error.into(),
+                None => TallyError::from(error),
             }
-        })
+        })?;
+        if has_wrong_total && !self.has_wrong_total() {
+            tables(self.text_mut()?.root(), "assumption").retain(|table| !is_about_wrong_total(table));
+        }
+        Ok(())
+    }
+
+    fn has_wrong_total(&self) -> bool {
+        self.loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows)
     }
 
     /// The corrections that the election has in its table of this name.

@@ -25,6 +25,7 @@ mod withdrawals;
 use std::path::Path;
 
 use jiff::civil::date;
+use saylau_definition::Earlier;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::DraftHints;
 use saylau_sheets::error::Error;
@@ -265,10 +266,21 @@ impl Plan {
         read.load(toml, &self.inputs(&request.store), &request.options)
     }
 
-    /// Names the result that this one replaces by the digest of its `record`, and counts again.
-    pub fn replace_result(&mut self, record: &str, request: &Request) -> Result<Loaded, TallyError> {
+    /// Writes the digest of the record that this result `replaces`, if any, and the `earlier` results. Counts again.
+    #[doc(hidden)]
+    pub fn follow_results(
+        &mut self,
+        replaces: Option<&str>,
+        earlier: &Earlier,
+        request: &Request,
+    ) -> Result<Loaded, TallyError> {
         let mut text = ElectionText::parse(&self.draft.toml)?;
-        text.root().insert("replaces", value(record));
+        match replaces {
+            Some(record) => text.root().insert("replaces", value(record)),
+            None => text.root().remove("replaces"),
+        };
+        text.root().remove("earlier");
+        text.append(&earlier.to_toml())?;
         self.draft.toml = text.to_string();
         Ok(self.count_by(&self.draft.toml, request)?)
     }

@@ -21,6 +21,7 @@ use saylau_tally::text::{Id, Language, is_control};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 
+use crate::view::below::{self, AcceptedRow};
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, Near};
 use crate::view::commission::{CommissionView, signs_by_hand};
@@ -109,6 +110,7 @@ struct Part<'a> {
     commission: Option<CommissionView>,
     /// The corrections, where there may be any.
     corrections: Option<CorrectionsView>,
+    accepted_below: Vec<AcceptedRow>,
     inputs: InputsView,
     record_sha256: &'a str,
     /// By which law the result is decided; the second sentence says that another edition was in force on the day.
@@ -360,7 +362,8 @@ fn part(
         stations_note: (stations > 1).then(note),
         reasons: reasons(record, words),
         commission: record.commission.as_ref().map(|commission| CommissionView::of(commission, signed, words)),
-        corrections: record.corrections.as_ref().map(|corrections| CorrectionsView::of(corrections, record, words)),
+        corrections: CorrectionsView::of(record, words),
+        accepted_below: below::accepted(record, words),
         inputs,
         record_sha256,
         law: law::sentences(record, words),

@@ -8,7 +8,7 @@ use saylau_tally::count::{ContestCount, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Election, Role};
 use saylau_tally::text::{Id, Language, Text};
 
-use crate::view::places::says_station;
+use saylau_record::places::says_station;
 
 type Keys = BTreeSet<String>;
 

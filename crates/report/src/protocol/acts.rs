@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use saylau_record::corrections::Corrections;
 use saylau_record::record::{FindingCount, Record};
 use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::text::Id;
@@ -12,13 +11,17 @@ use saylau_words::{Values, Words, numbers};
 use super::blocks::{Block, Column, Section, headed};
 use super::reading::without_advice;
 use crate::findings_csv;
+use crate::view::below::{self, AcceptedRow};
 use crate::view::corrections::{CorrectionRow, CorrectionsView};
 use crate::view::{inputs, titles};
 
 pub(super) fn sections(record: &Record, words: &Words) -> Vec<Section> {
-    let corrections = record.corrections.as_ref().filter(|corrections| !corrections.made.is_empty());
     let all = [
-        ("section-corrections", corrections.map(|made| corrected(record, made, words)).unwrap_or_default()),
+        (
+            "section-corrections",
+            CorrectionsView::of(record, words).map(|view| corrected(record, view, words)).unwrap_or_default(),
+        ),
+        ("section-accepted-below", accepted_below(record, words)),
         ("section-acceptances", accepted(record, words)),
         ("protocol-lots", lots(record, words)),
     ];
@@ -36,8 +39,13 @@ fn if_several(record: &Record, place: &str) -> String {
     if is_alone { String::new() } else { place.to_owned() }
 }
 
-fn corrected(record: &Record, corrections: &Corrections, words: &Words) -> Vec<Section> {
-    let view = CorrectionsView::of(corrections, record, words);
+/// The author of an act, after the lower commission if it is one's.
+fn author_in(part: &str, author: &str) -> String {
+    if part.is_empty() { author.to_owned() } else { format!("{part}: {author}") }
+}
+
+fn corrected(record: &Record, view: CorrectionsView, words: &Words) -> Vec<Section> {
+    let (verdict, [before, after]) = (view.verdict(), view.outcome_headers());
     let (place, line) = ((Column::Text, "column-question"), (Column::Text, "column-figure"));
     let (old, new) = ((Column::Number, "column-old"), (Column::Figure, "column-new"));
     let of_act = |rows: &[CorrectionRow]| {
@@ -51,39 +59,64 @@ fn corrected(record: &Record, corrections: &Corrections, words: &Words) -> Vec<S
             ]
         });
         let table = Block::table([place, (Column::Label, "column-station"), line, old, new], cells, words);
-        Section::of([act(&rows[0].author, &rows[0].date, &rows[0].reason, words)].into_iter().chain(table))
+        Section::of(
+            [act(&author_in(&rows[0].part, &rows[0].author), &rows[0].date, &rows[0].reason, words)]
+                .into_iter()
+                .chain(table),
+        )
     };
-    let acts = view.rows.chunk_by(|a, b| (&a.author, &a.date, &a.reason) == (&b.author, &b.date, &b.reason));
+    let acts =
+        view.rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
     let mut sections: Vec<Section> = acts.map(of_act).collect();
 
     let totals =
         view.totals.into_iter().map(|row| [if_several(record, &row.place), capital(&row.figure), row.old, row.new]);
     let outcomes = view.outcomes.into_iter().map(|row| [if_several(record, &row.place), row.before, row.after]);
-    let columns = [place, (Column::Text, "column-outcome-before"), (Column::Text, "column-outcome-after")];
-    let mut effect = vec![Block::heading(words.plain("corrections-totals"))];
-    effect.extend(Block::table([place, line, old, new], totals, words));
-    match Block::table(columns, outcomes, words) {
-        Some(table) => effect.extend([Block::strong(words.plain("protocol-outcome-changed")), table]),
-        None => effect.push(Block::text(words.plain("corrections-outcomes-same"))),
-    }
-    sections.push(Section::of(effect));
+    let totals = Block::table([place, line, old, new], totals, words);
+    let mut effect: Vec<Block> =
+        totals.into_iter().flat_map(|table| [Block::heading(words.plain("corrections-totals")), table]).collect();
+    let outcomes = Block::table([place, (Column::Text, before), (Column::Text, after)], outcomes, words);
+    let verdict = verdict.map(|key| words.plain(key));
+    effect
+        .extend(verdict.map(if outcomes.is_some() { Block::strong } else { Block::text }).into_iter().chain(outcomes));
+    sections.extend((!effect.is_empty()).then(|| Section::of(effect)));
     sections
+}
+
+const ACCEPTED_COLUMNS: [(Column, &str); 3] =
+    [(Column::Label, "column-question"), (Column::Label, "column-station"), (Column::Text, "column-finding")];
+
+fn accepted_below(record: &Record, words: &Words) -> Vec<Section> {
+    let of_act = |rows: &[AcceptedRow]| {
+        let AcceptedRow { part, author, date, reason, .. } = &rows[0];
+        let cells = rows.iter().map(|row| [row.contest.clone(), row.station.clone(), without_advice(&row.finding)]);
+        Section::of([act(&author_in(part, author), date, reason, words)].into_iter().chain(Block::table(
+            ACCEPTED_COLUMNS,
+            cells,
+            words,
+        )))
+    };
+    let rows = below::accepted(record, words);
+    let acts =
+        rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
+    acts.map(of_act).collect()
 }
 
 fn accepted(record: &Record, words: &Words) -> Vec<Section> {
     let language = words.language();
-    let columns =
-        [(Column::Label, "column-question"), (Column::Label, "column-station"), (Column::Text, "column-finding")];
     let of_act = |all: &[Acceptance]| {
         let Acceptance { author, date, reason, .. } = &all[0];
         let act = act(author.get(language), &numbers::date(*date, language), reason.get(language), words);
         let rows = all.iter().flat_map(|acceptance| covered(record, acceptance, words));
-        Section::of([act].into_iter().chain(Block::table(columns, rows, words)))
+        Section::of([act].into_iter().chain(Block::table(ACCEPTED_COLUMNS, rows, words)))
     };
     let acts = record.acceptances.chunk_by(|a, b| (&a.author, a.date, &a.reason) == (&b.author, b.date, &b.reason));
     let mut sections: Vec<Section> = acts.map(of_act).collect();
     if let Some(last) = sections.last_mut() {
         last.blocks.extend(unlisted(record, words));
+        let rows = record.findings.rows_set_aside;
+        let not_counted = || words.say("protocol-rows-not-counted", &Values::default().number("rows", rows, words));
+        last.blocks.extend((rows > 0).then(|| Block::text(not_counted())));
     }
     sections
 }

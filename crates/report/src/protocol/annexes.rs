@@ -18,8 +18,8 @@ use crate::view::steps::{self, Sentence, Table};
 /// So many regions fit across a sheet.
 const SIDE_BY_SIDE: usize = 3;
 
-/// So many figures of the summary table fit beside the name of a commission.
-const FIGURES_ACROSS: usize = 4;
+/// So many commissions of the summary table fit across a sheet.
+const PARTS_ACROSS: usize = 5;
 
 #[derive(Default)]
 pub(super) struct Annexes {
@@ -69,15 +69,18 @@ impl Annexes {
     }
 }
 
-/// A summary table, cut into as many as fit across a sheet.
+/// A summary table with a column for each commission, so that the candidates of one always stand together.
 fn summary(table: &PartsTable) -> Vec<Section> {
-    let piece = |from: usize| {
-        let cut = |row: &Vec<String>| row[..1].iter().chain(row[from..].iter().take(FIGURES_ACROSS)).cloned().collect();
-        let head: Vec<String> = cut(&table.head);
-        let columns = [Column::Text].into_iter().chain(head[1..].iter().map(|_| Column::Number)).collect();
-        Section::of([Block::Table { columns, head, rows: table.rows.iter().map(cut).collect() }])
+    let piece = |parts: &[Vec<String>]| {
+        let mut lines = table
+            .head
+            .iter()
+            .enumerate()
+            .map(|(at, name)| [name].into_iter().chain(parts.iter().map(|part| &part[at])).cloned().collect());
+        let columns = [Column::Text].into_iter().chain(parts.iter().map(|_| Column::Number)).collect();
+        Section::of([Block::Table { columns, head: lines.next().unwrap_or_default(), rows: lines.collect() }])
     };
-    headed(table.place.iter().map(Block::heading), (1..table.head.len()).step_by(FIGURES_ACROSS).map(piece).collect())
+    headed(table.place.iter().map(Block::heading), table.rows.chunks(PARTS_ACROSS).map(piece).collect())
 }
 
 /// Every region with every option (Law on Elections, Art. 44(5)), in the order of the election.

@@ -1,5 +1,6 @@
 //! The decision that stands above the signatures, with the name of everybody who is elected.
 
+use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_words::Words;
 
@@ -10,7 +11,7 @@ use crate::view::chamber::Chamber;
 use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
 use crate::view::law;
-use crate::view::{assumed, places, rounds, status};
+use crate::view::{assumed, rounds, status};
 
 /// So many lines of outcomes have room on the sheet of the signatures.
 const BESIDE_SIGNATURES: usize = 12;

@@ -1,12 +1,13 @@
 //! The voters and ballots that a commission establishes: only what was stated or counted, and nothing assumed.
 
+use saylau_record::places;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::ContestKind;
 
 use super::blocks::{Block, Column, figure};
 use super::contest::ContestPart;
 use crate::view::quorum::Quorum;
-use crate::view::{accounts, assumed, places};
+use crate::view::{accounts, assumed};
 
 impl ContestPart<'_> {
     /// The table of a count, in digits and in words.

@@ -83,9 +83,11 @@ impl Protocol {
     }
 }
 
-/// What the result is called, unless it only waits for the signatures on this sheet; and which one it replaces.
+/// The part; what the result is called, unless it only waits for the signatures on this sheet; and which one it replaces.
 fn standing(record: &Record, signatures: &Signatures, words: &Words) -> Section {
-    let mut blocks = Vec::new();
+    let part = record.election.part.iter().map(|part| part.get(words.language()));
+    let mut blocks: Vec<Block> =
+        part.map(|part| Block::strong(format!("{}: {part}", words.plain("protocol-part")))).collect();
     let state = State::of(record, Some(signatures));
     if !matches!(state, State::Counted | State::OwnRule) {
         blocks.push(Block::title(status::label(record, &state, words)));

@@ -108,8 +108,9 @@ pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
     let missing = record
         .listed(LaterCode::PartMissing.name())
         .filter(|one| !record.provisional && parts.insert(one.text("part")));
+    let shared = record.listed(LaterCode::StationInTwoParts.name()).filter(|_| !record.provisional).take(FEW);
     let mut lines: Vec<String> =
-        missing.chain(not_covered(record)).chain(conditions.take(FEW)).chain(facts).map(said).collect();
+        missing.chain(shared).chain(not_covered(record)).chain(conditions.take(FEW)).chain(facts).map(said).collect();
     // Both seats of the Senate cover the same regions.
     lines.dedup();
     lines

@@ -35,6 +35,8 @@ pub(crate) struct Chamber {
     pub(crate) all: u64,
     /// Those that somebody has.
     pub(crate) filled: u64,
+    /// Those that stay vacant, because a list has too few candidates.
+    pub(crate) vacant: u64,
     /// The constituencies that wait for a second round.
     pub(crate) runoffs: Vec<String>,
     /// What its first contest elects.
@@ -141,7 +143,7 @@ impl Chamber {
                 settled.extend(is_last.then_some((*contest, determination)));
             }
         }
-        let (mut won, open) = seats(record, &settled, words)?;
+        let (mut won, open, vacant) = seats(record, &settled, words)?;
         let filled: u64 = won.values().map(Won::seats).sum();
         // While anything is open, no seat is anybody's.
         if matches!(State::of(record, None), State::Counting(_) | State::Open) {
@@ -161,8 +163,9 @@ impl Chamber {
         let chamber = Self {
             parties: Vec::new(),
             others: Vec::new(),
-            all: filled + open,
+            all: filled + open + vacant,
             filled,
+            vacant,
             runoffs: titles::constituencies(waiting, words),
             kind: first.kind.clone(),
             drawing: None,
@@ -202,9 +205,14 @@ impl Chamber {
             }
         };
         let mut parties: Vec<_> = won.iter().map(party).collect();
-        let vacant =
-            || PartySeats { name: words.plain("seats-open"), class: OPEN.to_owned(), seats: open, from: String::new() };
-        parties.extend((open > 0 && self.is_of_many).then(vacant));
+        let unfilled = [("seats-vacant", self.vacant), ("seats-open", open - self.vacant)];
+        let unfilled = unfilled.into_iter().filter(|(_, seats)| *seats > 0 && self.is_of_many);
+        parties.extend(unfilled.map(|(key, seats)| PartySeats {
+            name: words.plain(key),
+            class: OPEN.to_owned(),
+            seats,
+            from: String::new(),
+        }));
         let label: Vec<_> = parties.iter().map(|party| format!("{} {}", party.name, whole(party.seats))).collect();
         let middle = if self.is_by_parties && self.is_whole && (open == 0 || !self.is_of_many) {
             (won[0].seats(), words.say("chamber-majority", &Values::default().number("seats", self.all / 2 + 1, words)))
@@ -232,22 +240,29 @@ impl Won {
     }
 }
 
-/// Who holds the seats of these outcomes, and how many nobody does.
+/// Who holds the seats of these outcomes, how many are open, and how many stay vacant.
 fn seats(
     record: &Record,
     settled: &[(&Contest, &Determination)],
     words: &Words,
-) -> Option<(BTreeMap<Holder, Won>, u64)> {
-    let (mut won, mut open) = (BTreeMap::new(), 0);
+) -> Option<(BTreeMap<Holder, Won>, u64, u64)> {
+    let (mut won, mut open, mut unfilled) = (BTreeMap::new(), 0, 0);
     for (contest, determination) in settled {
         let constituency = contest.constituency(&determination.constituency)?;
         let count = record
             .count_of(&contest.id, &constituency.id)
             .filter(|_| record.progress_in(&contest.id, &constituency.id).is_none());
-        let ballot = |id: &Id| Some((constituency.option(id)?, colour_of(record, contest, constituency, count?, id)));
+        // A party that is stated after the runoff stands only on the ballot paper of the first round.
+        let first =
+            contest.first_round().and_then(|first| record.election.contest(first)?.constituency(&constituency.id));
+        let ballot = |id: &Id| {
+            let option = constituency.option(id)?;
+            let earlier = first.and_then(|first| first.option(id)).filter(|_| option.party.is_none());
+            Some((earlier.unwrap_or(option), colour_of(record, contest, constituency, count?, id)))
+        };
         match &determination.outcome {
             Outcome::Seats { seats, vacant } if count.is_some() => {
-                open += vacant;
+                unfilled += vacant;
                 for list in seats.iter().filter(|list| list.taken() > 0) {
                     let (option, colour) = ballot(&list.option)?;
                     held(&mut won, record, (option, true), colour, words).lists += list.taken();
@@ -265,7 +280,7 @@ fn seats(
             }
         }
     }
-    Some((won, open))
+    Some((won, open, unfilled))
 }
 
 /// The seats of a party, of a list without one, or of all persons whose party is not stated.

@@ -1,4 +1,4 @@
-//! The corrections of an election, as its page shows them: each with what it changed, and the outcomes before and after all of them.
+//! The corrections of an election and of its parts, with the totals and outcomes that they changed.
 
 use std::collections::BTreeSet;
 
@@ -7,11 +7,12 @@ use saylau_tally::count::ContestSums;
 use saylau_tally::election::Election;
 use saylau_tally::law::{ChangedOutcome, ContestResult};
 use saylau_tally::outcome::{Determination, Outcome};
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, visible};
 
 use crate::view::titles::place;
-use saylau_record::corrections::Corrections;
+use saylau_record::part_acts::PartCorrection;
 use saylau_record::record::Record;
+use saylau_record::replaced;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, numbers};
 
@@ -22,10 +23,14 @@ pub(crate) struct CorrectionsView {
     pub(crate) outcomes: Vec<OutcomeRow>,
     /// Whether the result replaces another one, from which more may differ than single figures.
     pub(crate) replaces: bool,
+    /// Whether `outcomes` are compared with the replaced result. Otherwise they are those before all corrections.
+    is_compared: bool,
 }
 
 /// One correction.
 pub(crate) struct CorrectionRow {
+    /// The lower commission that made it; empty for the record's own.
+    pub(crate) part: String,
     pub(crate) line: String,
     pub(crate) date: String,
     pub(crate) author: String,
@@ -46,7 +51,7 @@ pub(crate) struct TotalRow {
     pub(crate) new: String,
 }
 
-/// An outcome that all corrections together changed.
+/// An outcome that changed.
 pub(crate) struct OutcomeRow {
     pub(crate) place: String,
     pub(crate) before: String,
@@ -54,28 +59,80 @@ pub(crate) struct OutcomeRow {
 }
 
 impl CorrectionsView {
-    pub(crate) fn of(corrections: &Corrections, record: &Record, words: &Words) -> Self {
-        let election = &record.election;
-        let rows = corrections.made.iter().map(|made| row(&made.correction, &made.changed, record, words)).collect();
-        let outcomes =
-            record.results.iter().flat_map(|result| result.determinations.iter().map(move |one| (result, one)));
-        let outcomes = outcomes.filter_map(|(result, after)| {
-            let before = corrections.before.results.as_deref().and_then(|results| of(results, result, after));
-            let outcome = |outcome| in_words(record, &result.contest, &after.constituency, outcome, words);
-            let (before, after_outcome) = (before.map(|before| &before.outcome), Some(&after.outcome));
-            (before != after_outcome).then(|| OutcomeRow {
-                place: place_in(election, &result.contest, &after.constituency, words),
-                before: outcome(before),
-                after: outcome(after_outcome),
-            })
+    /// Returns `None` if the election has no table of corrections, no part was corrected and no result is compared.
+    pub(crate) fn of(record: &Record, words: &Words) -> Option<Self> {
+        let (own, lower) = (record.corrections.as_ref(), PartCorrection::all(record).collect::<Vec<_>>());
+        let compared = against_replaced(record, words);
+        if own.is_none() && lower.is_empty() && compared.is_none() {
+            return None;
+        }
+        let of_parts = lower.iter().map(|one| CorrectionRow {
+            part: visible(&one.part).into_owned(),
+            ..row(&one.correction, &[], record, words)
         });
-        Self {
-            rows,
-            totals: totals(corrections, record, words),
-            outcomes: outcomes.collect(),
+        let made = own.iter().flat_map(|own| &own.made).map(|made| row(&made.correction, &made.changed, record, words));
+        Some(Self {
+            rows: of_parts.chain(made).collect(),
+            totals: totals(&lower, record, words),
             replaces: record.replaces.is_some(),
+            is_compared: compared.is_some(),
+            outcomes: compared.unwrap_or_else(|| against_uncorrected(record, words)),
+        })
+    }
+
+    /// The keys of the headers of the earlier and the present outcome.
+    pub(crate) fn outcome_headers(&self) -> [&'static str; 2] {
+        if self.is_compared {
+            ["column-outcome-replaced", "column-outcome-now"]
+        } else {
+            ["column-outcome-before", "column-outcome-after"]
         }
     }
+
+    /// The key of the sentence that says whether an outcome changed. `None` where nothing could be compared.
+    pub(crate) fn verdict(&self) -> Option<&'static str> {
+        match (self.is_compared, self.outcomes.is_empty()) {
+            (true, true) => Some("replaced-outcomes-same"),
+            (true, false) => Some("replaced-outcome-changed"),
+            (false, false) => Some("protocol-outcome-changed"),
+            (false, true) if self.rows.iter().all(|row| row.part.is_empty()) && !self.rows.is_empty() => {
+                Some("corrections-outcomes-same")
+            }
+            (false, true) => None,
+        }
+    }
+}
+
+/// The outcomes that differ from those of the replaced result, or `None` if the record does not compare them.
+pub(crate) fn against_replaced(record: &Record, words: &Words) -> Option<Vec<OutcomeRow>> {
+    let row = |earlier: ChangedOutcome| {
+        let outcome = |outcome| in_words(record, &earlier.contest, &earlier.constituency, outcome, words);
+        OutcomeRow {
+            place: place_in(&record.election, &earlier.contest, &earlier.constituency, words),
+            before: outcome(earlier.outcome.as_ref()),
+            after: outcome(replaced::outcome_in(&record.results, &earlier)),
+        }
+    };
+    let changed =
+        replaced::changed_outcomes(record).filter(|_| record.election.part.is_none() && !record.provisional)?;
+    Some(changed.into_iter().map(row).collect())
+}
+
+/// The outcomes that differ from those before the record's own corrections.
+fn against_uncorrected(record: &Record, words: &Words) -> Vec<OutcomeRow> {
+    let Some(corrections) = &record.corrections else { return Vec::new() };
+    let all = record.results.iter().flat_map(|result| result.determinations.iter().map(move |one| (result, one)));
+    let changed = all.filter_map(|(result, after)| {
+        let before = corrections.before.results.as_deref().and_then(|results| of(results, result, after));
+        let outcome = |outcome| in_words(record, &result.contest, &after.constituency, outcome, words);
+        let (before, after_outcome) = (before.map(|before| &before.outcome), Some(&after.outcome));
+        (before != after_outcome).then(|| OutcomeRow {
+            place: place_in(&record.election, &result.contest, &after.constituency, words),
+            before: outcome(before),
+            after: outcome(after_outcome),
+        })
+    });
+    changed.collect()
 }
 
 /// The same constituency's determination in other results.
@@ -87,6 +144,7 @@ fn of<'a>(results: &'a [ContestResult], result: &ContestResult, of: &Determinati
 fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, words: &Words) -> CorrectionRow {
     let (language, election) = (words.language(), &record.election);
     CorrectionRow {
+        part: String::new(),
         line: correction.line.to_string(),
         date: numbers::date(correction.date, language),
         author: correction.author.clone(),
@@ -107,11 +165,20 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
     }
 }
 
-fn totals(corrections: &Corrections, record: &Record, words: &Words) -> Vec<TotalRow> {
-    let (election, mut seen) = (&record.election, BTreeSet::new());
-    let made = corrections.made.iter().map(|made| &made.correction);
+fn totals(lower: &[PartCorrection], record: &Record, words: &Words) -> Vec<TotalRow> {
+    let (election, own, mut seen) = (&record.election, record.corrections.as_ref(), BTreeSet::new());
+    let lower = || lower.iter().map(|one| &one.correction);
+    let made = lower().chain(own.into_iter().flat_map(|own| &own.made).map(|made| &made.correction));
     let row = |one: &Correction| {
-        let [old, new] = [&corrections.before.sums, &record.sums].map(|sums| total(one, election, sums));
+        let [old, new] =
+            [own.map_or(&record.sums, |own| &own.before.sums), &record.sums].map(|sums| total(one, election, sums));
+        // The sums before the record's own corrections include those of its parts.
+        let same = lower().filter(|other| {
+            (&other.contest, &other.constituency, &other.figure) == (&one.contest, &one.constituency, &one.figure)
+        });
+        let old = same.rev().fold(old, |sum, other| {
+            Some(sum?.saturating_add(other.old.unwrap_or(0)).saturating_sub(other.new.unwrap_or(0)))
+        });
         (old != new).then(|| TotalRow {
             place: place_in(election, &one.contest, &one.constituency, words),
             figure: figure(one, election, words),

@@ -13,7 +13,7 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 use saylau_words::{Values, Words};
 
-use crate::view::titles;
+use crate::view::{below, corrections, titles};
 
 /// The code of the finding about a station without a count.
 pub(crate) const MISSING: Code = Code::StationMissing;
@@ -149,9 +149,23 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     if !said.is_empty() {
         lines.push(words.say("decided-accepted", &Values::default().text("list", said.join("; "))));
     }
+    lines.extend(below::lines(record, words));
     if let Some(former) = &record.replaces {
         let former = former.get(..8).unwrap_or(former);
         lines.push(words.say("decided-replaces", &Values::default().text("former", former)));
+    }
+    match &corrections::against_replaced(record, words).unwrap_or_default()[..] {
+        [] => {}
+        [only] => {
+            let has_others = record.results.iter().flat_map(|result| &result.determinations).nth(1).is_some();
+            let before = if has_others { format!("{}: {}", only.place, only.before) } else { only.before.clone() };
+            lines.push(
+                words.say("decided-outcome-was", &Values::default().text("outcome", before.trim_end_matches('.'))),
+            );
+        }
+        many => lines.push(
+            words.say("decided-outcomes-changed", &Values::default().number("changed", many.len() as u64, words)),
+        ),
     }
     lines
 }

@@ -1,13 +1,14 @@
 //! What readers look for first, below the headline: stations, voters, ballots, turnout, and how many doubts there are.
 
+use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Severity;
 use saylau_words::{Values, Words, numbers};
 
+use crate::view::accounts;
 use crate::view::decided::LeftOut;
-use crate::view::{accounts, places};
 
 /// A figure with the words around it.
 pub(crate) struct Fact {

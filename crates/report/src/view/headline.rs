@@ -163,7 +163,7 @@ fn of_chamber(record: &Record, chamber: &Chamber, words: &Words) -> Headline {
         [first, ..] => words.say("headline-most-seats", &values(first.seats).text("party", &first.name)),
         [] => filled,
     };
-    let others = open.saturating_sub(chamber.runoffs.len() as u64);
+    let others = open.saturating_sub(chamber.vacant + chamber.runoffs.len() as u64);
     let others = (others > 0).then(|| words.say("stand-seats-open", &Values::default().number("seats", others, words)));
     Headline { first, then: None, stand: runoffs(&chamber.runoffs, words).into_iter().chain(others).collect() }
 }

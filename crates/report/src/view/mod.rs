@@ -4,6 +4,7 @@
 
 pub(crate) mod accounts;
 pub(crate) mod assumed;
+pub(crate) mod below;
 pub(crate) mod chamber;
 pub(crate) mod closeness;
 pub(crate) mod commission;
@@ -22,7 +23,6 @@ pub(crate) mod margins;
 pub(crate) mod near_bar;
 pub(crate) mod palette;
 pub(crate) mod parts;
-pub(crate) mod places;
 pub(crate) mod quorum;
 pub(crate) mod ranked;
 pub(crate) mod regions;

@@ -1,6 +1,7 @@
 //! The summary table: a row for each lower commission, and the total.
 
 use saylau_record::parts::PartRow;
+use saylau_record::places::are_stations;
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest};
@@ -39,15 +40,20 @@ impl PartsTable {
             |account| matches!(account, Account::Invalid | Account::InBoxes) && assumed::lacks_invalid(record, contest);
         let mut lines = accounts::rows(contest, total, words);
         lines.retain(|line| !is_assumed(line.account));
+        let has_stations = are_stations(record, contest);
         let row = |(name, count): (String, &Count)| {
             let accounts = lines.iter().map(|line| count.account(line.account));
-            let figures =
-                [Some(count.stations)].into_iter().chain(accounts).chain(count.votes.iter().copied().map(Some));
+            let figures = has_stations
+                .then_some(Some(count.stations))
+                .into_iter()
+                .chain(accounts)
+                .chain(count.votes.iter().copied().map(Some));
             let cells =
                 figures.map(|figure| figure.map_or("–".to_owned(), |sum| numbers::whole(sum, words.language())));
             [name].into_iter().chain(cells).collect()
         };
-        let mut head = vec![words.plain("parts-commission"), words.plain("column-stations")];
+        let mut head = vec![words.plain("parts-commission")];
+        head.extend(has_stations.then(|| words.plain("column-stations")));
         head.extend(lines.iter().map(|line| line.name.clone()));
         head.extend(paper.options.iter().map(|option| option.name.get(words.language()).to_owned()));
         let election = &record.election;

@@ -67,6 +67,16 @@ pub(super) fn all<'c>(
     Ok(all)
 }
 
+/// Removes the results that a signed one among them supersedes.
+pub(super) fn drop_superseded(all: &mut Vec<Arrived>) {
+    let is_superseded = |one: &Arrived| {
+        let mut signed = all.iter().filter(|other| other.is_signed).flat_map(|other| &other.read);
+        one.read.as_ref().is_some_and(|(earlier, _)| signed.any(|(later, _)| later.supersedes(earlier)))
+    };
+    let mut superseded = all.iter().map(is_superseded).collect::<Vec<_>>().into_iter();
+    all.retain(|_| superseded.next() == Some(false));
+}
+
 /// The files that the level above needs of a result, with their names below `place`.
 fn files(result: &InputPath, place: &str) -> Vec<(InputPath, String)> {
     let folder = result.join("signatures");
@@ -136,9 +146,8 @@ fn ensure_latest(all: &[Arrived]) -> Result<(), DraftError> {
     for folder in folders.into_iter().map(InputPath::on_disk) {
         for path in entries(&folder).filter(|path| !given.contains(path) && is_result(path)) {
             let Ok(Some(later)) = open(&path) else { continue };
-            let replaced = read().find(|(_, (one, commission))| {
-                later.record.replaces.as_deref() == Some(one.sha256()) && later.check(commission).is_ok()
-            });
+            let replaced =
+                read().find(|(_, (one, commission))| later.supersedes(one) && later.check(commission).is_ok());
             if let Some((earlier, (_, commission))) = replaced {
                 let later = earlier.with_file_name(path.file_name().unwrap_or_default());
                 let why = say!(

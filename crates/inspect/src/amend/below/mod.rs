@@ -16,9 +16,10 @@ use saylau_sheets::input::InputPath;
 use saylau_statement::compile::law_toml;
 use saylau_tally::election::Election as Model;
 use saylau_tally::finding::{Code, LaterCode};
+use saylau_tally::law::Edition;
 use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
-use saylau_tally::text::Text;
+use saylau_tally::text::{Language, Text};
 use toml_edit::{InlineTable, Table, value};
 
 use self::arrived::Arrived;
@@ -52,6 +53,8 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     }
     let commissions = commissions::published(request)?;
     let mut all = arrived::all(request.paths, request, &commissions)?;
+    let given = all.len();
+    arrived::drop_superseded(&mut all);
     // The count needs some ballot paper to say why nothing counts.
     if all.iter().all(|one| !one.is_signed) {
         for one in &mut all {
@@ -82,26 +85,23 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     // A draft is called after its first file, which says nothing of the whole.
     let is_shared = signed.len() > 1 && signed.iter().all(|one| one.record.election.id == model.id);
     let id = if is_shared { model.id.to_string() } else { format!("election-{}", model.date) };
-    let title = request.choices.title.as_ref().map_or_else(|| write::translated(&model.title), value);
+    let id = request.choices.id.clone().unwrap_or(id);
+    let title = request.choices.title.as_ref().map_or_else(|| write::translated(&title(model, &signed, &id)), value);
 
     let (mut text, mut files) = (ElectionText::parse("")?, Vec::new());
-    text.root().extend([
-        ("id", value(request.choices.id.as_ref().unwrap_or(&id))),
-        ("date", day(model.date)),
-        ("title", title),
-    ]);
+    text.root().extend([("id", value(id)), ("date", day(model.date)), ("title", title)]);
     text.root().extend(part.map(|part| ("part", part)));
     tables(text.root(), "lower_commission").extend(commissions.iter().map(commissions::table));
     let mut whole = Whole::new(empty, [].into(), request.hints);
     enter(&all, &mut whole, (&mut text, &mut files), request)?;
 
-    let law = law_toml(request.edition, quorum(&signed, request)?);
+    let law = law_toml(edition(&signed, request)?, quorum(&signed, request)?);
     let draft = Draft { toml: format!("{text}{law}{}", request.commission), files, ..Draft::default() };
     let count = request.digests.load(&draft.toml, &draft.inputs(&request.store), &request.options);
     let mut plan = Plan::new(draft, count);
     plan.reading.lines.push(say!(
         "Read {} {0|result|results} of {} lower {1|commission|commissions}.",
-        all.len(),
+        given,
         commissions.len()
     ));
     Election::amended(plan, request, |election| {
@@ -129,6 +129,28 @@ fn is_meant(received: &Received, request: &Request) -> bool {
 /// What a result says that it rests on.
 fn premise<'r>(received: &'r Received, key: &str) -> Option<&'r str> {
     received.record.listed(LaterCode::RestsOn.name()).next()?.text(key)
+}
+
+/// The title that all parts share, unless it names one of them. Otherwise `id`, for which reports say what is elected.
+fn title(model: &Model, signed: &[&Received], id: &str) -> Text {
+    let is_shared = signed.iter().all(|one| one.record.election.title == model.title);
+    let english = model.title.get(Language::English);
+    let names_part = signed.len() == 1 && signed[0].part().is_some_and(|part| english.contains(part));
+    if is_shared && !names_part { model.title.clone() } else { Text::same(id) }
+}
+
+/// The edition of the law that is named here, or else by the parts.
+fn edition(signed: &[&Received], request: &Request) -> Result<Option<&'static Edition>, DraftError> {
+    if request.edition.is_some() || !signed.iter().any(|one| one.record.is_what_if()) {
+        return Ok(request.edition);
+    }
+    let used: BTreeSet<&str> = signed.iter().map(|one| one.record.edition.name.as_str()).collect();
+    if used.len() > 1 {
+        return Err(DraftError::File(say!(
+            "the parts were certified under different editions of the law; say which holds with --law"
+        )));
+    }
+    Ok(used.first().and_then(|name| Edition::named(name)))
 }
 
 /// The quorum that is stated here, or else by the parts.
@@ -163,7 +185,7 @@ fn enter(
             }
         }
         unused.retain(|(written, _)| one.is_signed && !renamed.names.keys().any(|name| is_alike(name, written)));
-        let mut table = Table::from_iter([("result", one.put(&mut taken, files))]);
+        let mut table = Table::from_iter([("result", value(one.put(&mut taken, files))), ("revision", value(2))]);
         for (key, names) in [("contests", renamed.contests), ("names", renamed.names)] {
             let others: InlineTable = names.into_iter().filter(|(theirs, ours)| theirs != ours).collect();
             table.extend((!others.is_empty()).then_some((key, others)));
@@ -233,8 +255,9 @@ impl Election<'_> {
         let text = self.text_mut()?;
         tables(text.root(), "below").retain(|table| {
             let earlier = text_of(table, "result").and_then(|place| arrived::open(&folder.join(place)).ok()?);
-            earlier.is_some_and(|earlier| stays(&earlier, &mut all))
+            earlier.filter(|earlier| stays(earlier, &mut all)).inspect(|earlier| whole.note_question(earlier)).is_some()
         });
+        arrived::drop_superseded(&mut all);
         enter(&all, &mut whole, (text, &mut files), request)?;
         self.plan.draft.files = files;
         self.warn_of(whole);
@@ -255,7 +278,7 @@ fn stays(earlier: &Received, new: &mut Vec<Arrived>) -> bool {
         let (old, new) = (&earlier.record, &later.record);
         let adds_a_round = new.sums.len() > old.sums.len() && old.roots.iter().all(|root| new.roots.contains(root));
         earlier.part() == later.part()
-            && (new.replaces.as_deref() == Some(earlier.sha256()) || adds_a_round || earlier.check(commission).is_err())
+            && (later.supersedes(earlier) || adds_a_round || earlier.check(commission).is_err())
     };
     if new.iter().filter(|one| one.is_signed).flat_map(|one| &one.read).any(supersedes) {
         return false;

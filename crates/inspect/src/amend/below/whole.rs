@@ -30,6 +30,8 @@ pub(super) struct Whole<'r> {
     /// The contests of which a part assumes that no ballots were invalid.
     pub assume_no_invalid: BTreeSet<Id>,
     pub warnings: Vec<Message>,
+    /// The title of the first part that answers one question. That title is the question.
+    question: Option<String>,
     hints: &'r Hints,
     is_stored: bool,
 }
@@ -65,6 +67,7 @@ impl<'r> Whole<'r> {
             assume_stations,
             assume_no_invalid,
             warnings,
+            question: None,
             hints,
         }
     }
@@ -77,6 +80,12 @@ impl<'r> Whole<'r> {
         renamed: &mut Renamed,
     ) -> Result<(), DraftError> {
         let part = &received.record.election;
+        self.note_question(received);
+        if let Some((first, own)) =
+            self.question.as_deref().zip(question(part)).filter(|(first, own)| !is_alike(first, own))
+        {
+            self.warnings.push(different_questions(first, own));
+        }
         for region in &part.regions {
             let id = self.place(
                 &region.id,
@@ -110,6 +119,11 @@ impl<'r> Whole<'r> {
             }
         }
         Ok(())
+    }
+
+    /// Remembers the question of a result, for later ones to be compared with.
+    pub(super) fn note_question(&mut self, received: &Received) {
+        self.question = self.question.take().or_else(|| question(&received.record.election).map(str::to_owned));
     }
 
     /// The identifier of a place among those `known`. Two that a part tells apart stay apart.
@@ -185,11 +199,7 @@ impl<'r> Whole<'r> {
         })?;
         // Candidates show whether two contests are one. Yes and no do not.
         if !has_title(ours) && theirs.constituencies.iter().flat_map(|paper| &paper.options).all(is_unnamed) {
-            self.warnings.push(say!(
-                "“{}” and “{}” are added up as one question; check that they are",
-                title(ours),
-                title(theirs)
-            ));
+            self.warnings.push(different_questions(&title(ours), &title(theirs)));
         }
         Some(at)
     }
@@ -308,6 +318,17 @@ impl<'r> Whole<'r> {
         }
         Ok(())
     }
+}
+
+/// The title of an election that consists of one question.
+fn question(election: &Election) -> Option<&str> {
+    let [only] = &election.contests[..] else { return None };
+    let is_question = only.constituencies.iter().flat_map(|paper| &paper.options).all(is_unnamed);
+    is_question.then(|| election.title.get(Language::English))
+}
+
+fn different_questions(one: &str, other: &str) -> Message {
+    say!("“{}” and “{}” are added up as one question; check that they are", one, other)
 }
 
 /// One constituency under two names would elect twice.

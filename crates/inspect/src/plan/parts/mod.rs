@@ -108,6 +108,12 @@ impl PartReader<'_> {
         self.is_split |= of_constituencies.is_some() && of_lists.is_some();
         let (candidates, lists) = split::vote_choices(choices);
         let constituencies = of_constituencies.map(|part| self.read(&part, &candidates, hints)).transpose()?;
+        // The constituencies' candidates are not the ballot paper of the lists: a party may have a list and no candidate.
+        let is_paper = constituencies
+            .as_ref()
+            .and_then(|plan| plan.listed.as_ref())
+            .is_none_or(|listed| listed.iter().any(|one| one.constituency.is_none()));
+        let hints = &Hints { candidates: hints.candidates.clone().filter(|_| is_paper), ..hints.clone() };
         match (constituencies, of_lists.map(|part| self.read(&part, &lists, hints)).transpose()?) {
             (Some(constituencies), Some(lists)) => Election::new(constituencies, request)?.with_lists(lists),
             (Some(only), None) => Election::new(only, request)?.with_one_vote(false),

@@ -1,8 +1,10 @@
 //! Whether the rows of a count are polling stations. A record calls every row a station, even the total of a region.
 
-use saylau_record::record::Record;
 use saylau_tally::election::Contest;
+use saylau_tally::finding::LaterCode;
 use saylau_tally::mapping::{Mapping, Meaning};
+
+use crate::record::Record;
 
 /// Parts of the headers that name polling stations.
 const HEADERS: [&str; 9] = ["station", "precinct", "polling", "booth", "uik", "участ", "уик", "учаске", "уск"];
@@ -15,7 +17,10 @@ const COPY: &str = "figures.csv";
 const MOST_VOTES: u64 = 10_000;
 
 /// Whether anybody says that they are, by their number or by a header in every file, and nothing speaks against it.
-pub(crate) fn are_stations(record: &Record, contest: &Contest) -> bool {
+pub fn are_stations(record: &Record, contest: &Contest) -> bool {
+    if record.listed(LaterCode::PartNotStations.name()).any(|note| note.contest.as_ref() == Some(&contest.id)) {
+        return false;
+    }
     let is_of_it = |mapping: &&Mapping| !mapping.check && mapping.contest.as_ref().is_none_or(|id| *id == contest.id);
     let mut mappings = record.mappings.iter().filter(is_of_it);
     let is_said = match record.expected.iter().find(|one| one.contest == contest.id && one.stations.is_some()) {
@@ -37,7 +42,8 @@ fn names_stations(mapping: &Mapping) -> bool {
     columns.filter_map(|column| column.header.as_deref()).any(says_station)
 }
 
-pub(crate) fn says_station(text: &str) -> bool {
+/// Whether a header or label names polling stations.
+pub fn says_station(text: &str) -> bool {
     let text = text.to_lowercase();
     HEADERS.iter().any(|word| text.contains(word))
 }

@@ -1,0 +1,27 @@
+//! The table `[earlier]`: the results of this election that came before.
+
+use saylau_tally::law::ChangedOutcome;
+use serde::{Deserialize, Serialize};
+
+/// The earlier results of an election.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Earlier {
+    /// The SHA-256 digests of their records, oldest first.
+    pub results: Vec<String>,
+    /// The outcomes of the last of them, if they are known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outcomes: Option<Vec<ChangedOutcome>>,
+}
+
+impl Earlier {
+    /// Returns the table as TOML, with a line for each result and outcome.
+    pub fn to_toml(&self) -> String {
+        fn list<T: Serialize>(key: &str, items: &[T]) -> String {
+            let line = |item| Some(format!("  {},\n", toml::Value::try_from(item).ok()?));
+            format!("{key} = [\n{}]\n", items.iter().filter_map(line).collect::<String>())
+        }
+        let outcomes = self.outcomes.as_ref().map(|outcomes| list("outcomes", outcomes)).unwrap_or_default();
+        format!("\n[earlier]\n{}{outcomes}", list("results", &self.results))
+    }
+}

@@ -1,0 +1,168 @@
+//! The corrections and acceptances of lower commissions. The record of a higher one holds each as a note.
+
+use std::collections::BTreeMap;
+
+use saylau_tally::correction::{Corrected, Correction};
+use saylau_tally::count::Account;
+use saylau_tally::finding::{Finding, LaterCode, Severity};
+use saylau_tally::outcome::Value;
+use saylau_tally::text::{Id, Language, Text};
+
+use crate::record::Record;
+
+/// The prefix of the values that a note adds to those of the accepted finding.
+const ACCEPTED: &str = "accepted_";
+
+/// A figure that a lower commission corrected.
+#[derive(Clone, Debug)]
+pub struct PartCorrection {
+    /// The commission, after those through which the result came: `Akmola / North`.
+    pub part: String,
+    /// The correction. Its line is that in the commission's own table.
+    pub correction: Correction,
+}
+
+impl PartCorrection {
+    /// Returns the corrections that the record lists for its parts.
+    pub fn all(record: &Record) -> impl Iterator<Item = Self> {
+        record.listed(LaterCode::PartCorrection.name()).filter_map(Self::parse)
+    }
+
+    /// Returns the corrections in the result of `part`: those of its own parts, then its own.
+    pub fn of_part(part: &str, record: &Record) -> Vec<Self> {
+        let lower = Self::all(record).map(|one| Self { part: format!("{part} / {}", one.part), ..one });
+        let own = record.corrections.iter().flat_map(|corrections| &corrections.made);
+        lower.chain(own.map(|made| Self { part: part.to_owned(), correction: made.correction.clone() })).collect()
+    }
+
+    /// Converts it to a note.
+    pub fn note(&self) -> Finding {
+        let Correction { line, date, author, reason, contest, constituency, station, figure, old, new, .. } =
+            &self.correction;
+        let figure = match figure {
+            Corrected::Option(id) => ("option", Value::Option(id.clone())),
+            Corrected::Account(account) => ("account", Value::Text(account.name().to_owned())),
+        };
+        let texts = [
+            ("part", self.part.as_str()),
+            ("paper", constituency.as_str()),
+            ("station", station.as_str()),
+            ("author", author),
+            ("reason", reason),
+        ];
+        let numbers = [("number", Some(*line)), ("old", *old), ("new", *new)];
+        let values = (texts.map(|(key, text)| (key, Value::Text(text.to_owned()))).into_iter())
+            .chain(numbers.into_iter().filter_map(|(key, number)| Some((key, Value::Number(number?)))))
+            .chain([figure, ("date", Value::Date(*date))]);
+        let note = LaterCode::PartCorrection.finding(Severity::Note).about(contest);
+        values.fold(note, |note, (key, value)| note.with(key, value))
+    }
+
+    fn parse(note: &Finding) -> Option<Self> {
+        let id = |key| Id::new(note.text(key)?).ok();
+        let Value::Date(date) = *note.values.get("date")? else { return None };
+        let account = || Account::from_name(note.text("account")?).map(Corrected::Account);
+        let correction = Correction {
+            line: note.number("number")?,
+            date,
+            author: note.text("author")?.to_owned(),
+            reason: note.text("reason")?.to_owned(),
+            contest: note.contest.clone()?,
+            constituency: id("paper")?,
+            region: None,
+            station: id("station")?,
+            figure: id("option").map(Corrected::Option).or_else(account)?,
+            old: note.number("old"),
+            new: note.number("new"),
+        };
+        Some(Self { part: note.text("part")?.to_owned(), correction })
+    }
+}
+
+/// A blocking finding that a lower commission accepted.
+#[derive(Clone, Debug)]
+pub struct PartAcceptance {
+    /// The commission, after those through which the result came: `Akmola / North`.
+    pub part: String,
+    /// Who accepted it.
+    pub author: Text,
+    /// When it was accepted.
+    pub date: jiff::civil::Date,
+    /// Why it was accepted.
+    pub reason: Text,
+    /// The finding, without its place in the files.
+    pub finding: Finding,
+    /// If not 0, this entry stands for so many findings of its code that the part's record does not list in full.
+    pub unlisted: u64,
+}
+
+impl PartAcceptance {
+    /// Returns the acceptances that the record lists for its parts.
+    pub fn all(record: &Record) -> impl Iterator<Item = Self> {
+        record.listed(LaterCode::PartAccepted.name()).filter_map(Self::parse)
+    }
+
+    /// Returns the acceptances in the result of `part`: those of its own parts, then its own.
+    pub fn of_part(part: &str, record: &Record) -> Vec<Self> {
+        let accepted = |finding: Finding, unlisted| {
+            let mut of_code = record.acceptances.iter().filter(|one| one.code == finding.code);
+            let by = of_code.find(|one| unlisted > 0 || one.covers(&finding))?;
+            let [author, reason] = [&by.author, &by.reason].map(Text::clone);
+            Some(Self { part: part.to_owned(), author, date: by.date, reason, finding, unlisted })
+        };
+        let listed = || record.findings.listed.iter().filter(|one| one.accepted).map(|one| &one.finding);
+        let own = listed().filter_map(|finding| accepted(Finding { place: None, ..finding.clone() }, 0));
+        let others = record.findings.counts.iter().filter_map(|count| {
+            let shown = listed().filter(|finding| finding.code == count.code).count() as u64;
+            let unlisted = count.accepted.checked_sub(shown).filter(|unlisted| *unlisted > 0)?;
+            accepted(blocking(&count.code), unlisted)
+        });
+        let lower = Self::all(record).map(|one| Self { part: format!("{part} / {}", one.part), ..one });
+        lower.chain(own).chain(others).collect()
+    }
+
+    /// Converts it to a note.
+    pub fn note(&self) -> Finding {
+        let Self { part, author, date, reason, finding, unlisted } = self;
+        let texts = [("by", part), ("code", &finding.code)];
+        let values = (texts.map(|(key, text)| (key, Value::Text(text.clone()))).into_iter())
+            .chain([("on", Value::Date(*date))])
+            .chain((*unlisted > 0).then_some(("unlisted", Value::Number(*unlisted))));
+        let mut note = LaterCode::PartAccepted.finding(Severity::Note);
+        (note.contest, note.station, note.values) =
+            (finding.contest.clone(), finding.station.clone(), finding.values.clone());
+        note.values.extend(values.map(|(key, value)| (format!("{ACCEPTED}{key}"), value)));
+        for (key, text) in [("author", author), ("reason", reason)] {
+            let translated = |language: Language| {
+                (format!("{ACCEPTED}{key}_{}", language.code()), Value::Text(text.get(language).to_owned()))
+            };
+            note.values.extend(Language::ALL.map(translated));
+        }
+        note
+    }
+
+    fn parse(note: &Finding) -> Option<Self> {
+        let text = |key: &str| note.text(&format!("{ACCEPTED}{key}")).map(str::to_owned);
+        let [author, reason] = ["author", "reason"].map(|key| {
+            let [kk, ru, en] = Language::ALL.map(|language| text(&format!("{key}_{}", language.code())));
+            Text { kk, ru, en }
+        });
+        let Value::Date(date) = *note.values.get(&format!("{ACCEPTED}on"))? else { return None };
+        let mut finding = Finding { code: text("code")?, severity: Severity::Blocking, ..note.clone() };
+        finding.values.retain(|key, _| !key.starts_with(ACCEPTED));
+        let unlisted = note.number(&format!("{ACCEPTED}unlisted")).unwrap_or(0);
+        Some(Self { part: text("by")?, author, date, reason, finding, unlisted })
+    }
+}
+
+/// Whether a note has figures of a part or of one of its stations. They could reveal those of a merged station.
+pub fn has_figures(note: &Finding) -> bool {
+    note.code == LaterCode::PartFigures.name()
+        || note.code == LaterCode::PartCorrection.name()
+        || (note.code == LaterCode::PartAccepted.name() && note.station.is_some())
+}
+
+fn blocking(code: &str) -> Finding {
+    let (code, values) = (code.to_owned(), BTreeMap::new());
+    Finding { code, severity: Severity::Blocking, place: None, contest: None, station: None, values }
+}
