@@ -385,6 +385,51 @@ try {
   const said = people.flatMap(({ messages }) => messages).filter(message => !message.includes("422"));
   expect(said.length === 0, `the console says ${said}`);
   console.log("the evening: certified, signed, continued on another laptop, corrected, printed and verified");
+
+  // Another evening, with a tie in both constituencies.
+  await kill(program);
+  ({ program, address, code } = await start(join(work, "ties")));
+  chair = await come(code);
+  await chair.field("title", "Выборы маслихата");
+  await chair.escape();
+  await chair.field("ballot1", "1; Ахметов\n1; Берикова\n2; Вали\n2; Галиева");
+  await chair.field("stations", "001; Школа; 400; 1\n002; Клуб; 400; 2");
+  await chair.field("chair", "Айгуль Серикова");
+  await chair.field("secretary", "Болат Нурланов");
+  await chair.field("typists", "Елена Ким\nДанияр Омаров");
+  await chair.press("Далее");
+  await chair.press("Начать");
+  secretary = await come((await slips(chair))[0]);
+  for (const [station, votes] of [["001", { Ахметов: 40, Берикова: 40, invalid: 3 }], ["002", { Вали: 41, Галиева: 41 }]]) {
+    await secretary.receive(station);
+    for (const reader of [secretary, chair]) await reader.type(station, votes);
+  }
+  await chair.press("Завершение");
+  await chair.field("slip", code);
+  await chair.go();
+  await chair.press("Подвести итоги");
+  const openLots = () => chair.value("document.querySelectorAll('.obstacle form[action=\"/decide\"]').length");
+  for (const [left, name] of [[2, "Берикова"], [1, "Вали"]]) {
+    expect(await openLots() === left, `${left} lots have a form: ${await chair.text()}`);
+    await chair.value(`document.querySelector('.obstacle [name=chosen][value="${name}"]').click()`);
+    await chair.press("Записать решение");
+  }
+  await chair.press("Подвести итоги");
+  await secretary.press("Исправление");
+  await secretary.write("001");
+  await secretary.go();
+  await secretary.value("document.querySelector('[name=line]').value = 'Ахметов'");
+  await secretary.field("new", "41");
+  await secretary.field("reason", "Пересчёт");
+  await secretary.press("Предложить исправление");
+  await secretary.press("Всё равно предложить исправление");
+  await chair.press("Исправление");
+  await chair.field("slip", code);
+  await chair.press("Подтвердить");
+  await chair.press("Завершение");
+  page = await chair.text();
+  expect(page.includes("Берикова. Недействительно") && !page.includes("Вали. Недействительно"), `only the first lot is void: ${page}`);
+  console.log("two lots: drawn one after the other, and one void after a recount");
 } finally {
   program.kill("SIGKILL");
   for (const { browser } of people) await browser.close().catch(() => {});

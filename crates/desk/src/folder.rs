@@ -5,10 +5,13 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use saylau_definition::Earlier;
 use saylau_ingest::{Options, load, load_files};
 use saylau_inspect::{Beginning, lapse_warning};
 use saylau_job::keep_before;
 use saylau_record::put_files::put_files;
+use saylau_record::record::record_at;
+use saylau_record::replaced;
 use saylau_sheets::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, Election};
@@ -163,8 +166,18 @@ pub fn write(folder: &Path, evening: &Evening) -> Result<(), FolderError> {
     let path = folder.join(ELECTION);
     let toml = fs::read_to_string(&path).map_err(|source| FolderError::Read { path, source })?;
     let standing = standing(folder, &toml, evening);
-    let toml = with_acceptances(&toml, evening, standing.as_deref().unwrap_or(evening.decisions()));
+    // The file of a result that an earlier release certified stays as it is.
+    let earlier = earlier(folder, evening).filter(|_| !evening.is_certified() || toml.contains("\n[earlier]"));
+    let toml = with_acceptances(&toml, evening, standing.as_deref().unwrap_or(evening.decisions()), earlier.as_ref());
     put_changed(folder, &[(ELECTION.to_owned(), toml)], evening)
+}
+
+/// Returns the results up to the one that the next replaces, with its outcomes if its folder is still there.
+fn earlier(folder: &Path, evening: &Evening) -> Option<Earlier> {
+    let count = evening.records().iter().rposition(|record| Some(record.as_str()) == evening.replaces())? + 1;
+    let record = record_at(&folder.join(format!("result-{count}"))).ok();
+    let record = record.filter(|record| record.sha256().ok().as_deref() == evening.replaces());
+    Some(Earlier { results: evening.records()[..count].to_vec(), outcomes: record.as_ref().map(replaced::outcomes) })
 }
 
 /// Replaces the files that differ. Once there is a result, the folder's history keeps what they were.
@@ -177,6 +190,13 @@ fn put_changed(folder: &Path, files: &[(String, String)], evening: &Evening) -> 
     Ok(changed.iter().try_for_each(|(name, text)| put_files(&[(&folder.join(name), text.as_bytes())]))?)
 }
 
+/// Returns for each decision of the evening whether it is void, because the figures no longer raise its question.
+#[cfg(feature = "desk")]
+pub(crate) fn void_decisions(folder: &Path, evening: &Evening) -> Vec<bool> {
+    let standing = fs::read_to_string(folder.join(ELECTION)).ok().and_then(|toml| standing(folder, &toml, evening));
+    evening.decisions().iter().map(|one| standing.as_ref().is_some_and(|standing| !standing.contains(one))).collect()
+}
+
 /// The decisions whose questions the tables in the folder ask; nothing where those cannot be counted.
 fn standing(folder: &Path, toml: &str, evening: &Evening) -> Option<Vec<RecordedDecision>> {
     let decisions = evening.decisions();
@@ -185,7 +205,7 @@ fn standing(folder: &Path, toml: &str, evening: &Evening) -> Option<Vec<Recorded
     }
     let names = Folder::open(folder).ok()?.matching("**").ok()?;
     let files: Vec<_> = names.into_iter().map(|name| (folder.join(&name), name)).collect();
-    let loaded = load_files(&with_acceptances(toml, evening, &[]), &files, &Options::default()).ok()?;
+    let loaded = load_files(&with_acceptances(toml, evening, &[], None), &files, &Options::default()).ok()?;
     let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
     let edition = loaded.named_edition().or(Edition::on(loaded.election.date)).or(Edition::all().first())?;
     Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), &loaded.law(edition)))
@@ -266,7 +286,7 @@ fn corrections(definition: &Definition, evening: &Evening) -> String {
 
 /// The election's file with what the commission accepts at its end, and the result that the next one replaces at its beginning.
 /// A decision that is not `standing` becomes a warning.
-fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]) -> String {
+fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision], earlier: Option<&Earlier>) -> String {
     // Editors of Windows begin a file with a byte order mark, which may stand nowhere else.
     let toml = toml.trim_start_matches('\u{feff}');
     let (above, rest) = toml.split_once(FROM).unwrap_or((toml, ""));
@@ -310,6 +330,7 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
             decision.date,
         );
     }
+    text.extend(earlier.map(Earlier::to_toml));
     let _ = writeln!(text, "\n{TO}");
     if !below.is_empty() {
         let _ = writeln!(text, "\n{below}");

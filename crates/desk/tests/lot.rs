@@ -115,5 +115,14 @@ fn a_lot_is_drawn_at_the_desk_and_stands_while_its_tie_stands() {
     certify(&mut chair);
     assert_eq!((record(3).decisions, record(3).replaces), (Vec::new(), record(2).sha256().ok()));
     assert!(fs::read_to_string(folder.join("result-3/findings.csv")).unwrap().contains("no longer holds"));
-    proves(folder, 3);
+    assert!(chair.get("/close").body.contains("Void: the corrected figures"));
+    assert!(chair.get("/protocol").body.contains("B is elected"), "the earlier outcome is that of the lot");
+
+    correct(&mut chair, &mut secretary, "1", [("A", "30"), ("B", "30")]);
+    certify(&mut chair);
+    let protocol = chair.get("/protocol").body;
+    assert!(
+        protocol.contains("The outcome differs from that of the replaced result.") && protocol.contains("A is elected")
+    );
+    proves(folder, 4);
 }

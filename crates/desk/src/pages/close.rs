@@ -261,6 +261,15 @@ impl<'a> Close<'a> {
         Self { count, shown, ..self }
     }
 
+    /// Marks the lots and rulings that are `void`, in the order of the evening's decisions. They cannot be corrected.
+    #[cfg(feature = "desk")]
+    pub(crate) fn marking_void(mut self, void: &[bool]) -> Self {
+        for ((said, question), _) in self.decided.iter_mut().zip(void).filter(|(_, is_void)| **is_void) {
+            (*said, *question) = (self.frame.words.with("decided-void", &[said]), None);
+        }
+        self
+    }
+
     /// Whether anything stands in the way of a result.
     fn in_the_way(&self) -> bool {
         !(self.missing.is_empty() && self.obstacles.is_empty())

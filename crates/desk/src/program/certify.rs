@@ -48,6 +48,17 @@ impl Desk {
         Ok(Vec::new())
     }
 
+    /// The questions that are still open once the commission has answered one. Nothing is written.
+    pub fn open_questions(&self, language: Language) -> Vec<Stop> {
+        if !self.evening.is_closed() || self.evening.is_certified() || self.evening.decisions().is_empty() {
+            return Vec::new();
+        }
+        let Ok(counted) = Election::stored(Input::path(&self.folder)).count() else { return Vec::new() };
+        let mut all = counted.certification().map(|certification| stops(&certification, language)).unwrap_or_default();
+        all.retain(|stop| stop.question.is_some());
+        all
+    }
+
     /// Refuses a decision that does not answer a question of the figures, as with two names ticked for one seat.
     pub fn answers_a_question(&self, deed: Deed) -> Result<Deed, Failed> {
         let Deed::Decide { contest, constituency, question, among, chosen, .. } = &deed else { return Ok(deed) };

@@ -111,6 +111,7 @@ pub(super) const WORDS: &[(&str, [&str; 3])] = &[
     ("decide-ruling", ["Комиссияның немесе соттың шешімімен", "Решением комиссии или суда", "By a ruling of a commission or a court"]),
     ("decide-where", ["{}, {} округі", "{}, округ {}", "{}, constituency {}"]),
     ("decided", ["Жеребе мен шешімдер", "Жребий и решения", "Lots and rulings"]),
+    ("decided-void", ["{}. Күшін жойды: түзетілген сандарда бұл мәселе жоқ.", "{}. Недействительно: после исправлений этого вопроса нет.", "{}. Void: the corrected figures do not raise this question."]),
     ("did-accept", ["{}: комиссия қабылдады", "{}: принято комиссией", "{}: accepted"]),
     ("did-begin", ["кеш басталды", "вечер начат", "the evening began"]),
     ("did-certify", ["қорытынды шығарылды, {}", "подведены итоги, {}", "certified, {}"]),

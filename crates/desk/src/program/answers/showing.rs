@@ -59,7 +59,7 @@ pub fn page(screen: &Screen, page: Page, told: Option<Told>) -> Result<Answer, F
             let page = Blank::of(framed(screen, told), definition, |one| only.is_none_or(|only| *only == one.id));
             Ok(Answer::of(200, HTML, page.render()?))
         }
-        Page::Close => close(screen, told, Vec::new()),
+        Page::Close => close(screen, told, screen.desk.open_questions(screen.words.language())),
         Page::Correct => correct(screen, told, Default::default()),
         Page::Protocol => {
             let page = protocol_page(&screen.desk.result(evening.records().len()), screen.words.language());
@@ -211,7 +211,13 @@ pub fn close(screen: &Screen, told: Option<Told>, stops: Vec<Stop>) -> Result<An
     let (count, warnings) = desk.count_with_warnings(screen.words);
     let result = (stops, desk.written());
     let page = Close::of(framed(screen, told), &desk.evening, warnings, result, screen.fields, numbered()?);
-    Ok(Answer::of(200, HTML, page.showing(count, desk.counted()).render()?))
+    Ok(Answer::of(
+        200,
+        HTML,
+        page.showing(count, desk.counted())
+            .marking_void(&folder::void_decisions(&desk.folder, &desk.evening))
+            .render()?,
+    ))
 }
 
 /// The corrections; `asks` is what a new one would make doubtful.
