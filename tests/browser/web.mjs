@@ -231,7 +231,7 @@ test("the menu above a column, and the answer to a loose end, count again", asyn
   assert.match(readFileSync(join(written, "results.csv"), "utf8"), /,b,/);
 });
 
-const NAMES = { Ахметов: [400, 410], Берикова: [300, 0], "Б. С.": [0, 280], Никто: [11, 9], Прочерк: [4, 2], "По открепительным": [150, 120] };
+const NAMES = { Ахметов: [400, 410], Берикова: [300, 0], "Б. С.": [0, 280], Никто: [11, 9], Прочерк: [4, 2], "Петренко": [150, 120] };
 for (const [shape, text] of Object.entries({
   rows: ["Участок;Кандидат;Голоса", ...[0, 1].flatMap(at => Object.entries(NAMES).filter(([, figures]) => figures[at] > 0).map(([name, figures]) => `${at + 1};${name};${figures[at]}`))],
   columns: [`Участок;${Object.keys(NAMES).join(";")}`, ...[0, 1].map(at => `${at + 1};${Object.values(NAMES).map(figures => figures[at]).join(";")}`)],
@@ -241,8 +241,8 @@ for (const [shape, text] of Object.entries({
     await page.add(file("votes.csv", `${text.join("\n")}\n`));
     await page.fill(PRESIDENT);
     assert.match(await page.text("#basis"), /Names were not checked.*Totals were not checked/);
-    await sayOf("По открепительным", "spoilt");
-    await sayOf("По открепительным", "out");
+    await sayOf("Петренко", "spoilt");
+    await sayOf("Петренко", "out");
     await sayOf("Б. С.", "=Берикова");
     await sayOf("Никто", "against-all");
     await sayOf("Прочерк", "spoilt");
@@ -391,6 +391,42 @@ test("electors that the law asks for are taken from a column, and a row that sta
   assert.deepEqual(await votes(), ["Ash 145", "Elm 93"]);
 });
 
+test("a file with both rounds gets a field for the day of the runoff", async () => {
+  await page.add(file("rounds.csv", "round,station,candidate,votes\n1,1,Ash,45\n1,1,Elm,40\n1,1,Fir,15\n2,1,Ash,44\n2,1,Elm,56\n"));
+  await page.fill(PRESIDENT);
+  await page.set(".question input[type=date]", "1999-01-24");
+  await answer("--second-date");
+  assert.deepEqual((await sameAsTheCommand()).outcomes.at(-1).elected, ["Elm"]);
+});
+
+test("required fields are marked, and a result is offered without scrolling", async () => {
+  await page.add(file("protocols.csv", MISTYPED));
+  assert.deepEqual(await page.value("[...document.querySelectorAll('.fields [required]')].map(one => one.labels[0].firstChild.textContent)"),
+    ["Election (required)", "Day of voting (required)"]);
+  await page.fill(PRESIDENT);
+  assert.equal(await page.has("#ready-save"), false);
+  await page.click("[data-code=boxes-not-accounted] .lead");
+  await correct(".meant", 400);
+  await page.awaits("#ready-save");
+  await page.value("scrollTo(0, 0)");
+  const isInSight = "(box => box.height > 0 && box.bottom <= innerHeight)(document.querySelector('#ready-save').getBoundingClientRect())";
+  await eventually(() => page.value(isInSight), "the bar");
+  const findings = readFileSync(join((await download("#ready-save")).folder, "findings.csv"), "utf8");
+  assert.doesNotMatch(findings, /isn't the sum|the places make/);
+  await page.click("#ready-show");
+  await eventually(async () => !await page.value(isInSight), "the bar to go");
+});
+
+test("a button names the column that it counts", async () => {
+  await page.add(file("protocols.csv", "station,Ash,Elm,Против всех\n1,50,40,30\n2,45,44,20\n"));
+  await page.fill({ ...PRESIDENT, date: "2005-12-04" });
+  await page.click("#more summary");
+  await page.set("#option-name", "");
+  await page.set("#option-value", "--column option=2-3");
+  await clickOn("#option-apply");
+  assert.equal(await page.text("[data-code=columns-may-be-votes] .answer"), "Count “Против всех”");
+});
+
 test("districts certify their parts, and their signed results add up", async () => {
   const parts = { North: ["aigul", "1,900,5,400,200\n2,800,3,300,250"], South: ["bolat", "3,900,4,50,600\n4,700,6,20,250"] };
   const published = readFileSync(join(ROOT, "fixtures/oddities/a-commission-of-seven/election.toml"), "utf8");
@@ -407,6 +443,9 @@ test("districts certify their parts, and their signed results add up", async () 
     assert.match(await page.text("#headline"), /only a part/);
   }
   run("saylau sign North --key aigul");
+  await page.begin();
+  await page.add(join(work, "North"), file("lower.csv", `${lower.join("\n")}\n`));
+  assert.match(await page.text("#reading .bad"), /No result of South is counted/);
   await page.begin();
   await page.add(join(work, "North"));
   assert.ok(await page.has("#verdict.consistent"));

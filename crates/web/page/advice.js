@@ -86,7 +86,10 @@ export const told = text => sentence(onThePage(text) || withControls(text));
 /** The answers to a finding. @param {Finding} finding @returns {Choice[]} */
 export function offeredBy({ code, offered, values }) {
   /** @param {string} role @param {string} name @returns {Choice} */
-  const columns = (role, name) => ({ options: [["column", `${role}=${values?.[name]?.text}`]] });
+  const columns = (role, name) => ({
+    options: [["column", `${role}=${values?.[name]?.text}`]],
+    columns: { headers: `${values?.columns?.text}`, areCounted: role === "option" },
+  });
   if (code === "columns-may-be-votes") return [columns("option", "choices"), columns("none", "positions")];
   if (code === "station-in-two-parts") return [{ options: [["column", OWN_NUMBERS]] }];
   if (code === "few-ballots" || code === "one-choice") return [{ options: [["merge-small", "yes"]] }];

@@ -63,7 +63,9 @@ export function fieldNames() {
 }
 
 /** The fields that a result cannot do without. */
-export const lackingFields = () => fieldNames().filter(name => ["kind", "date", "rule", "second-date"].includes(name) && !election.fields[name]);
+export const REQUIRED = ["kind", "date", "rule", "second-date"];
+
+export const lackingFields = () => fieldNames().filter(name => REQUIRED.includes(name) && !election.fields[name]);
 
 /** A use that several files have, where only one would be read. */
 export const contestedUse = () => ONE_FILE.find(use => allItems().filter(item => item.use === use).length > 1);

@@ -2,7 +2,7 @@
 import { blankView } from "./blank.js";
 import { button, field, fill, h, heading, menu } from "./dom.js";
 import { holds, ofPicker } from "./dropped.js";
-import { USES, addsUp, election, fieldNames, used } from "./election.js";
+import { REQUIRED, USES, addsUp, election, fieldNames, used } from "./election.js";
 import { EXAMPLES, addFiles, begin, hasUnsavedWork, setField, setUse, state } from "./state.js";
 import { labelOf, size, words } from "./words.js";
 
@@ -62,6 +62,13 @@ function control(name) {
   return input;
 }
 
+/** @param {string} name */
+function fieldView(name) {
+  const [w, input] = [words(), control(name)];
+  input.required = REQUIRED.includes(name);
+  return field(labelOf(w.fields, name) + (input.required ? ` (${w.required})` : ""), input);
+}
+
 export function showFiles() {
   const w = words();
   const [hasItems, isVerifying] = [election.items.length > 0, used("result").length > 0];
@@ -85,5 +92,5 @@ export function showFiles() {
       hasItems && !isVerifying && h("details", { id: "samples" }, h("summary", {}, w.samplesTitle), h("div", { class: "samples" },
         Object.entries(SHAPES).map(([use, rows]) => h("div", {}, h("h3", {}, labelOf(w.uses, use)), h("pre", {}, rows))))),
       hasItems && !isVerifying && h("div", { class: "fields" },
-        fieldNames().map(name => field(labelOf(w.fields, name), control(name))))));
+        fieldNames().map(fieldView))));
 }

@@ -21,7 +21,8 @@ const reply = choices => state.reply && choose(choices);
 
 /** @param {Choice} choice */
 function labelOfChoice(choice) {
-  const { options, meaning, fate } = choice;
+  const { options, meaning, fate, columns } = choice;
+  if (columns) return words()[columns.areCounted ? "countsColumns" : "leavesColumns"](columns.headers);
   // The program's words for these two lead into a command, and make no button.
   if (gives(choice, "accept")) return words().accepts;
   if (gives(choice, "second-round")) return words().isRunoff;

@@ -68,12 +68,35 @@ function basisView({ text, values }) {
   return h("p", { class: "row basis" }, h("span", { id: "basis" }, text[language()]), lead(w.checkPaper, "confirm-paper"), !isReconciled && lead(w.enterControls, "expect-ballots"));
 }
 
+const partName = () => command().options.find(([option]) => option === "part")?.[1];
+
+/** The beginning of the names of the downloads. @param {Result} result */
+const nameOf = result => [result.id, partName()].join(" ").replace(/[^\p{L}\p{N}_]+/gu, " ").trim().replaceAll(" ", "-") || "saylau";
+
+/** The bar is needed only while the result is below the screen. */
+const readyWatcher = new IntersectionObserver(entries => {
+  for (const { isIntersecting, boundingClientRect } of entries) byId("ready").classList.toggle("reached", isIntersecting || boundingClientRect.top < 0);
+});
+
+/** Shows at the edge of the screen that a result is ready. @param {Result | null | undefined} result */
+function showReady(result) {
+  const w = words();
+  readyWatcher.disconnect();
+  if (!result) return fill("ready");
+  const warnings = result.warnings.count > 0 ? ` (${w.warningCount(result.warnings.count)})` : "";
+  fill("ready",
+    h("span", {}, `${result.provisional ? w.isProvisional : w.isReady} ${result.headline[language()].split("\n")[0]}${warnings}`),
+    button(w.showResult, () => byId("result").scrollIntoView(), { id: "ready-show" }),
+    button(w.saveResult, () => download("pack-result", `${nameOf(result)}-result`), { id: "ready-save", class: "main" }));
+  readyWatcher.observe(byId("save-result"));
+}
+
 /** @param {Result} result @param {Reading | null | undefined} reading */
 function resultBody(result, reading) {
   const w = words();
-  const part = command().options.find(([option]) => option === "part")?.[1];
+  const part = partName();
   const corrections = correctionsFile();
-  const name = [result.id, part].join(" ").replace(/[^\p{L}\p{N}_]+/gu, " ").trim().replaceAll(" ", "-") || "saylau";
+  const name = nameOf(result);
   return [
     h("div", {},
       h("p", { class: "headline", id: "headline" }, result.headline[language()].split("\n")[0]),
@@ -113,5 +136,6 @@ export function showResult() {
     heading("result", "3", words().resultTitle, words().resultAbout),
     result ? resultBody(result, reading) : h("div", {}, h("p", { class: "waiting" }, awaited())),
   ]);
+  showReady(used("result").length === 0 ? result : undefined);
   if (result) showSheet("report");
 }

@@ -96,11 +96,20 @@ async function unpacked(item) {
   return [];
 }
 
-/** One result is verified. Those of several parts are added up, and a table beside them lists their commissions. @param {Item[]} added @param {string} use */
-function useParts(added, use) {
+/** Whether an item is a table with public keys, or a folder of such tables. @param {Item} item */
+async function listsKeys(item) {
+  if (item.use !== "votes" || item.part || holds(item, "election.toml")) return false;
+  return (await item.members[0].blob.slice(0, 1 << 16).text()).includes("ssh-ed25519");
+}
+
+/** One result alone is verified. Several, or one beside a table of commissions, are added up. @param {Item[]} added @param {string} use */
+async function useParts(added, use) {
   const all = [...election.items, ...added];
-  const hasSeveral = new Set(all.flatMap(({ part }) => part ?? [])).size > 1;
-  if (!hasSeveral && !addsUp() && used("lower-commissions").length === 0 && use !== "second-round") return;
+  const parts = new Set(all.flatMap(({ part }) => part ?? [])).size;
+  for (const item of parts > 0 ? all : []) {
+    if (await listsKeys(item)) item.use = "lower-commissions";
+  }
+  if (parts < 2 && !addsUp() && all.every(item => item.use !== "lower-commissions") && use !== "second-round") return;
   for (const item of all.filter(one => one.part && one.use === "result")) item.use = use === "second-round" && added.includes(item) ? use : "votes";
   const tables = added.filter(one => one.use === "votes" && !one.part && !holds(one, "election.toml"));
   for (const item of tables) item.use = election.items.find(old => old.name === item.name)?.use ?? "lower-commissions";
@@ -113,7 +122,7 @@ export async function addFiles(members, use) {
   const added = [];
   for (const item of itemsOf(members, use)) added.push(...await unpacked(item));
   for (const item of added) item.part = await partOf(item);
-  useParts(added, use);
+  await useParts(added, use);
   // A file that is dropped again keeps its use, unless it may be the first round beside a runoff of the same name.
   for (const item of added.filter(one => one.use === "votes" && used("votes").length > 0)) {
     item.use = election.items.find(old => old.name === item.name && old.part === item.part)?.use ?? item.use;
@@ -175,7 +184,7 @@ function takeOutOfFolder(path) {
 /** @param {Choice[]} added @param {(choice: Choice) => boolean} isDropped */
 export function choose(added, isDropped = () => false) {
   election.choices = election.choices.filter(choice => !isDropped(choice));
-  for (const { options, meaning, fate } of added) {
+  for (const { options, meaning, fate, columns } of added) {
     // The law and a rule of one's own exclude each other.
     if (options.some(([name]) => name === "rule")) election.fields.kind = "custom";
     /** @type {Setting[]} */
@@ -188,7 +197,7 @@ export function choose(added, isDropped = () => false) {
       } else if (fieldNames().includes(name)) election.fields[name] = value;
       else rest.push([name, value]);
     }
-    if (rest.length > 0) election.choices.push({ options: rest, meaning, fate });
+    if (rest.length > 0) election.choices.push({ options: rest, meaning, fate, columns });
   }
   tell("files");
   return recount();

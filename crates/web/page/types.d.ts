@@ -77,7 +77,7 @@ type FromWorker = { reply: Reply } | { progress: number };
 interface Item { name: string; isFolder: boolean; members: Member[]; use: string; part?: string }
 
 /** What a person chose in the second step. `meaning` is the program's word for it, where it was the answer to a question. */
-interface Choice { options: Setting[]; meaning?: Worded; fate?: Fate }
+interface Choice { columns?: { headers: string; areCounted: boolean }; options: Setting[]; meaning?: Worded; fate?: Fate }
 
 /** What a name stands for: `candidate`, `spoilt`, `against-all`, `out`, or `=` and another name. */
 interface Fate { name: string; is: string }

@@ -37,6 +37,7 @@ export const en = {
     votes: "Ballots or totals", "second-round": "Runoff", voters: "Voters", candidates: "Candidates", commission: "Commission",
     key: "A member’s public key", expect: "Control figures", corrections: "Corrections",
   },
+  required: "required",
   choose: "Choose…",
   lawOfTheDay: "In force on that day",
   fields: {
@@ -140,6 +141,8 @@ export const en = {
   chooseSeveral: (/** @type {number} */ number) => `Confirm ${english(number, "name", "names")}`,
   blanks: { N: "Number", NAME: "Name", FILE: "File name", DAY: "Day", TEXT: "Reason", "…": "Value" },
   givesRole: (/** @type {string} */ column, /** @type {string} */ role) => `Column ${column}: ${role}`,
+  countsColumns: (/** @type {string} */ headers) => `Count “${headers}”`,
+  leavesColumns: (/** @type {string} */ headers) => `Do not count “${headers}”`,
   ignoresColumn: (/** @type {string} */ column) => `Ignore column ${column}`,
   skips: (/** @type {string} */ column, /** @type {string} */ value) => `Leave out rows with “${value}” under “${column}”`,
   keeps: (/** @type {string} */ column, /** @type {string} */ value) => `Count only rows with “${value}” under “${column}”`,
@@ -181,6 +184,9 @@ export const en = {
 
   resultTitle: "Get the result",
   resultAbout: "Publish the result, and print the protocol for the commission to sign.",
+  isReady: "The result is ready.",
+  showResult: "Show",
+  warningCount: (/** @type {number} */ number) => english(number, "warning", "warnings"),
   resultWaits: "The report, the protocol and the files to publish will appear here.",
   fillIn: "Still to fill in:",
   settleFirst: "There is no result yet. Step 2 says why.",

@@ -38,6 +38,7 @@ export const kk = {
     votes: "Бюллетень не қорытынды", "second-round": "Екінші тур", voters: "Сайлаушылар", candidates: "Кандидаттар", commission: "Комиссия",
     key: "Комиссия мүшесінің ашық кілті", expect: "Бақылау сандары", corrections: "Түзетулер",
   },
+  required: "міндетті",
   choose: "Таңдаңыз…",
   lawOfTheDay: "Сол күні қолданыстағы",
   fields: {
@@ -141,6 +142,8 @@ export const kk = {
   chooseSeveral: number => `${kazakh(number, "есімді")} растау`,
   blanks: { N: "Саны", NAME: "Есімі", FILE: "Файл атауы", DAY: "Күні", TEXT: "Негіздеме", "…": "Мәні" },
   givesRole: (column, role) => `«${column}» бағаны: ${role}`,
+  countsColumns: headers => `«${headers}» санау`,
+  leavesColumns: headers => `«${headers}» санамау`,
   ignoresColumn: column => `«${column}» бағанын ескермеу`,
   skips: (column, value) => `«${column}» бағанында «${value}» тұрған жолдарды санамау`,
   keeps: (column, value) => `Тек «${column}» бағанында «${value}» тұрған жолдарды санау`,
@@ -182,6 +185,9 @@ export const kk = {
 
   resultTitle: "Нәтижені алыңыз",
   resultAbout: "Нәтижені жариялап, қол қою үшін хаттаманы басып шығарыңыз.",
+  isReady: "Нәтиже дайын.",
+  showResult: "Көрсету",
+  warningCount: number => `ескертулер саны: ${number}`,
   resultWaits: "Мұнда есеп, хаттама және жарияланатын файлдар шығады.",
   fillIn: "Әлі толтырылмағаны:",
   settleFirst: "Нәтиже әзірге жоқ. Себебі 2-қадамда көрсетілген.",

@@ -41,6 +41,7 @@ export const ru = {
     votes: "Бюллетени или итоги", "second-round": "Второй тур", voters: "Избиратели", candidates: "Кандидаты", commission: "Комиссия",
     key: "Открытый ключ члена комиссии", expect: "Контрольные числа", corrections: "Исправления",
   },
+  required: "обязательно",
   choose: "Выберите…",
   lawOfTheDay: "Действующая в этот день",
   fields: {
@@ -144,6 +145,8 @@ export const ru = {
   chooseSeveral: number => `Подтвердить ${russian(number, "имя", "имени", "имён")}`,
   blanks: { N: "Число", NAME: "Имя", FILE: "Имя файла", DAY: "День", TEXT: "Основание", "…": "Значение" },
   givesRole: (column, role) => `Столбец ${column}: ${role}`,
+  countsColumns: headers => `Подсчитать «${headers}»`,
+  leavesColumns: headers => `Не подсчитывать «${headers}»`,
   ignoresColumn: column => `Не учитывать столбец ${column}`,
   skips: (column, value) => `Исключить строки, где в столбце «${column}» стоит «${value}»`,
   keeps: (column, value) => `Считать только строки, где в столбце «${column}» стоит «${value}»`,
@@ -185,6 +188,9 @@ export const ru = {
 
   resultTitle: "Получите результат",
   resultAbout: "Опубликуйте результат и распечатайте протокол для подписи.",
+  isReady: "Результат готов.",
+  showResult: "Показать",
+  warningCount: number => `предупреждений: ${number}`,
   resultWaits: "Здесь появятся отчёт, протокол и файлы для публикации.",
   fillIn: "Осталось указать:",
   settleFirst: "Результата пока нет. Причина указана в шаге 2.",
