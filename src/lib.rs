@@ -45,7 +45,7 @@ pub use saylau_job::{
 pub use saylau_sheets::input::ReadAt;
 pub use saylau_tally::share::Ratio;
 pub use saylau_tally::text::Language;
-pub use saylau_tally::{Base, Method, Threshold, Verdict};
+pub use saylau_tally::{Base, Method, Threshold, ThresholdIn, Verdict};
 
 /// The programs that the manual shows are compiled and run.
 #[cfg(doctest)]

@@ -15,6 +15,7 @@ mod levels;
 mod made_up;
 mod many_lists;
 mod observers;
+mod parliaments;
 mod plain_words;
 mod protocol;
 mod questions;

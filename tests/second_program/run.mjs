@@ -52,7 +52,7 @@ function certify(folder, out, ...more) {
 }
 
 function* elections() {
-  for (const group of ["history", "oddities", "inputs"]) {
+  for (const group of ["history", "parliaments", "oddities", "inputs"]) {
     for (const name of readdirSync(join(ROOT, "fixtures", group)).sort()) if (existsSync(join(ROOT, "fixtures", group, name, "election.toml"))) yield `${group}/${name}`;
   }
 }

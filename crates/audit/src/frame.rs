@@ -97,6 +97,9 @@ pub enum Refusal {
         "this version of the program does not know the edition `{0}` of the law; take the version that made the result"
     )]
     Edition(String),
+    /// The seats of each constituency depend on the votes in the others.
+    #[error("contest `{0}` has a national threshold, and a sample is not defined for it; count every station again")]
+    NationalThreshold(Id),
     /// No comparison confirms the outcome.
     #[error("contest `{contest}` cannot be confirmed by a sample: {reason}")]
     NoAssertions {
@@ -257,6 +260,9 @@ fn asserted(record: &Record, contest: &Id, scope: &Scope) -> Result<Vec<Assertio
     }
     if record.provisional {
         return Err(Refusal::Provisional);
+    }
+    if record.election.contest(contest).is_some_and(|contest| record.has_national_threshold(contest)) {
+        return Err(Refusal::NationalThreshold(contest.clone()));
     }
     let edition = record.edition.law();
     let edition = edition.ok_or_else(|| Refusal::Edition(record.edition.name.clone()))?;

@@ -43,4 +43,7 @@ saylau_tally::message::texts! {
     "the result has several contests; name the one of this constituency with --contest: {0}"
         "нәтижеде бірнеше дауыс беру бар; осы округтікін --contest арқылы көрсетіңіз: {0}"
         "в результате несколько голосований; назовите то, к которому относится округ, параметром --contest: {0}"
+    "contest `{0}` has a national threshold, and a sample is not defined for it; count every station again"
+        "`{0}` дауыс беруінде кедергі бүкіл ел бойынша өлшенеді, ол үшін іріктеме анықталмаған; барлық учаскені қайта санаңыз"
+        "в голосовании `{0}` барьер общенациональный, и выборка для него не определена; пересчитайте все участки"
 }

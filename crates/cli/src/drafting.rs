@@ -75,12 +75,21 @@ pub(crate) struct By {
     /// The voting rule, for an election outside the law of Kazakhstan
     #[arg(long, value_parser = crate::rules::named())]
     pub(crate) rule: Option<DraftRule>,
-    /// The number of seats in each contest, unless its title gives it
+    /// The number of seats in each contest, unless its title gives it. Lists may have a column `seats` beside `constituency` instead
     #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) seats: Option<u64>,
     /// The share needed: `7` for at least 7 per cent, `>50` for more than half, `>2/3`. `--bar` means the same
     #[arg(long = "threshold", alias = "bar", value_name = "SHARE")]
     pub(crate) bar: Option<String>,
+    /// Where the threshold of lists is measured. The default is each constituency
+    #[arg(long, value_parser = ["constituency", "nation"])]
+    pub(crate) threshold_in: Option<String>,
+    /// Another threshold for one list, such as `Unity=8`; 0 exempts it. Repeatable
+    #[arg(long, value_name = "NAME=SHARE")]
+    pub(crate) list_threshold: Vec<String>,
+    /// The name of the valid votes for lists or candidates that are not named. They count in the base and win no seat
+    #[arg(long, value_name = "NAME")]
+    pub(crate) others: Vec<String>,
     /// The share of --voters who must cast a ballot, valid or not, in each round of a --rule: `>50`, `2/3`
     #[arg(long, value_name = "SHARE")]
     pub(crate) quorum: Option<String>,
@@ -178,7 +187,7 @@ pub(crate) fn of_files(
 impl Drafting {
     /// The election of some files, as the library takes it.
     pub(crate) fn election(&self, files: &[PathBuf]) -> Election {
-        let By { kind, rule, seats, bar, quorum, base, method } = &self.by;
+        let By { kind, rule, seats, bar, threshold_in, list_threshold, others, quorum, base, method } = &self.by;
         let election = of_files(files, &self.told, &self.opening, self.profile.as_deref(), self.reading)
             .option("kind", kind.name())
             .with("rule", rule.map(DraftRule::name))
@@ -186,6 +195,9 @@ impl Drafting {
             .with("threshold", bar)
             .with("base", base)
             .with("method", method)
+            .with("threshold-in", threshold_in)
+            .with("list-threshold", list_threshold)
+            .with("others", others)
             .with("quorum", quorum)
             .with("law", &self.law)
             .with("date", self.date)

@@ -1,13 +1,12 @@
 //! `saylau generate`: an election to rehearse with, made from the result of another.
 
-use std::fs::OpenOptions;
-use std::io::Write;
+use std::fs;
 use std::num::NonZeroU64;
 use std::path::PathBuf;
 
 use clap::ValueEnum;
 use saylau_ingest::{Options, load};
-use saylau_inspect::law_toml;
+use saylau_inspect::{law_toml, with_list_settings};
 use saylau_record::staging::Staging;
 use saylau_rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Given, Order, Settings, generate};
 use saylau_tally::message::say;
@@ -142,7 +141,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let staging = Staging::of(&arguments.out)?;
     let generated = generate(given, &settings, &staging.join("folder"))?;
     let law = law_toml(loaded.named_edition(), loaded.quorum());
-    OpenOptions::new().append(true).open(staging.join("folder/election.toml"))?.write_all(law.as_bytes())?;
+    let definition = staging.join("folder/election.toml");
+    fs::write(&definition, with_list_settings(&(fs::read_to_string(&definition)? + &law), &loaded)?)?;
     staging.put("folder", &arguments.out)?;
     let out = arguments.out.display();
     let mut next = format!("next: {}", certify_command(&arguments.out));

@@ -42,7 +42,22 @@ const COMMAND_TEMPLATE: &str = "{about-with-newline}\n{usage-heading} {usage}{af
 const TASKS: [(&str, &[&str]); 7] = [
     (
         "What is elected",
-        &["kind", "date", "law", "rule", "seats", "threshold", "base", "method", "quorum", "title", "id"],
+        &[
+            "kind",
+            "date",
+            "law",
+            "rule",
+            "seats",
+            "threshold",
+            "threshold-in",
+            "list-threshold",
+            "others",
+            "base",
+            "method",
+            "quorum",
+            "title",
+            "id",
+        ],
     ),
     ("Checks and voters", &["candidates", "expect", "strict", "voters", "present", "amends-constitution"]),
     ("The runoff", &["second-round", "second-date", "round", "withdrawn"]),

@@ -127,6 +127,10 @@ fn begin(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> 
     if !arguments.drafting.ballots.expect.is_empty() {
         return Err(say!("--expect checks a count; give it to `saylau certify` once the protocols are in").into());
     }
+    let by = &arguments.drafting.by;
+    if by.threshold_in.is_some() || !by.list_threshold.is_empty() || !by.others.is_empty() {
+        return Err(say!("--others, --threshold-in and --list-threshold need the votes; give them to `saylau certify` once the protocols are in").into());
+    }
     let commission = &(election.law_toml()? + &election.commission_toml()?);
     guards::ranked_options_fit(election.choices())?;
     if arguments.drafting.by.rule.is_some_and(DraftRule::is_ranked) {

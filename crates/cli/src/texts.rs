@@ -250,4 +250,7 @@ saylau_tally::message::texts! {
     "{count} {count|file|files}"
         "{count} файл"
         "{count} {count|файл|файла|файлов}"
+    "--others, --threshold-in and --list-threshold need the votes; give them to `saylau certify` once the protocols are in"
+        "--others, --threshold-in және --list-threshold үшін дауыстар керек; хаттамалар келген соң оларды `saylau certify` командасына беріңіз"
+        "для --others, --threshold-in и --list-threshold нужны голоса; укажите их в `saylau certify`, когда поступят протоколы"
 }

@@ -142,7 +142,10 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
                 let error = file.complain(format.kind.span(), say!("a custom contest needs its rule"));
                 error.help(say!("add a table `[contest.rule]`"))
             };
-            return rule::read(file, format.rule.as_ref().ok_or_else(missing)?).map(ContestKind::Custom);
+            let each_has_seats =
+                !format.constituency.is_empty() && format.constituency.iter().all(|one| one.seats > Some(0));
+            return rule::read(file, format.rule.as_ref().ok_or_else(missing)?, each_has_seats)
+                .map(ContestKind::Custom);
         }
     };
     if let (Some(amends), false) = (&format.amends_constitution, matches!(kind, ContestKind::Referendum { .. })) {
@@ -333,7 +336,8 @@ fn check_option(
             complain(say!("the option `{id}` of a question needs the role `yes` or `no`"))
         };
     }
-    if !matches!(format.role, Role::Contender | Role::Withdrawn) && before.iter().any(|other| other.role == format.role)
+    if !matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn)
+        && before.iter().any(|other| other.role == format.role)
     {
         return complain(say!("the option `{id}` has the same role as another one on the ballot paper"));
     }

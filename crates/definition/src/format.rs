@@ -10,8 +10,8 @@ use saylau_tally::commission;
 
 use saylau_tally::election::{Level, Role};
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
-use saylau_tally::rules::Base;
 use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
+use saylau_tally::rules::{Base, ThresholdIn};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer};
 use toml::Spanned;
@@ -164,6 +164,8 @@ pub(crate) struct ContestFormat {
     pub title: Option<Spanned<Name>>,
     pub kind: Spanned<KindFormat>,
     pub rule: Option<Spanned<RuleFormat>>,
+    #[serde(default)]
+    pub others: Vec<Spanned<String>>,
     pub votes_each: Option<Spanned<u64>>,
     pub ranks: Option<Spanned<Ranks>>,
     pub amends_constitution: Option<Spanned<bool>>,
@@ -277,6 +279,8 @@ pub(crate) struct RuleFormat {
     pub rule: Spanned<RuleName>,
     pub seats: Option<Spanned<u64>>,
     pub bar: Option<Spanned<BarFormat>>,
+    pub threshold_in: Option<Spanned<ThresholdIn>>,
+    pub list_threshold: Option<Spanned<BTreeMap<String, Spanned<BarFormat>>>>,
     pub quorum: Option<Spanned<BarFormat>>,
     pub base: Option<Spanned<Base>>,
     pub method: Option<Spanned<MethodName>>,

@@ -24,6 +24,7 @@ mod earlier;
 mod format;
 mod layouts;
 mod levels;
+mod list_settings;
 mod lists;
 mod parties;
 mod premises;
@@ -62,6 +63,8 @@ pub use self::format::Original;
 pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
 #[doc(hidden)]
 pub use self::levels::{LowerCommission, PartSettings};
+#[doc(hidden)]
+pub use self::list_settings::StatedLists;
 #[doc(hidden)]
 pub use self::lists::PartyList;
 #[doc(hidden)]

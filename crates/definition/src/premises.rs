@@ -11,7 +11,9 @@ use toml::Spanned;
 
 use crate::format::{BarFormat, ElectionFormat};
 use crate::values::OneOrMany;
-use crate::{Earlier, ElectionFile, LowerCommission, PartSettings, PartyList, levels, lists, rule};
+use crate::{
+    Earlier, ElectionFile, LowerCommission, PartSettings, PartyList, StatedLists, levels, list_settings, lists, rule,
+};
 
 /// What `[law]`, `[[reading]]`, `[[expect]]`, `[[lower_commission]]` and `[[list]]` say.
 #[derive(Debug, Default)]
@@ -37,6 +39,8 @@ pub struct Premises {
     pub earlier: Option<Earlier>,
     /// The candidates of the party lists.
     pub lists: Vec<Spanned<PartyList>>,
+    /// The list settings of each contest.
+    pub list_settings: Vec<StatedLists>,
 }
 
 /// One `[[expect]]`: what the stations of a place add up to.
@@ -127,6 +131,11 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
         lower_commissions: levels::commissions(file, format)?,
         parts: levels::parts(file, format)?,
         lists: lists::read(file, format)?,
+        list_settings: format
+            .contest
+            .iter()
+            .map(|one| list_settings::read(file, one.get_ref()))
+            .collect::<Result<_, _>>()?,
         edition: format.law.edition.as_ref().map(edition).transpose()?,
         quorum: format.law.quorum.as_ref().map(|quorum| rule::read_bar(file, quorum)).transpose()?,
         has_guessed_columns: readings().map(|reading| reading.columns == Columns::Guessed).max(),

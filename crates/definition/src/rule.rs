@@ -11,8 +11,8 @@ use super::ElectionFile;
 use super::format::{BarFormat, MethodName, RuleFormat, RuleName};
 use saylau_sheets::error::Error;
 
-/// The rule of a custom contest.
-pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>) -> Result<Rule, Error> {
+/// The rule of a custom contest. A list rule needs no `seats` if `each_has_seats` of the constituencies.
+pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>, each_has_seats: bool) -> Result<Rule, Error> {
     let rule = format.get_ref();
     let name = *rule.rule.get_ref();
     refuse_strange_keys(file, rule, name)?;
@@ -42,7 +42,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>) -> Result<
     Ok(match name {
         RuleName::Count => Rule::Count,
         RuleName::PartyList => Rule::PartyList {
-            seats: seats.ok_or_else(|| missing("seats"))?,
+            seats: seats.or(each_has_seats.then_some(1)).ok_or_else(|| missing("seats"))?,
             bar,
             base: base.ok_or_else(|| missing("base"))?,
             method: match method()?.get_ref() {
@@ -92,7 +92,9 @@ fn said<T: Copy>(value: Option<&Spanned<T>>, usual: T) -> T {
 fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: RuleName) -> Result<(), Error> {
     type Key<'a> = (&'a str, Option<std::ops::Range<usize>>, &'a [RuleName]);
     let ranked = &[RuleName::InstantRunoff, RuleName::Stv];
-    let keys: [Key; 12] = [
+    let keys: [Key; 14] = [
+        ("threshold_in", rule.threshold_in.as_ref().map(Spanned::span), &[RuleName::PartyList]),
+        ("list_threshold", rule.list_threshold.as_ref().map(Spanned::span), &[RuleName::PartyList]),
         ("seats", rule.seats.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Plurality, RuleName::Stv]),
         ("bar", rule.bar.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Majority, RuleName::Question]),
         ("quorum", rule.quorum.as_ref().map(Spanned::span), &[RuleName::Question]),

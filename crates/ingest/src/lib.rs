@@ -43,6 +43,7 @@ pub mod doubts;
 pub mod grouped;
 mod import;
 pub mod inputs;
+mod list_settings;
 mod lists;
 mod load;
 mod premises;
@@ -68,9 +69,9 @@ pub use load::{load_folder, load_inputs_by_profile};
 /// The ballot file counter, re-exported for compatibility with earlier releases.
 pub use saylau_ballots as ballots;
 pub use saylau_sheets::error::{Error, ErrorKind};
-pub use saylau_tally::Verdict;
 pub use saylau_tally::election::ContestKind;
 pub use saylau_tally::finding::{Finding, Severity};
 pub use saylau_tally::rules::Rule;
+pub use saylau_tally::{ListSettings, ThresholdIn, Verdict};
 #[doc(hidden)]
 pub use unstated::ballots as ballots_cast;

@@ -4,8 +4,9 @@ use std::borrow::Cow;
 
 use saylau_definition::{Assumption, Earlier, Premises};
 use saylau_record::replaced;
+use saylau_tally::ListSettings;
 use saylau_tally::count::ContestCount;
-use saylau_tally::election::Election;
+use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::{Code, Finding, LaterCode, Severity};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
@@ -15,11 +16,18 @@ use crate::Loaded;
 use crate::doubts::controls::{self, Reconciled};
 use crate::scope::Scope;
 
-/// Checks the control figures, and adds the note and those about earlier results.
-pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount], findings: &mut Vec<Finding>) {
+/// Checks the control figures, and adds the note and those about earlier results. `lists` is the value of the
+/// parameter with the list settings.
+pub(crate) fn check(
+    scope: &Scope,
+    election: &Election,
+    counts: &[ContestCount],
+    lists: Option<&str>,
+    findings: &mut Vec<Finding>,
+) {
     let (differences, reconciled) = controls::check(&scope.file.premises().controls, election, counts);
     findings.retain(|finding| reconciled != Reconciled::All || finding.code != Code::VotesUnchecked);
-    findings.extend(differences.into_iter().chain(finding(scope, reconciled)));
+    findings.extend(differences.into_iter().chain(finding(scope, reconciled, lists)));
     if let Some(Earlier { results, outcomes }) = &scope.file.premises().earlier {
         // If `replaces` was edited by hand, the outcomes are those of another result.
         let outcomes = outcomes.as_deref().filter(|_| results.last() == scope.settings.replaces.as_ref());
@@ -28,9 +36,10 @@ pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount],
 }
 
 /// The note; `None` if `election.toml` says nothing of all this, so that a stored election keeps its findings.
-fn finding(scope: &Scope, reconciled: Reconciled) -> Option<Finding> {
+fn finding(scope: &Scope, reconciled: Reconciled, lists: Option<&str>) -> Option<Finding> {
     let Premises { edition, quorum, has_guessed_columns, has_found_paper, controls, .. } = scope.file.premises();
-    if edition.is_none() && quorum.is_none() && has_guessed_columns.is_none() && controls.is_empty() {
+    if edition.is_none() && quorum.is_none() && lists.is_none() && has_guessed_columns.is_none() && controls.is_empty()
+    {
         return None;
     }
     let contests = || scope.settings.contests.iter();
@@ -49,6 +58,7 @@ fn finding(scope: &Scope, reconciled: Reconciled) -> Option<Finding> {
         ("ballots", Some(ballots)),
         ("edition", edition.map(Edition::name)),
         ("quorum", quorum.as_deref()),
+        ("lists", lists),
     ];
     let values = values.into_iter().filter_map(|(key, text)| Some((key.to_owned(), Value::Text(text?.to_owned()))));
     Some(Finding { values: values.collect(), ..LaterCode::RestsOn.finding(Severity::Note) })
@@ -68,10 +78,16 @@ impl Loaded {
         Edition::named(self.premise("edition")?)
     }
 
-    /// An edition with the quorum that `election.toml` sets.
+    /// An edition with the quorum and the list settings of `election.toml`.
     #[doc(hidden)]
     pub fn law<'e>(&self, edition: &'e Edition) -> Cow<'e, Edition> {
-        edition.with_quorum(self.quorum())
+        edition.with_own(self.quorum(), self.premise("lists"))
+    }
+
+    /// The list settings of a contest.
+    #[doc(hidden)]
+    pub fn list_settings(&self, contest: &Contest) -> ListSettings {
+        Edition::all().first().map(|edition| self.law(edition).list_settings(contest).clone()).unwrap_or_default()
     }
 
     /// That quorum, such as `> 1/2`.

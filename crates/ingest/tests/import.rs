@@ -1,6 +1,7 @@
 //! `Import` reads CSV as it is described, and guesses nothing.
 
 use saylau_ingest::{Column, ContestKind, Count, CsvFile, ErrorKind, Import, Rule, Severity, Undecided, Verdict};
+use saylau_tally::{Base, ListSettings, Method, Threshold, ThresholdIn};
 
 fn import(kind: ContestKind, text: &str) -> Import {
     Import::new(kind, "1999-01-10".parse().unwrap()).file(CsvFile::bytes("a.csv", text))
@@ -142,4 +143,20 @@ fn what_would_need_a_guess_is_an_error() {
         assert!(error.kind() == kind && error.to_string().contains(says), "{:?}: {error}", error.kind());
         assert!(!error.to_string().contains("election.toml:"), "{error}");
     }
+}
+
+#[test]
+fn constituencies_allocate_their_seats_under_a_national_threshold() {
+    let text = "constituency,party,votes\nNorth,River,60\nNorth,Marsh,1\nNorth,Others,39\nSouth,River,50\nSouth,Marsh,38\nSouth,Others,12\n";
+    let bar = Some(Threshold::percent(20).unwrap());
+    let rule = Rule::PartyList { seats: 1, bar, base: Base::Valid, method: Method::DHondt };
+    let lists = import(ContestKind::Custom(rule), text).seats_in("North", 3);
+    let settings = ListSettings::new().others("Others");
+    let south = |settings| verdict(&lists.clone().seats_in("South", 2).list_settings(settings));
+    let seats = |marsh, river| Verdict::Seats(vec![("Marsh".into(), marsh), ("River".into(), river)]);
+    assert_eq!(south(settings.clone()), seats(1, 1));
+    let national = settings.threshold_in(ThresholdIn::Nation);
+    assert_eq!(south(national.clone()), seats(0, 2));
+    assert_eq!(south(national.list_threshold("Marsh", Threshold::percent(0).unwrap())), seats(1, 1));
+    assert!(lists.read().unwrap_err().message().contains("no seats are given for the constituency “South”"));
 }

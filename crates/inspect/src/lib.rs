@@ -37,6 +37,8 @@ mod words;
 #[doc(hidden)]
 pub use self::amend::lapsed::lapse_warning;
 #[doc(hidden)]
+pub use self::amend::list_settings::with_list_settings;
+#[doc(hidden)]
 pub use self::amend::plan::Plan;
 pub use self::ask::error::DraftError;
 pub use self::ask::error::TallyError;

@@ -15,17 +15,18 @@ impl Given<'_> {
         let Some((key, written)) = line else { return error };
         let (choices, said) = (&self.settings.choices, |language| error.message_in(language).to_owned());
         let message = Message::in_each_language(said);
-        let (file, message) = match (self.option_of(key, written), self.hints.second_date.zip(choices.date)) {
-            (Some(("--second-date", _)), Some((second, first))) if second < first => {
-                (String::new(), say!("--second-date {second} is before --date {first}"))
-            }
-            (Some((option, value)), _) => (String::new(), say!("`{option} {}`: {message}", shell_word(&value))),
-            // Only the table of candidates says more of a name than the votes do.
-            (None, _) => match &self.hints.candidates {
-                Some(table) if key == "id" => (table.display().to_string(), message),
-                _ => return error,
-            },
-        };
+        let (file, message) =
+            match (self.option_of(key, written, error.message()), self.hints.second_date.zip(choices.date)) {
+                (Some(("--second-date", _)), Some((second, first))) if second < first => {
+                    (String::new(), say!("--second-date {second} is before --date {first}"))
+                }
+                (Some((option, value)), _) => (String::new(), say!("`{option} {}`: {message}", shell_word(&value))),
+                // Only the table of candidates says more of a name than the votes do.
+                (None, _) => match &self.hints.candidates {
+                    Some(table) if key == "id" => (table.display().to_string(), message),
+                    _ => return error,
+                },
+            };
         let blamed = InputError::new(error.kind(), file, message);
         match error.help_text() {
             _ if written == "\"majilis-list\"" => {
@@ -36,8 +37,9 @@ impl Given<'_> {
         }
     }
 
-    /// The option that a key of the draft has its `written` value from, and the value as it was given.
-    fn option_of(&self, key: &str, written: &str) -> Option<(&'static str, String)> {
+    /// The option that a key of the draft has its `written` value from, and the value as it was given. Of
+    /// several values in one line, it is the one that the `error` quotes.
+    fn option_of(&self, key: &str, written: &str, error: &str) -> Option<(&'static str, String)> {
         let Self { settings, hints, decisions, .. } = self;
         let choices = &settings.choices;
         if let Some((spelling, name)) = hints.same.iter().find(|(spelling, _)| key.trim_matches('"') == spelling) {
@@ -47,6 +49,12 @@ impl Given<'_> {
             "date" => ("--second-date", hints.second_date?.to_string()),
             "kind" if choices.kind != DraftKind::Custom => ("--kind", choices.kind.name().to_owned()),
             "bar" => return Some(("--threshold", choices.bar.clone()?)),
+            "list_threshold" => {
+                let is_meant =
+                    |(_, share): &&(String, String)| error.contains(share.trim_matches(['>', '=', '%', ' ']));
+                let (list, share) = hints.list_thresholds.iter().find(is_meant).or(hints.list_thresholds.last())?;
+                return Some(("--list-threshold", format!("{list}={share}")));
+            }
             "quorum" => return Some(("--quorum", settings.quorum.clone()?)),
             "present" => ("--present", hints.present?.to_string()),
             "id" => ("--id", choices.id.clone()?),

@@ -6,6 +6,7 @@ use saylau_ballots::Scanner;
 use saylau_inspect::ask::Argument;
 use saylau_inspect::{Controls, Decisions, DraftChoices, DraftKind, DraftRule, Hints, RowFilter, Voters};
 use saylau_sheets::form::Keep;
+use saylau_tally::ThresholdIn;
 use saylau_tally::message::{Message, say};
 
 use crate::election::Holds;
@@ -85,6 +86,12 @@ impl<'v> Value<'v> {
     }
 }
 
+/// Splits `NAME=SHARE`. The name may contain `=`, and the share may begin with `>=`.
+fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
+    let (list, share) = text.rsplit_once("=>=").or_else(|| text.rsplit_once('='))?;
+    Some((list.trim(), share.trim())).filter(|(list, share)| !list.is_empty() && !share.is_empty())
+}
+
 impl Settings {
     pub(crate) fn set(&mut self, option: &str, text: &str) -> Result<(), Message> {
         let (value, own) = (Value { option, text }, text.to_owned());
@@ -94,6 +101,17 @@ impl Settings {
             "rule" => choices.rule = Some(value.among(DraftRule::ALL, DraftRule::name)?),
             "seats" => choices.seats = Some(value.positive()?),
             "threshold" => choices.bar = Some(own),
+            "threshold-in" => {
+                hints.threshold_in =
+                    Some(value.among(&[ThresholdIn::Constituency, ThresholdIn::Nation], ThresholdIn::name)?);
+            }
+            "list-threshold" => {
+                let (list, share) = split_list_threshold(text).ok_or_else(|| {
+                    say!("--list-threshold takes a name and a share, such as \"Unity=8\", and not “{text}”")
+                })?;
+                hints.list_thresholds.push((list.to_owned(), share.to_owned()));
+            }
+            "others" => hints.others.push(value.text()?),
             "base" => choices.base = Some(value.word(&["ballots", "valid"])?),
             "method" => {
                 choices.method =

@@ -220,4 +220,7 @@ saylau_tally::message::texts! {
     "Say on which day the second round was held"
         "Екінші тур өткен күнді көрсетіңіз"
         "Укажите день второго тура"
+    "--list-threshold takes a name and a share, such as \"Unity=8\", and not “{text}”"
+        "--list-threshold атау мен үлесті қабылдайды, мысалы \"Бірлік=8\"; «{text}» жарамайды"
+        "--list-threshold принимает название и долю, например \"Единство=8\", а не «{text}»"
 }

@@ -1,7 +1,7 @@
 //! Typed methods for the usual options of an [`Election`].
 
 use saylau_inspect::{DraftKind, DraftRule};
-use saylau_tally::{Base, Method, Threshold};
+use saylau_tally::{Base, Method, Threshold, ThresholdIn};
 
 use crate::{Election, Input};
 
@@ -27,6 +27,22 @@ impl Election {
     /// Sets the share that a list, a candidate or a question needs under a [`rule`](Self::rule).
     pub fn threshold(self, threshold: Threshold) -> Self {
         self.option("threshold", share(threshold))
+    }
+
+    /// Sets another threshold for one list. At least 0 % exempts it.
+    pub fn list_threshold(self, list: &str, threshold: Threshold) -> Self {
+        self.option("list-threshold", format_args!("{list}={}", share(threshold)))
+    }
+
+    /// Sets where the thresholds of lists are measured. The default is [`ThresholdIn::Constituency`].
+    pub fn threshold_in(self, threshold_in: ThresholdIn) -> Self {
+        self.option("threshold-in", threshold_in.name())
+    }
+
+    /// Treats the votes under `name` as valid votes for lists or candidates that are not named. They count in the base
+    /// and win no seat.
+    pub fn others(self, name: &str) -> Self {
+        self.option("others", name)
     }
 
     /// Sets the share of the [`voters`](Self::voters) who must cast a ballot under a [`rule`](Self::rule).

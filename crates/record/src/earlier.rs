@@ -72,9 +72,9 @@ fn edition(value: &Value, day: Option<Date>) -> Option<Edition> {
     // Where a parameter was added since, another edition may be in force on the day; it decides alike if it has the same values.
     let on_the_day =
         day.and_then(law::Edition::on).filter(|law| !law.parameters().iter().any(|one| differs(one).is_some()));
-    let quorum = held.parameters.iter().find(|one| one.key == law::Edition::OWN_QUORUM).map(|one| one.value.as_str());
+    let own = |key| held.parameters.iter().find(|one| one.key == key).map(|one| one.value.as_str());
     let known = on_the_day.or_else(|| law::Edition::on(held.in_force_from))?;
-    let mut edition = Edition::of(&known.with_quorum(quorum)).ok()?;
+    let mut edition = Edition::of(&known.with_own(own(law::Edition::OWN_QUORUM), own(law::Edition::OWN_LISTS))).ok()?;
     for parameter in &mut edition.parameters {
         if let Some(other) = differs(parameter) {
             parameter.value.clone_from(&other.value);

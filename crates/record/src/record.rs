@@ -10,8 +10,10 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use saylau_tally::ListSettings;
 use saylau_tally::commission::Commission;
 use saylau_tally::count::{ContestSums, Count};
+use saylau_tally::election::Contest;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Severity, Source};
@@ -176,11 +178,11 @@ pub struct Edition {
 }
 
 impl Edition {
-    /// The edition of this name that the program has, with the election's own quorum.
+    /// The edition of this name that the program has, with the election's own quorum and list settings.
     #[doc(hidden)]
     pub fn law(&self) -> Option<Cow<'static, law::Edition>> {
-        let quorum = self.parameters.iter().find(|parameter| parameter.key == law::Edition::OWN_QUORUM);
-        Some(law::Edition::named(&self.name)?.with_quorum(quorum.map(|quorum| quorum.value.as_str())))
+        let own = |key| self.parameters.iter().find(|one| one.key == key).map(|one| one.value.as_str());
+        Some(law::Edition::named(&self.name)?.with_own(own(law::Edition::OWN_QUORUM), own(law::Edition::OWN_LISTS)))
     }
 
     /// An edition of the law as a record holds it, with the digest of its parameters.
@@ -252,6 +254,23 @@ pub struct Digests {
 }
 
 impl Record {
+    /// The list settings of a contest.
+    #[doc(hidden)]
+    pub fn list_settings(&self, contest: &Contest) -> ListSettings {
+        self.with_list_settings().map(|law| law.list_settings(contest).clone()).unwrap_or_default()
+    }
+
+    /// Whether the seats of each constituency of a contest depend on the votes in the others.
+    #[doc(hidden)]
+    pub fn has_national_threshold(&self, contest: &Contest) -> bool {
+        self.with_list_settings().is_some_and(|law| law.has_national_threshold(contest))
+    }
+
+    fn with_list_settings(&self) -> Option<Cow<'static, law::Edition>> {
+        self.edition.parameters.last().filter(|last| last.key == law::Edition::OWN_LISTS)?;
+        self.edition.law()
+    }
+
     /// The findings of a code that it holds word for word.
     #[doc(hidden)]
     pub fn listed(&self, code: &'static str) -> impl Iterator<Item = &Finding> {

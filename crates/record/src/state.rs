@@ -5,6 +5,7 @@
 
 use serde::Serialize;
 
+use saylau_tally::election::Contest;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Id;
 
@@ -108,10 +109,12 @@ impl Record {
         (missing || nothing_of || (self.provisional && counted == 0)).then_some(Progress { counted, stations })
     }
 
-    /// The same for one constituency. Where only the number of all stations is known, each constituency may lack some.
+    /// The same for one constituency. Where only the number of all stations is known, each constituency may lack some. Under a national
+    /// threshold, each waits for all.
     pub fn progress_in(&self, contest: &Id, constituency: &Id) -> Option<Progress> {
         let whole = self.progress(contest)?;
-        if self.election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1) {
+        let is_one = |contest: &Contest| contest.constituencies.len() == 1 || self.has_national_threshold(contest);
+        if self.election.contest(contest).is_some_and(is_one) {
             return Some(whole);
         }
         let sums = self.sums.iter().find(|sums| sums.contest == *contest)?;

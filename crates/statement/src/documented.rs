@@ -41,6 +41,12 @@ pub fn documented_above(header: &str, has_figures: impl FnOnce() -> bool) -> Opt
     documented(header).or_else(|| (norm(header) == "vote" && !has_figures()).then_some(Role::Choice))
 }
 
+/// Returns `true` for a documented header of the seats that each constituency allocates among lists.
+#[doc(hidden)]
+pub fn is_seats_header(header: &str) -> bool {
+    ["seats", "мандаты", "мандатов", "мандаттар"].contains(&norm(header).as_str())
+}
+
 /// Whether one header has the `codes` of what another `names`, as `partyId` has beside `partyName`.
 #[doc(hidden)]
 pub fn are_code_and_name(codes: &str, names: &str) -> bool {

@@ -24,7 +24,9 @@ mod texts;
 
 pub use self::compile::{Assumed, DraftRule, Open};
 #[doc(hidden)]
-pub use self::documented::{Meaning, are_code_and_name, documented, documented_above, says_total, spoilt_words};
+pub use self::documented::{
+    Meaning, are_code_and_name, documented, documented_above, is_seats_header, says_total, spoilt_words,
+};
 pub use self::role::Role;
 #[doc(hidden)]
 pub use self::role::role_names;

@@ -3,7 +3,7 @@
 use saylau_tally::count::Account;
 
 /// The role names that `--column` takes, besides the accounts. If a role has two names, the first is printed.
-const ROLES: [(&str, Role); 21] = [
+const ROLES: [(&str, Role); 22] = [
     ("station", Role::Station),
     ("region", Role::Region),
     ("place", Role::Place),
@@ -24,6 +24,7 @@ const ROLES: [(&str, Role); 21] = [
     ("rank", Role::Rank),
     ("preference", Role::Preference),
     ("score", Role::Score),
+    ("seats", Role::Seats),
     ("none", Role::Beside),
 ];
 
@@ -83,6 +84,8 @@ pub enum Role {
     Unknown,
     /// The candidate who has one rank, by name or by number.
     Preference,
+    /// The seats that a constituency allocates among lists.
+    Seats,
 }
 
 impl Role {
@@ -130,6 +133,7 @@ impl Role {
             Self::Rank => "rank",
             Self::Preference => "preference",
             Self::Score => "score",
+            Self::Seats => "seats",
             Self::Time => "time",
             Self::RowNumber => "row-number",
             Self::Beside => "beside",

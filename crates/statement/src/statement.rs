@@ -75,6 +75,8 @@ pub struct Statement {
     roles: Vec<Option<(Role, Basis)>>,
     paper: Paper,
     vote: Vote,
+    /// Whether each constituency allocates its own seats among the lists.
+    has_district_seats: bool,
     /// The names that are proposed as lines of a protocol; `None` if the table is none.
     lines: Option<BTreeMap<String, Option<Account>>>,
 }
@@ -82,7 +84,7 @@ pub struct Statement {
 impl Statement {
     /// States what the `headers`, the roles from `--column` (`options`), the ballot paper and the law say.
     pub fn new(headers: &[&str], options: &[(usize, Role)], paper: &Paper, vote: Vote) -> Self {
-        let mut statement = Self { roles: vec![None; headers.len()], paper: paper.clone(), vote, lines: None };
+        let mut statement = Self { roles: vec![None; headers.len()], paper: paper.clone(), vote, ..Self::default() };
         for &(at, role) in options {
             statement.fill(at, role, Basis::Option);
         }
@@ -92,6 +94,12 @@ impl Statement {
         }
         statement.choose_lists();
         statement
+    }
+
+    /// Sets whether each constituency allocates its own seats among the lists.
+    #[must_use]
+    pub fn with_district_seats(self, has_district_seats: bool) -> Self {
+        Self { has_district_seats, ..self }
     }
 
     fn fill(&mut self, at: usize, role: Role, basis: Basis) {
@@ -250,6 +258,7 @@ impl Statement {
         match self.vote {
             Vote::Regions if columns.is_empty() => return self.columns(Role::Region),
             Vote::Regions | Vote::Constituencies => {}
+            Vote::Lists if self.has_district_seats => {}
             Vote::Open => columns.retain(|at| self.basis(*at) == Some(Basis::Option)),
             Vote::Nationwide | Vote::Lists | Vote::Question => columns.clear(),
         }

@@ -70,7 +70,7 @@ mod verdict;
 mod votes;
 
 #[doc(inline)]
-pub use rules::{Base, Method};
+pub use rules::{Base, ListSettings, Method, ThresholdIn};
 #[doc(inline)]
 pub use share::Bar as Threshold;
 pub use verdict::Verdict;

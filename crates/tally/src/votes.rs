@@ -3,7 +3,7 @@
 use crate::count::{Account, ContestCount, Count, Overflow, StationCount};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use crate::law::{self, Case, Edition};
-use crate::rules::{Base, Method, Rule};
+use crate::rules::{Base, ListSettings, Method, Rule};
 use crate::share::Bar;
 use crate::text::{Id, IdError, Text};
 use crate::verdict::Verdict;
@@ -15,8 +15,9 @@ const SENATE_EDITION: &str = "1998";
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[must_use]
 pub struct Votes {
-    votes: Vec<(String, u64)>,
+    by_name: Vec<(String, u64)>,
     invalid: u64,
+    settings: ListSettings,
 }
 
 /// Why [`Votes`] cannot be decided.
@@ -34,6 +35,9 @@ pub enum VotesError {
     /// A name occurs twice.
     #[error("the name {0:?} occurs twice")]
     DuplicateName(String),
+    /// The [`ListSettings`] have a name that the votes do not.
+    #[error("the settings name {0:?}, which is not among the votes")]
+    UnknownName(String),
     /// The votes add up to more than `u64::MAX`.
     #[error(transparent)]
     Overflow(#[from] Overflow),
@@ -56,7 +60,8 @@ pub enum VotesError {
 impl Votes {
     /// Creates the votes of a contest without invalid ballots.
     pub fn new(votes: impl IntoIterator<Item = (impl Into<String>, u64)>) -> Self {
-        Self { votes: votes.into_iter().map(|(name, votes)| (name.into(), votes)).collect(), invalid: 0 }
+        let by_name = votes.into_iter().map(|(name, votes)| (name.into(), votes)).collect();
+        Self { by_name, invalid: 0, settings: ListSettings::new() }
     }
 
     /// Sets the number of invalid ballots. They count in [`Base::Ballots`] and towards a quorum.
@@ -64,10 +69,25 @@ impl Votes {
         Self { invalid, ..self }
     }
 
+    /// Sets which votes are for lists that are not named, and the thresholds of single lists.
+    ///
+    /// ```
+    /// use saylau_tally::{Base, ListSettings, Method, Threshold, Verdict, Votes};
+    ///
+    /// let settings = ListSettings::new().others("Others").list_threshold("Minority", Threshold::percent(0)?);
+    /// let votes = Votes::new([("River", 60), ("Minority", 9), ("Others", 31)]).list_settings(settings);
+    /// let seats = votes.party_list(8, Threshold::percent(10)?, Base::Valid, Method::DHondt)?;
+    /// assert_eq!(seats, Verdict::Seats(vec![("River".into(), 7), ("Minority".into(), 1)]));
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    pub fn list_settings(self, settings: ListSettings) -> Self {
+        Self { settings, ..self }
+    }
+
     /// Decides a first round: more than half of `base` elects, and otherwise the top two go to a runoff.
     ///
     /// # Errors
-    /// Fails if a name is invalid or repeated, there is no candidate, or the sum overflows.
+    /// Fails if a name is invalid, repeated or unknown, there is no candidate, or the sum overflows.
     pub fn majority(&self, base: Base) -> Result<Verdict, VotesError> {
         self.decide(majority(base), Round::First, None)
     }
@@ -102,14 +122,20 @@ impl Votes {
     }
 
     fn decide(&self, kind: ContestKind, round: Round, electors: Option<u64>) -> Result<Verdict, VotesError> {
-        let count =
-            Count::of_station(self.votes.iter().map(|(_, votes)| *votes).collect(), [(Account::Invalid, self.invalid)]);
+        let count = Count::of_station(
+            self.by_name.iter().map(|(_, votes)| *votes).collect(),
+            [(Account::Invalid, self.invalid)],
+        );
         let ballots = count.votes_cast()?.checked_add(self.invalid).ok_or(Overflow)?;
         if let Some(electors) = electors.filter(|electors| ballots > *electors) {
             return Err(VotesError::MoreBallotsThanElectors { ballots, electors });
         }
         let (id, name) = (Id::nation(), Text::same(Id::nation().as_str()));
         let options = self.options()?;
+        let mut named = self.settings.other_names().chain(self.settings.list_thresholds().map(|(name, _)| name));
+        if let Some(unknown) = named.find(|name| !options.iter().any(|option| option.is_called(name))) {
+            return Err(VotesError::UnknownName(unknown.to_owned()));
+        }
         let paper =
             Constituency { id: id.clone(), name: name.clone(), region: None, seats: None, entitled: electors, options };
         let station = StationCount { station: id.clone(), region: None, constituency: id.clone(), count };
@@ -118,7 +144,8 @@ impl Votes {
             Contest { id, title: name, kind, round, votes_each: 1, ranked: false, constituencies: vec![paper] };
         let case = Case { contest: &contest, sums: &sums, first_round: None, regions: &[], decisions: &[] };
         let edition = Edition::named(SENATE_EDITION).expect("the program has the edition of 1998");
-        let decided = law::decide(case, edition).map_err(Box::new)?;
+        let edition = edition.clone().with_list_settings(&contest.id, self.settings.clone());
+        let decided = law::decide(case, &edition).map_err(Box::new)?;
         Ok(Verdict::new(&decided[0].outcome, |id| id.as_str().to_owned()))
     }
 
@@ -132,7 +159,7 @@ impl Votes {
             let name = Text::same(name);
             Ok(BallotOption { id, name, role: Role::Contender, registered: None, candidates: None, party: None })
         };
-        self.votes.iter().map(option).collect()
+        self.by_name.iter().map(option).collect()
     }
 }
 
@@ -180,6 +207,8 @@ mod tests {
         assert!(matches!(Votes::new([("A", 1), ("B", 2), ("C", 3)]).runoff(), Err(VotesError::Rule(_))));
         assert!(matches!(Votes::new([("A", u64::MAX), ("B", 2)]).runoff(), Err(VotesError::Overflow(_))));
         assert!(matches!(Votes::new([("A", 6), ("B", 5)]).senate(10), Err(VotesError::MoreBallotsThanElectors { .. })));
+        let unknown = Votes::new([("A", 6), ("B", 5)]).list_settings(ListSettings::new().others("C"));
+        assert!(matches!(unknown.runoff(), Err(VotesError::UnknownName(_))));
         let no_seats = Votes::new([("A", 6)]).party_list(0, Bar::MAJORITY, Base::Valid, Method::DHondt);
         assert!(matches!(no_seats, Err(VotesError::NoSeats)), "{no_seats:?}");
     }

@@ -8,6 +8,7 @@ mod bases;
 mod colleges;
 mod constituencies;
 mod corrections_effect;
+mod list_settings;
 mod lists;
 mod margins;
 mod maslikhats;

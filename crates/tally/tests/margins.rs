@@ -8,9 +8,9 @@ use proptest::test_runner::RngSeed;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{ContestKind, Election, Round};
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
-use saylau_tally::law::{ContestResult, Standing, certainty, closeness, decide_election};
+use saylau_tally::law::{ContestResult, Edition, Standing, certainty, closeness, decide_election};
 use saylau_tally::outcome::{Determination, Outcome, Value};
-use saylau_tally::rules::{Base, Method, Rule};
+use saylau_tally::rules::{Base, ListSettings, Method, Rule};
 use saylau_tally::share::{Bar, Ratio};
 use saylau_tally::text::{Id, Text};
 
@@ -45,8 +45,8 @@ fn sums(ballots: &[u64]) -> Vec<ContestSums> {
     }]
 }
 
-fn decided(election: &Election, ballots: &[u64]) -> Vec<ContestResult> {
-    decide_election(election, &sums(ballots), &[], edition("2004")).unwrap()
+fn decided(election: &Election, law: &Edition, ballots: &[u64]) -> Vec<ContestResult> {
+    decide_election(election, &sums(ballots), &[], law).unwrap()
 }
 
 /// What an outcome is, whatever the order of the votes in it, and which lists are admitted.
@@ -60,7 +60,8 @@ fn meaning(determination: &Determination) -> (Outcome, BTreeSet<Id>) {
 }
 
 fn admitted(determination: &Determination) -> BTreeSet<Id> {
-    let steps = determination.steps.iter().filter(|step| step.key.starts_with("list-admitted"));
+    let steps =
+        determination.steps.iter().filter(|step| step.key.starts_with("list-admitted") || step.key == "own-bar-met");
     let lists = steps.filter_map(|step| match step.values.get("list") {
         Some(Value::Option(list)) => Some(list.clone()),
         _ => None,
@@ -107,19 +108,29 @@ fn rule() -> impl Strategy<Value = Rule> {
     ]
 }
 
+/// A rule with an edition that may make `c` stand for others, and give `a` a threshold of its own.
+fn rule_and_law() -> impl Strategy<Value = (Rule, Edition)> {
+    let own = prop::option::of(prop::sample::select(vec![0, 40]));
+    (rule(), prop::bool::weighted(0.3), own).prop_map(|(rule, has_others, own)| {
+        let settings = if has_others { ListSettings::new().others("c") } else { ListSettings::new() };
+        let settings = own.into_iter().fold(settings, |all, own| all.list_threshold("a", Bar::percent(own).unwrap()));
+        (rule, edition("2004").clone().with_list_settings(&id("contest"), settings))
+    })
+}
+
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 150, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_fewer_ballots_change_an_outcome_than_its_margin_says(
-        rule in rule(),
+        (rule, law) in rule_and_law(),
         ballots in prop::collection::vec(0_u64..5, 4),
     ) {
         let election = election(&rule);
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
-        let results = decided(&election, ballots);
+        let results = decided(&election, &law, ballots);
         let now = &results[0].determinations[0];
-        let close = closeness(&election, &sums(ballots), &results, edition("2004"));
+        let close = closeness(&election, &sums(ballots), &results, &law);
         if close.is_empty() {
             let nobody = now.steps.iter().any(|step| step.key == "nobody-took-part");
             let votes: u64 = ballots[..ballots.len() - 1].iter().sum();
@@ -128,7 +139,7 @@ proptest! {
         }
         let away = |other: &Vec<u64>| ballots.iter().zip(other).map(|(here, there)| here.saturating_sub(*there)).sum::<u64>();
         let others = markings(ballots.len(), ballots.iter().sum());
-        let others = others.iter().filter(|other| meaning(&decided(&election, other)[0].determinations[0]) != meaning(now));
+        let others = others.iter().filter(|other| meaning(&decided(&election, &law, other)[0].determinations[0]) != meaning(now));
         let nearest = others.map(away).min();
         let margins = &close[0].margins;
         prop_assert_eq!(margins.first().map(|margin| margin.ballots), nearest, "{:?} {:?}", rule, margins);
@@ -136,7 +147,7 @@ proptest! {
         for margin in margins {
             // What stands beside a margin is what the law makes of its votes.
             let invalid = ballots.iter().sum::<u64>() - margin.votes.iter().sum::<u64>();
-            let then = decided(&election, &[margin.votes.clone(), vec![invalid]].concat());
+            let then = decided(&election, &law, &[margin.votes.clone(), vec![invalid]].concat());
             prop_assert_eq!(&then[0].determinations[0].outcome, &margin.outcome);
             prop_assert_ne!(meaning(&then[0].determinations[0]), meaning(now));
         }
@@ -144,13 +155,13 @@ proptest! {
 
     #[test]
     fn what_is_certain_holds_whatever_the_missing_stations_report(
-        rule in rule(),
+        (rule, law) in rule_and_law(),
         ballots in prop::collection::vec(0_u64..7, 4),
         lists in prop::collection::vec(0_u64..4, 1..3),
     ) {
         let election = election(&rule);
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
-        let results = decided(&election, ballots);
+        let results = decided(&election, &law, ballots);
         let missing = lists.iter().enumerate().map(|(place, voters)| MissingStation {
             constituency: Some(Id::nation()),
             station: id(&format!("missing {place}")),
@@ -165,12 +176,12 @@ proptest! {
             missing: missing.collect(),
             regions: Vec::new(),
         };
-        let found = certainty(&election, &sums(ballots), &results, &[expected], edition("2004"));
+        let found = certainty(&election, &sums(ballots), &results, &[expected], &law);
         let voters: u64 = lists.iter().sum();
         let reports = (0..=voters).flat_map(|cast| markings(ballots.len(), cast));
         let then = reports.map(|report| {
             let all: Vec<u64> = ballots.iter().zip(report).map(|(here, more)| here + more).collect();
-            decided(&election, &all).remove(0).determinations.remove(0)
+            decided(&election, &law, &all).remove(0).determinations.remove(0)
         });
         let then: Vec<Determination> = then.collect();
         let now = meaning(&results[0].determinations[0]);

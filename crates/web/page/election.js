@@ -17,7 +17,7 @@ export const USES = ["votes", "second-round", "voters", "candidates", "commissio
 const ONE_FILE = ["voters", "candidates", "commission", "corrections", "lists"];
 
 /** The options that add up. The command takes any other once. */
-const REPEATED = ["column", "only", "skip", "invalid", "same", "withdrawn", "lot", "ruling", "accept", "second-round", "expect", "lower-commissions"];
+const REPEATED = ["column", "only", "skip", "invalid", "same", "others", "list-threshold", "withdrawn", "lot", "ruling", "accept", "second-round", "expect", "lower-commissions"];
 export const FLAGS = ["strict", "provisional", "merge-small", "batch", "until-two"];
 
 export const CONTROL_FIGURES = ["ballots", "invalid", "stations"];
@@ -50,6 +50,7 @@ export function fieldNames() {
     rule: isOwn,
     seats: (isOwn && ["party-list", "plurality", "stv"].includes(rule)) || (isNew && kind === "maslikhat"),
     threshold: isOwn && ["party-list", "majority", "question"].includes(rule),
+    "threshold-in": isOwn && rule === "party-list",
     quorum: isOwn,
     method: isOwn && ["party-list", "stv"].includes(rule),
     "second-date": used("second-round").some(({ part }) => !part),

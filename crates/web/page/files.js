@@ -48,11 +48,13 @@ function control(name) {
     kind: [state.lists.kinds, w.kinds],
     law: [state.lists.laws, {}],
     rule: [state.lists.rules, w.rules],
+    "threshold-in": [["nation"], w.values["threshold-in"]],
     method: [isStv ? ["scotland", "portland"] : ["largest-remainders", "d-hondt", "sainte-lague"], w.methods],
   };
   if (name in menus) {
     const [values, labels] = menus[name];
-    return menu(["", ...values].map(one => [one, one ? labelOf(labels, one) : name === "law" ? w.lawOfTheDay : w.choose]), value, one => setField(name, one), { id });
+    const unset = name === "law" ? w.lawOfTheDay : name === "threshold-in" ? labels.constituency : w.choose;
+    return menu(["", ...values].map(one => [one, one ? labelOf(labels, one) : unset]), value, one => setField(name, one), { id });
   }
   const isDay = name.endsWith("date");
   const isNumber = ["seats", "voters", "present"].includes(name);

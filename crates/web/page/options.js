@@ -10,7 +10,7 @@ import { labelOf, words } from "./words.js";
 const OF_READING = ["skip", "only", "invalid", "same", "sheet", "contest", "keep", "encoding"];
 
 /** The empty name stands for any option of the command. */
-const SETTINGS = [...OF_READING, "withdrawn", "round", "amends-constitution", "votes-each", "base", "decided-on", "decided-by", ""];
+const SETTINGS = [...OF_READING, "others", "list-threshold", "withdrawn", "round", "amends-constitution", "votes-each", "base", "decided-on", "decided-by", ""];
 
 /** The names on the ballot papers, and the texts of the tables. @param {Table[]} tables */
 export function knownNames(tables) {
@@ -42,13 +42,17 @@ function settingFields(name, tables) {
     return [field(w.column, columnMenu(tables, values => cells.replaceChildren(known(values)), { id: "option-left" })), field(w.value, text(id, false)), cells];
   }
   if (name === "same") return [field(w.asWritten, text("option-left")), field(w.blanks.NAME, text(id)), known(knownNames(tables))];
+  if (name === "list-threshold") {
+    const share = h("input", { id, required: true, inputmode: "decimal", autocomplete: "off" });
+    return [field(w.list, text("option-left")), field(w.listThreshold, share), known(knownNames(tables))];
+  }
   if (name === "decided-on") return [field(w.blanks.DAY, h("input", { id, type: "date", required: true }))];
   const sheets = [...state.reply?.tables?.flatMap(table => table.sheets) ?? [], ...state.reply?.error?.input?.sheets ?? []];
   const entries = Object.entries(name === "sheet" ? Object.fromEntries(sheets.map(sheet => [sheet, sheet])) : valuesOf(name));
   if (entries.length > 0) return [field(w.value, menu(entries, "", () => {}, { id }))];
   /** @type {Record<string, string[] | undefined>} */
   const offered = {
-    invalid: knownNames(tables), withdrawn: knownNames(tables), encoding: ["utf-8", "windows-1251", "kz-1048"],
+    invalid: knownNames(tables), others: knownNames(tables), withdrawn: knownNames(tables), encoding: ["utf-8", "windows-1251", "kz-1048"],
     contest: state.reply?.reading?.papers.map(({ title }) => title.en),
   };
   return [field(w.value, text(id)), known([...new Set(offered[name])])];

@@ -136,6 +136,10 @@ rule-party-list-bar = party lists with { $bar } of { $base } share { $seats } { 
 } by { $method }
 rule-question = { $bar } of { $base } adopts
 rule-question-quorum = { $bar } of { $base } adopts, if { $quorum } of those entitled take part
+rule-in-constituencies = Each constituency allocates its own seats
+rule-threshold-in-nation = Thresholds are measured in the nation
+rule-list-threshold = { $list } needs { $bar }
+rule-list-exempt = { $list } has no threshold
 rule-base-valid = the valid ballots
 rule-base-ballots = all ballots
 rule-by-largest-remainders = largest remainders

@@ -120,6 +120,8 @@ mark-yes = yes
 mark-no = no
 
 caption-bar = Threshold: { $bar }
+caption-nation-bar = Threshold in the nation: { $bar }
+close-national-threshold = No margins are given under a national threshold: a ballot in one constituency can move seats in the others.
 caption-regions = Each region needs { $bar }
 caption-quotas = Votes divided by the quota
 caption-averages = Seats by highest averages

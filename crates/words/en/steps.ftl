@@ -108,10 +108,35 @@ step-list-below-bar = { $list } is below the threshold with { $votes } { $votes-
         [one] vote
        *[other] votes
     }.
+step-own-bar-met = { $list } clears its own threshold with { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    }.
+step-own-bar-missed = { $list } is below its own threshold with { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    }.
+step-nation-base = Thresholds are measured in all constituencies together, as shares of { $base }.
+step-nation-bar-met = { $list } clears its threshold with { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    } in the nation.
+step-nation-bar-missed = { $list } is below its threshold with { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    } in the nation.
+step-others-counted = { $option }: { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    }, counted as valid and electing nobody.
+step-others-lead = { $option } has { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    }, as many as a leading candidate or more. If they are for one person, count them under that name.
 step-list-admitted-without-bar = { $list } has { $votes } { $votes-plural ->
         [one] vote
        *[other] votes
-    }; the rule has no threshold.
+    }; no threshold applies to it.
 step-no-list-admitted = No list cleared the threshold.
 step-one-list-takes-all = { $list } alone cleared the threshold and takes { $seats-plural ->
         [one] the only seat

@@ -99,6 +99,8 @@ mark-yes = иә
 mark-no = жоқ
 
 caption-bar = Кедергі: { $bar }
+caption-nation-bar = Ел бойынша кедергі: { $bar }
+close-national-threshold = Кедергі ел бойынша өлшенгенде басымдық көрсетілмейді: бір округтегі бюллетень басқа округтердің мандаттарын өзгертуі мүмкін.
 caption-regions = Әр өңірде { $bar } болуы керек
 caption-quotas = Квотаға бөлінген дауыстар
 caption-averages = Ең үлкен орташалар бойынша мандаттар

@@ -45,7 +45,14 @@ step-equal-votes-for-seats = { $options } тең, { $votes } дауыстан а
 
 step-list-admitted = { $list } { $votes } дауыс алып, кедергіден өтті.
 step-list-below-bar = { $list } { $votes } дауыс алып, кедергіден өтпеді.
-step-list-admitted-without-bar = { $list } { $votes } дауыс алды; ережеде кедергі жоқ.
+step-own-bar-met = { $list } { $votes } дауыс алып, өз кедергісінен өтті.
+step-own-bar-missed = { $list } { $votes } дауыс алып, өз кедергісінен өтпеді.
+step-nation-base = Кедергі барлық округ бойынша бірге өлшенеді; үлес { $base } санынан есептеледі.
+step-nation-bar-met = { $list } ел бойынша { $votes } дауыс алып, кедергіден өтті.
+step-nation-bar-missed = { $list } ел бойынша { $votes } дауыс алып, кедергіден өтпеді.
+step-others-counted = { $option }: { $votes } дауыс жарамды деп есептеледі, бірақ мандат бермейді.
+step-others-lead = { $option }: { $votes } дауыс, бұл алда келе жатқан кандидаттардың бірінің даусынан кем емес. Егер олар бір адамға берілсе, оларды соның атымен есептеңіз.
+step-list-admitted-without-bar = { $list } { $votes } дауыс алды; оған кедергі қолданылмайды.
 step-no-list-admitted = Бірде-бір партиялық тізім кедергіден өтпеді.
 step-one-list-takes-all = Кедергіден тек { $list } өтті және барлық { $seats } мандатты алады.
 step-next-list-admitted = Кедергіден бір ғана партиялық тізім өтті, сондықтан мандат бөлуге дауыс саны бойынша келесісі де жіберіледі: { $list }, { $votes } дауыс.

@@ -151,6 +151,10 @@ rule-party-list-bar = партийные списки делят { $seats } { $s
 } { $method }; барьер – { $bar } { $base }
 rule-question = для принятия нужно { $bar } { $base }
 rule-question-quorum = для принятия нужно { $bar } { $base } и участие { $quorum } имеющих право голоса
+rule-in-constituencies = Каждый округ распределяет свои мандаты
+rule-threshold-in-nation = Барьер измеряется по всей стране
+rule-list-threshold = Барьер для списка { $list }: { $bar }
+rule-list-exempt = Для списка { $list } барьера нет
 rule-base-valid = действительных бюллетеней
 rule-base-ballots = всех бюллетеней
 rule-by-largest-remainders = по наибольшим остаткам

@@ -133,6 +133,8 @@ mark-yes = да
 mark-no = нет
 
 caption-bar = Барьер: { $bar }
+caption-nation-bar = Барьер по стране: { $bar }
+close-national-threshold = При общенациональном барьере запас победы не указывается: бюллетень в одном округе может изменить мандаты в других.
 caption-regions = В каждом регионе нужно { $bar }
 caption-quotas = Голоса, делённые на квоту
 caption-averages = Мандаты по наибольшим средним

@@ -155,11 +155,42 @@ step-list-below-bar = { $list } набирает { $votes } { $votes-plural ->
         [few] голоса
        *[many] голосов
     } и не преодолевает барьер.
+step-own-bar-met = { $list } набирает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и преодолевает свой барьер.
+step-own-bar-missed = { $list } набирает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и не преодолевает свой барьер.
+step-nation-base = Барьер измеряется по всем округам вместе; доли считаются от числа { $base }.
+step-nation-bar-met = { $list } набирает по стране { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и преодолевает барьер.
+step-nation-bar-missed = { $list } набирает по стране { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и не преодолевает барьер.
+step-others-counted = { $option }: { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    }. Эти голоса действительны, но мандатов не дают.
+step-others-lead = { $option }: { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    }, не меньше, чем у одного из лидеров. Если они поданы за одного человека, учтите их под его именем.
 step-list-admitted-without-bar = { $list } набирает { $votes } { $votes-plural ->
         [one] голос
         [few] голоса
        *[many] голосов
-    }; правило не устанавливает барьера.
+    }; барьер к этому списку не применяется.
 step-no-list-admitted = Ни один партийный список не преодолел барьер.
 step-one-list-takes-all = Только { $list } преодолевает барьер и получает все мандаты ({ $seats }).
 step-next-list-admitted = Барьер преодолел только один партийный список, поэтому к распределению допускается и следующий по числу голосов — { $list } с { $votes } { $votes-plural ->

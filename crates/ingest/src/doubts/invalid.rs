@@ -24,12 +24,13 @@ use crate::unstated::ballots;
 const PLAUSIBLE_PER_CENT: u128 = 5;
 
 /// Notes the contests with unreported invalid ballots, and warns if these could change an outcome. `filled` holds, per
-/// contest, the indices of the stations that report none.
+/// contest, the indices of the stations that report none. `lists` is the value of the parameter with the list settings.
 pub(crate) fn check(
     scope: &Scope,
     election: &Election,
     counts: &[ContestCount],
     filled: &[Vec<usize>],
+    lists: Option<&str>,
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
     for ((contest, count), filled) in election.contests.iter().zip(counts).zip(filled) {
@@ -46,7 +47,7 @@ pub(crate) fn check(
         findings.push(message_finding(&note(&stations, count.stations.len()), Severity::Note).about(&contest.id));
         // A partial result decides nothing, so it needs no warning.
         if election.part.is_none() {
-            let warnings = warnings(election, counts, (contest, count), &stations, scope).unwrap_or_default();
+            let warnings = warnings(election, counts, (contest, count), &stations, scope, lists).unwrap_or_default();
             findings.extend(warnings.iter().map(|text| message_finding(text, Severity::Warning).about(&contest.id)));
         }
     }
@@ -74,6 +75,7 @@ fn warnings(
     (contest, count): (&Contest, &ContestCount),
     stations: &[&StationCount],
     scope: &Scope,
+    lists: Option<&str>,
 ) -> Option<Vec<Message>> {
     let (decisions, quorum) = (&scope.settings.decisions, scope.file.premises().quorum.map(Bar::written));
     let sums = count.sums().ok()?;
@@ -89,19 +91,60 @@ fn warnings(
     let (edition, before) = of_the_day.into_iter().chain(Edition::all().iter().rev()).find_map(|edition| {
         let case = Case { contest, sums: &sums, first_round: None, regions: &election.regions, decisions };
         let case = first.as_ref().map_or(case, |(contest, sums)| Case { contest, sums, ..case });
-        let edition = edition.with_quorum(quorum.as_deref());
+        let edition = edition.with_own(quorum.as_deref(), lists);
         decided(case, &edition).map(|before| (edition, before))
     })?;
     let first_round = first.as_ref().map(|(contest, sums)| (*contest, sums, &before[..]));
     let whole = Case { contest, sums: &sums, first_round, regions: &election.regions, decisions };
+    if edition.has_national_threshold(contest) {
+        let fewest = fewest_in_nation(whole, stations, &edition);
+        return Some(fewest.map(|fewest| warning(election, contest, None, fewest)).into_iter().collect());
+    }
     let bare = Contest { constituencies: Vec::new(), ..contest.clone() };
     let here = stations.chunk_by(|one, next| one.constituency == next.constituency).filter_map(|stations| {
         let constituency = contest.constituency(&stations.first()?.constituency)?;
         let voters = voters(election, counts, contest, constituency);
         let fewest = WhatIf::new(whole, &bare, constituency, stations, &edition).fewest_to_change(voters, count)?;
-        Some(warning(election, contest, constituency, fewest))
+        Some(warning(election, contest, Some(constituency), fewest))
     });
     Some(here.collect())
+}
+
+/// The fewest extra invalid ballots at `stations` that change any seat under a national threshold; `None` if no
+/// plausible number does. Only their sum matters, so they are all added to one constituency.
+fn fewest_in_nation(whole: Case, stations: &[&StationCount], edition: &Edition) -> Option<u64> {
+    let outcomes = |more| {
+        let mut sums = whole.sums.clone();
+        add_invalid(sums.constituencies.get_mut(&stations.first()?.constituency)?, more);
+        let determinations = decided(Case { sums: &sums, ..whole }, edition)?;
+        Some(determinations.into_iter().map(|one| one.outcome).collect::<Vec<_>>())
+    };
+    let before = outcomes(0)?;
+    let changes = |more| outcomes(more).is_some_and(|after| after != before);
+    fewest_that(changes, max_plausible(stations.iter().copied(), whole.contest.votes_each))
+}
+
+/// Binary-searches for the fewest ballots, up to `most`, for which the outcome `changes`. Shares only fall and turnout
+/// only rises, so an outcome that has changed does not come back.
+fn fewest_that(changes: impl Fn(u64) -> bool, most: u64) -> Option<u64> {
+    let (mut safe, mut changing) = (0, Some(most).filter(|most| changes(*most))?);
+    while changing - safe > 1 {
+        let middle = safe.midpoint(changing);
+        *(if changes(middle) { &mut changing } else { &mut safe }) = middle;
+    }
+    Some(changing)
+}
+
+/// The largest plausible number of unreported invalid ballots at these stations.
+fn max_plausible<'a>(stations: impl Iterator<Item = &'a StationCount>, votes_each: u64) -> u64 {
+    let hundredths = stations.map(|StationCount { count, .. }| {
+        let cast = ballots(count, votes_each);
+        let beyond =
+            |account| Some(u128::from(count.account(account).filter(|sum| *sum > 0)?.saturating_sub(cast)) * 100);
+        let plausible = (u128::from(cast) * PLAUSIBLE_PER_CENT).max(beyond(Account::Issued).unwrap_or(0));
+        [Account::OnList, Account::Present].into_iter().filter_map(beyond).fold(plausible, u128::min)
+    });
+    u64::try_from(hundredths.sum::<u128>() / 100).unwrap_or(u64::MAX)
 }
 
 /// Decides a contest, retrying without the recorded decisions: altered figures may not raise the question that a
@@ -112,13 +155,14 @@ fn decided(case: Case, edition: &Edition) -> Option<Vec<Determination>> {
 
 /// Words the warning that `fewest` invalid ballots would change an outcome. Its opening words mark it for display right
 /// below the outcome.
-fn warning(election: &Election, contest: &Contest, constituency: &Constituency, fewest: u64) -> Message {
-    let (title, name) = (in_each_language(&contest.title), in_each_language(&constituency.name));
-    let place = match (election.contests.len() > 1, contest.constituencies.len() > 1) {
-        (false, false) => Message::default(),
-        (false, true) => say!(" in constituency {name}"),
-        (true, false) => say!(" in “{title}”"),
-        (true, true) => say!(" in constituency {name} of “{title}”"),
+fn warning(election: &Election, contest: &Contest, constituency: Option<&Constituency>, fewest: u64) -> Message {
+    let title = in_each_language(&contest.title);
+    let name = constituency.filter(|_| contest.constituencies.len() > 1).map(|one| in_each_language(&one.name));
+    let place = match (election.contests.len() > 1, name) {
+        (false, None) => Message::default(),
+        (false, Some(name)) => say!(" in constituency {name}"),
+        (true, None) => say!(" in “{title}”"),
+        (true, Some(name)) => say!(" in constituency {name} of “{title}”"),
     };
     say!("This outcome holds if no invalid ballots were left out{place}; {fewest} would change it.")
 }
@@ -149,36 +193,15 @@ impl<'a> WhatIf<'a> {
         Self { whole, contest, constituency, decisions, stations, edition }
     }
 
-    /// Binary-searches for the fewest extra invalid ballots that change the outcome; `None` if no plausible number
-    /// does.
+    /// The fewest extra invalid ballots that change the outcome; `None` if no plausible number does.
     fn fewest_to_change(&self, voters: Option<u64>, count: &ContestCount) -> Option<u64> {
         let cast = impossible::ballots(&self.contest, stations_of(count, &self.constituency.id));
         let room = voters.map_or(u64::MAX, |voters| voters.saturating_sub(cast));
-        let (mut safe, mut changing) = (0, self.max_plausible(self.stations.iter().copied()).min(room));
+        let most = max_plausible(self.stations.iter().copied(), self.contest.votes_each).min(room);
         let regions = self.close_regions();
         let outcome = self.outcome(0, &regions).filter(|outcome| !matches!(outcome, Outcome::Unresolved { .. }))?;
         let changes = |more| self.outcome(more, &regions).is_some_and(|other| other != outcome);
-        if !changes(changing) {
-            return None;
-        }
-        // Shares only fall and turnout only rises, so an outcome that has changed does not come back.
-        while changing - safe > 1 {
-            let middle = safe.midpoint(changing);
-            *(if changes(middle) { &mut changing } else { &mut safe }) = middle;
-        }
-        Some(changing)
-    }
-
-    /// The largest plausible number of unreported invalid ballots at these stations.
-    fn max_plausible(&self, stations: impl Iterator<Item = &'a StationCount>) -> u64 {
-        let hundredths = stations.map(|StationCount { count, .. }| {
-            let cast = ballots(count, self.contest.votes_each);
-            let beyond =
-                |account| Some(u128::from(count.account(account).filter(|sum| *sum > 0)?.saturating_sub(cast)) * 100);
-            let plausible = (u128::from(cast) * PLAUSIBLE_PER_CENT).max(beyond(Account::Issued).unwrap_or(0));
-            [Account::OnList, Account::Present].into_iter().filter_map(beyond).fold(plausible, u128::min)
-        });
-        u64::try_from(hundredths.sum::<u128>() / 100).unwrap_or(u64::MAX)
+        fewest_that(changes, most)
     }
 
     /// The referendum regions whose "yes" majority a plausible number of invalid ballots would overturn, as (ballots
@@ -192,7 +215,7 @@ impl<'a> WhatIf<'a> {
         let close = sums.iter().filter_map(|(region, count)| {
             let lead = count.votes.get(yes)?.saturating_mul(2).checked_sub(ballots(count, 1))?;
             let there = self.stations.iter().copied().filter(|station| station.region.as_ref() == Some(region));
-            (lead <= self.max_plausible(there)).then_some((lead, region))
+            (lead <= max_plausible(there, self.contest.votes_each)).then_some((lead, region))
         });
         let mut close: Vec<_> = close.collect();
         close.sort_unstable();

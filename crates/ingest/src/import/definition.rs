@@ -79,9 +79,26 @@ fn contest(import: &Import, files: &[Table], runoff_day: Option<Date>) -> Result
     let is_runoff = runoff_day.is_some();
     let mut papers = papers(import, files, is_runoff);
     let shared = papers.remove(&None).unwrap_or_default();
+    for constituency in import.seats.keys() {
+        papers.entry(Some(constituency.clone())).or_default();
+    }
+    if let Some(lacking) =
+        papers.keys().flatten().find(|id| !import.seats.is_empty() && !import.seats.contains_key(*id))
+    {
+        return Err(Error::new(ErrorKind::Setting, "", say!("no seats are given for the constituency “{lacking}”")));
+    }
+    // A runoff need not have a row for the others.
+    let is_listed = |name: &&str| !is_runoff || shared.iter().chain(papers.values().flatten()).any(|own| own == name);
+    let others = import.list_settings.other_names().filter(is_listed);
     let constituency = |(id, names): (&Option<String>, &Vec<String>)| {
         let entitled = import.voters.get(id).copied().map(number);
-        table([("id", id.as_deref().and_then(some)), ("entitled", entitled), ("option", options(import, names))])
+        let seats = id.as_ref().and_then(|id| import.seats.get(id)).copied().map(number);
+        table([
+            ("id", id.as_deref().and_then(some)),
+            ("seats", seats),
+            ("entitled", entitled),
+            ("option", options(import, names)),
+        ])
     };
     let has_constituencies = files.iter().any(|file| file.constituency().is_some());
     let lacks_numbers = files.iter().any(|file| file.shape == Shape::Ballots && file.column(Role::Ballot).is_none());
@@ -100,10 +117,27 @@ fn contest(import: &Import, files: &[Table], runoff_day: Option<Date>) -> Result
         ("assumed", list(assumed.into_iter().filter_map(|(name, holds)| holds.then_some(name)))),
         ("unstated_invalid", files.iter().any(|file| file.shape != Shape::Ballots).then(|| "zero".into())),
         ("constituencies", (has_constituencies && papers.is_empty()).then(|| "as-found".into())),
+        ("others", list(others)),
         ("option", options(import, &shared)),
         ("constituency", list(papers.iter().map(constituency))),
     ]);
     contest.extend(kind(&import.kind)?);
+    let thresholds = table(import.list_settings.list_thresholds().map(|(name, bar)| (name, threshold(&bar))));
+    let keys = table([
+        ("threshold_in", import.list_settings.is_national().then(|| "nation".into())),
+        ("list_threshold", (!thresholds.is_empty()).then(|| thresholds.into())),
+    ]);
+    match contest.get_mut("rule").and_then(Value::as_table_mut) {
+        Some(rule) => rule.extend(keys),
+        None if keys.is_empty() => {}
+        None => {
+            return Err(Error::new(
+                ErrorKind::Setting,
+                "",
+                say!("the law sets the thresholds of this kind of election"),
+            ));
+        }
+    }
     Ok(contest)
 }
 
@@ -178,12 +212,13 @@ fn kind(kind: &ContestKind) -> Result<Toml, Error> {
     Ok(table([("kind", some(name))].into_iter().chain(more)))
 }
 
+fn threshold(bar: &Bar) -> Option<Value> {
+    let key = if matches!(bar, Bar::MoreThan(_)) { "more_than" } else { "not_less_than" };
+    some(table([(key, some(format!("{}/{}", bar.ratio().numerator(), bar.ratio().denominator())))]))
+}
+
 /// Returns `None` for a rule of ranked ballots.
 fn rule(rule: &Rule) -> Option<Toml> {
-    let threshold = |bar: &Bar| {
-        let key = if matches!(bar, Bar::MoreThan(_)) { "more_than" } else { "not_less_than" };
-        some(table([(key, some(format!("{}/{}", bar.ratio().numerator(), bar.ratio().denominator())))]))
-    };
     let base = |base: &Base| ("base", some(base.name()));
     let (name, keys) = match rule {
         Rule::Count => ("count", Vec::new()),

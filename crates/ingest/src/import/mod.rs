@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_tally::ListSettings;
 use saylau_tally::election::ContestKind;
 use saylau_tally::message::say;
 
@@ -44,6 +45,9 @@ pub struct Import {
     papers: BTreeMap<Option<String>, Vec<String>>,
     /// The voters of each constituency; `None` is the nation.
     voters: BTreeMap<Option<String>, u64>,
+    /// The seats of each constituency that has its own number.
+    seats: BTreeMap<String, u64>,
+    list_settings: ListSettings,
     invalid: Vec<String>,
     expected_ballots: Option<u64>,
     takes_digests: bool,
@@ -64,6 +68,8 @@ impl Import {
             columns: Vec::new(),
             papers: BTreeMap::new(),
             voters: BTreeMap::new(),
+            seats: BTreeMap::new(),
+            list_settings: ListSettings::new(),
             invalid: Vec::new(),
             expected_ballots: None,
             takes_digests: true,
@@ -116,6 +122,18 @@ impl Import {
     pub fn voters_in(mut self, constituency: &str, voters: u64) -> Self {
         self.voters.insert(Some(constituency.to_owned()), voters);
         self
+    }
+
+    /// Sets the seats of one constituency. Under a rule for party lists, each constituency then allocates its own seats.
+    /// Give them for all constituencies or for none.
+    pub fn seats_in(mut self, constituency: &str, seats: u64) -> Self {
+        self.seats.insert(constituency.to_owned(), seats);
+        self
+    }
+
+    /// Sets which votes are for lists that are not named, the thresholds of single lists, and where they are measured.
+    pub fn list_settings(self, list_settings: ListSettings) -> Self {
+        Self { list_settings, ..self }
     }
 
     /// Adds a choice that marks an invalid ballot, beside the documented words such as `invalid` and `spoilt`.

@@ -105,7 +105,7 @@ impl Table {
         let role = |header| import.columns.iter().find(|(named, _)| named == header).map(|(_, column)| column.role());
         let stated: Vec<_> = headers.iter().enumerate().filter_map(|(at, header)| Some((at, role(*header)?))).collect();
         let paper = Paper::new(import.papers.values().flatten().map(String::as_str));
-        let statement = Statement::new(&headers, &stated, &paper, vote(&import.kind));
+        let statement = Statement::new(&headers, &stated, &paper, vote(import));
         let invalid = |message| Error::new(ErrorKind::Setting, name, message);
         let shape = shape(&statement).map_err(|message| Error::new(ErrorKind::ColumnMissing, name, message))?;
         check_roles(&statement, &headers, shape).map_err(invalid)?;
@@ -180,9 +180,10 @@ fn reader<R: Read>(import: &Import, input: R) -> csv::Reader<R> {
     csv::ReaderBuilder::new().delimiter(import.delimiter).has_headers(false).flexible(true).from_reader(input)
 }
 
-fn vote(kind: &ContestKind) -> Vote {
-    match kind {
+fn vote(import: &Import) -> Vote {
+    match import.kind {
         ContestKind::President => Vote::Nationwide,
+        ContestKind::Custom(Rule::PartyList { .. }) if !import.seats.is_empty() => Vote::Constituencies,
         ContestKind::MajilisList | ContestKind::Custom(Rule::PartyList { .. }) => Vote::Lists,
         ContestKind::Referendum { .. } | ContestKind::Custom(Rule::Question { .. }) => Vote::Question,
         ContestKind::Senate => Vote::Regions,

@@ -146,6 +146,8 @@ impl<'l> Law<'l> {
                     }
                 }
                 None if role(name) == Some("against-all") => Role::AgainstAll,
+                // Like the others, a withdrawn candidate counts in the base and wins nothing.
+                None if self.request.hints.is_others(name) => Role::Withdrawn,
                 None => Role::Contender,
             };
             Some(BallotOption {

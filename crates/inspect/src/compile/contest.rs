@@ -20,7 +20,11 @@ pub(crate) fn contest<'t>(
     choices: &DraftChoices,
 ) -> Contest {
     let is_national = matches!(choices.kind, DraftKind::MajilisConstituency | DraftKind::Senate);
-    let (seats, seats_assumed) = seats(titles.into_iter().filter(|_| choices.rule.is_some()), choices.seats, several);
+    let (seats, seats_assumed) = if choices.has_seats_column() {
+        (choices.seats, None)
+    } else {
+        seats(titles.into_iter().filter(|_| choices.rule.is_some()), choices.seats, several)
+    };
     let DraftChoices { rule: kind, bar, base, method, ranked, .. } = choices.clone();
     Contest {
         id: id.to_owned(),

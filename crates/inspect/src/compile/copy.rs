@@ -43,7 +43,7 @@ pub(crate) fn from_copy(copy: &Figures, blanks: &[Option<usize>], choices: &Draf
     for (at, contest) in contests.iter().enumerate() {
         rows.extend(uncounted(originals, contest, choices.answers()).take(if at == 0 { usize::MAX } else { 1 }));
     }
-    let apart = choices.kind.in_constituencies();
+    let apart = choices.in_constituencies();
     if apart {
         let papers = contests.into_iter().map(|contest| (contest.id, contest.options)).collect();
         contests = vec![Contest { id: "contest".to_owned(), votes_each: 1, papers, ..Contest::default() }];

@@ -55,7 +55,7 @@ impl<'f> Figures<'f> {
         for taken in results {
             let mut own = Copied::of_table(taken);
             // A false total stops the copy only as long as it stands beside all its rows.
-            let may_split = choices.kind.in_constituencies() && own.len() == 1 && taken.reading.misfit.is_none();
+            let may_split = choices.in_constituencies() && own.len() == 1 && taken.reading.misfit.is_none();
             if let Some(at) = taken.district().filter(|at| may_split && taken.table.columns[at - 1].distinct > 1) {
                 own = own.remove(0).split(&areas(taken, at - 1));
             }

@@ -141,7 +141,7 @@ pub(crate) fn describe_grouping(taken: &TableReading, choices: &DraftChoices) ->
         (_, true) => say!("{count} {count|result|results} side by side"),
         _ => say!("{count} {count|result|results}, one for each {}", column_labels(apart)),
     };
-    let by_law = choices.kind.in_constituencies()
+    let by_law = choices.in_constituencies()
         && *count == 1
         && over.first().is_some_and(|first| first.header == Some(Header::Contest));
     let (how_many, over) =

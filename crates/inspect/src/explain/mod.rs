@@ -395,7 +395,7 @@ fn equivalent_options(taken: &TableReading, choices: &DraftChoices) -> Option<St
         None => roles.push((name, vec![at])),
     };
     for (at, (role, _)) in taken.roles().columns.into_iter().enumerate().filter(|(_, (role, _))| *role != Role::Empty) {
-        let is_district = choices.kind.in_constituencies() && taken.district() == Some(at + 1);
+        let is_district = choices.in_constituencies() && taken.district() == Some(at + 1);
         add(if is_district { Role::Constituency } else { role }.option(), at);
     }
     roles.sort_by_key(|(name, _)| *name == "none");
@@ -431,6 +431,7 @@ fn role(role: Role) -> Message {
         Role::Option => say!("votes for this choice"),
         Role::Weight => say!("how many ballots the row stands for"),
         Role::Status => say!("which rows count"),
+        Role::Seats => say!("seats of the constituency"),
         Role::Account(one) | Role::Part(one) => account(one),
         _ => say!("not used"),
     }

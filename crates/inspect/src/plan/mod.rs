@@ -11,6 +11,7 @@ mod blocks;
 pub(crate) mod classify;
 mod codes;
 mod cut;
+mod district_seats;
 mod files;
 mod members;
 mod parts;
@@ -61,7 +62,7 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
         .map(|path| rereadable(path, &mut piped))
         .collect::<Result<Vec<_>, _>>()?;
     let request = &Request { paths: &paths, ..request.clone() };
-    let mut plan = planned(request)?;
+    let mut plan = district_seats::plan(request, planned)?;
     if request.is_strict {
         strict::check(&plan, request)?;
     }
@@ -72,7 +73,8 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
 /// Plans files that can be read more than once.
 fn planned(request: &Request) -> Result<Plan, TallyError> {
     let commission = &(law_toml(request.edition, request.quorum) + request.commission);
-    let mut fitted = Request { commission, ..request.clone() };
+    let hints = &request.hints.with_write_ins_renamed(request.choices.kind);
+    let mut fitted = Request { hints, commission, ..request.clone() };
     fitted.fit_to_law()?;
     let mut plan = blocks::plan(&fitted)
         .map_err(|error| offering_several_votes(remedies::for_question(error, &fitted), &fitted))?;

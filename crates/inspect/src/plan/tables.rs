@@ -508,7 +508,7 @@ fn count_classified(
             )),
         };
         let of_results = results.iter().flat_map(|taken| {
-            let lumped = taken.catch_all_note().filter(|_| request.purpose != Purpose::Sums);
+            let lumped = taken.catch_all_note(request.hints).filter(|_| request.purpose != Purpose::Sums);
             let unplaced =
                 registers.first().filter(|_| results.len() == 1).and_then(|(_, one)| one.missing_stations_note(taken));
             assumed_contests(taken, choices).into_iter().chain(unplaced).chain(taken.assumed()).chain(lumped)
@@ -615,7 +615,7 @@ impl Plan {
 fn belong_together(results: &[TableReading], choices: &DraftChoices) -> bool {
     let are_sheets = TableReading::share_file(results);
     let have_titles = results.iter().flat_map(TableReading::contests).all(|contest| !contest.title.is_empty());
-    let have_districts = choices.kind.in_constituencies() && results.iter().all(|taken| taken.district().is_some());
+    let have_districts = choices.in_constituencies() && results.iter().all(|taken| taken.district().is_some());
     let are_alike = results.iter().all(|taken| taken.contests().count() == 1) && papers(results).len() == 1;
     !are_sheets && (have_titles || have_districts || are_alike)
 }

@@ -89,6 +89,6 @@ impl BallotContext<'_> {
 
     /// Whether the law has the vote counted in constituencies.
     fn has_constituencies(&self) -> bool {
-        self.choices.kind.in_constituencies() || self.choices.has_both_votes(self.law)
+        self.choices.in_constituencies() || self.choices.has_both_votes(self.law)
     }
 }

@@ -154,10 +154,15 @@ impl DraftChoices {
         self.kind == DraftKind::Maslikhat && edition.is_some_and(|edition| edition.maslikhat_lists().is_some())
     }
 
+    /// Whether the law or a column of seats has each constituency decided separately.
+    pub(crate) fn in_constituencies(&self) -> bool {
+        self.kind.in_constituencies() || self.has_seats_column()
+    }
+
     /// Whether a contest of this kind may be held in several constituencies.
     pub(crate) fn splits(&self) -> bool {
         let lists = matches!(self.rule, Some(DraftRule::PartyList | DraftRule::Question));
-        self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
+        self.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
     }
 
     /// Whether an option picks among the contests or readings of one table, and so applies to one sheet of a workbook.

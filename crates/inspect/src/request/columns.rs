@@ -19,13 +19,20 @@ pub(crate) struct ColumnOption<'t> {
     pub role: Role,
     /// The part after `=`: headers or positions.
     pub columns: &'t str,
+    /// Whether it names the seats of each constituency. They are read before the votes, so `role` is that of a column
+    /// which the count does not use.
+    pub names_seats: bool,
 }
 
 impl<'t> ColumnOption<'t> {
     pub(crate) fn parse(text: &'t str) -> Result<Self, DraftError> {
         let (name, columns) = text.split_once('=').unzip();
         let told = name.and_then(|name| Role::from_option(name.trim())).zip(columns);
-        told.map(|(role, columns)| Self { text, role, columns }).ok_or_else(|| {
+        let option = |(role, columns)| {
+            let names_seats = role == Role::Seats;
+            Self { text, role: if names_seats { Role::Beside } else { role }, columns, names_seats }
+        };
+        told.map(option).ok_or_else(|| {
             let all: Vec<&str> = role_names().collect();
             let meant = did_you_mean(name.unwrap_or(text).trim(), all.iter().copied());
             DraftError::NoRole { given: text.to_owned(), meant, roles: all.join(", ") }
@@ -72,6 +79,11 @@ impl DraftChoices {
     /// Whether the user says that each sheet of a workbook is a vote of its own.
     pub(crate) fn has_sheet_for_each_vote(&self) -> bool {
         self.told().any(|told| told.names_sheets() && told.role == Role::Contest)
+    }
+
+    /// Whether each constituency allocates the seats that a column states.
+    pub(crate) fn has_seats_column(&self) -> bool {
+        self.told().any(|told| told.names_seats)
     }
 
     /// Whether a `--column` gives one of these roles.

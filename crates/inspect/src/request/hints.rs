@@ -4,8 +4,14 @@ use jiff::civil::Date;
 use saylau_columns::words::key;
 use saylau_sheets::form::Keep;
 use saylau_sheets::input::InputPath;
+use saylau_tally::ThresholdIn;
 
+use super::choices::DraftKind;
+use crate::words::choices::role;
 use crate::words::whole_number;
+
+/// The name of write-ins that are counted under the law.
+const OTHER_CANDIDATES: &str = "Other candidates";
 
 /// What the user says about an election, beyond its kind and the columns of its files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -32,6 +38,12 @@ pub struct Hints {
     pub amends_constitution: Option<bool>,
     /// Which ballot counts if a voter cast several.
     pub keep: Option<Keep>,
+    /// The names that stand for lists or candidates that are not named.
+    pub others: Vec<String>,
+    /// Where thresholds are measured.
+    pub threshold_in: Option<ThresholdIn>,
+    /// The lists with a threshold of their own, each with its share as `--threshold` takes it.
+    pub list_thresholds: Vec<(String, String)>,
 }
 
 /// How the user gives the number of eligible voters.
@@ -55,9 +67,23 @@ impl Hints {
         if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
     }
 
-    /// Whether `--same` says what a name means.
+    /// Whether `--same` or `--others` says what a name means.
     pub(crate) fn explains(&self, name: &str) -> bool {
-        self.same.iter().any(|(written, _)| key(written) == key(name))
+        self.same.iter().any(|(written, _)| key(written) == key(name)) || self.is_others(name)
+    }
+
+    pub(crate) fn is_others(&self, name: &str) -> bool {
+        self.others.iter().any(|others| key(others) == key(name))
+    }
+
+    /// Gives write-ins that `--others` names an ordinary name, under a law whose ballot papers have no line for them.
+    pub(crate) fn with_write_ins_renamed(&self, kind: DraftKind) -> Self {
+        let mut hints = self.clone();
+        for name in hints.others.iter_mut().filter(|name| kind != DraftKind::Custom && role(name) == Some("write-in")) {
+            let written = std::mem::replace(name, OTHER_CANDIDATES.to_owned());
+            hints.same.push((written, name.clone()));
+        }
+        hints
     }
 
     /// The name that `--same` gives to a choice. Another name for it holds whatever its case and spacing.

@@ -11,6 +11,8 @@ pub(crate) mod levels;
 pub(crate) mod opening;
 pub(crate) mod profiles;
 
+use std::collections::BTreeMap;
+
 use jiff::civil::Date;
 use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
@@ -53,6 +55,8 @@ pub struct Request<'a> {
     pub controls: &'a Controls,
     /// The part, the lower commissions and the party lists.
     pub levels: &'a Levels,
+    /// The seats of each constituency, as a column states them.
+    pub district_seats: &'a BTreeMap<String, u64>,
     /// The workbook sheets to read; all if empty.
     pub sheets: &'a [String],
     /// The `--only` and `--skip` row filters.
@@ -158,6 +162,7 @@ impl<'a> Request<'a> {
             hints: &UNSAID.0,
             decisions: &UNSAID.1,
             edition: None,
+            district_seats: const { &BTreeMap::new() },
             sheets: &[],
             filters: &[],
             is_strict: false,

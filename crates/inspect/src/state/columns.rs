@@ -46,6 +46,12 @@ pub(crate) fn role_of(given: &[AssignedRole], column: usize) -> Option<Role> {
     roles.max_by_key(|role| (matches!(role, Role::Contest | Role::Constituency), *role != Role::Station))
 }
 
+/// The indices of the columns with the seats of each constituency.
+pub(crate) fn seats_columns(given: &[AssignedRole]) -> Vec<usize> {
+    let names_seats = |given: &&AssignedRole| ColumnOption::parse(&given.text).is_ok_and(|told| told.names_seats);
+    given.iter().filter(names_seats).flat_map(|given| given.columns.iter().copied()).collect()
+}
+
 /// The indices of the columns to which the user gave `role`.
 pub(crate) fn columns(given: &[AssignedRole], role: Role) -> Vec<usize> {
     given.iter().filter(|given| given.role == role).flat_map(|given| given.columns.iter().copied()).collect()

@@ -302,7 +302,7 @@ fn contest_key(name: &str) -> String {
 /// The index of the only constituency column, if it spells some constituency in two ways. A count by raw cell values
 /// would split that constituency.
 pub(crate) fn spelt_twice(table: &Table, choices: &DraftChoices) -> Option<usize> {
-    let is_contest = |column: &&Column| column.header == Some(Header::Contest) && choices.kind.in_constituencies();
+    let is_contest = |column: &&Column| column.header == Some(Header::Contest) && choices.in_constituencies();
     let [column] = table.columns.iter().filter(is_contest).collect::<Vec<_>>()[..] else { return None };
     is_spelt_twice(column).then_some(column.at)
 }

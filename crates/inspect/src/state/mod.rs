@@ -403,7 +403,8 @@ fn state(
     let headers: Vec<&str> = table.columns.iter().map(|column| column.name.as_str()).collect();
     let options: Vec<_> = (0..headers.len()).filter_map(|at| Some((at, role_of(given, at)?))).collect();
     let paper = paper.cloned().unwrap_or_else(|| statement::names_in_total(table));
-    let mut statement = Statement::new(&headers, &options, &paper, choices.vote());
+    let mut statement =
+        Statement::new(&headers, &options, &paper, choices.vote()).with_district_seats(choices.has_seats_column());
     statement.find_vote(&headers, |at| table.columns[at].kind != Kind::Text);
     let mut motions = None;
     if let Some(Document::Protocol(own)) = gathered {

@@ -98,6 +98,7 @@ struct Part<'a> {
     places: &'static str,
     /// The changes that were nearest.
     nearest: Vec<Near>,
+    no_margins: Option<String>,
     /// What changed since an earlier result.
     since: Option<Since>,
     deputies: Vec<ListDeputies>,
@@ -356,6 +357,7 @@ fn part(
         progress,
         chamber,
         nearest: closeness::nearest(record, NEAREST, words),
+        no_margins: closeness::withheld(record, words),
         since: Since::of(record, words),
         deputies: ListDeputies::all(record, words),
         parts: PartsTable::all(record, words),

@@ -5,7 +5,7 @@ use serde::Serialize;
 use saylau_record::record::Record;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Election;
-use saylau_tally::law::{ContestResult, Edition, decide_election};
+use saylau_tally::law::{ContestResult, decide_election};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
 
@@ -42,7 +42,7 @@ pub(super) fn changed(record: &Record, counts: &[ContestCount]) -> Option<Vec<Ot
 
 /// The results with those lots and rulings whose questions still arise.
 fn decided(record: &Record, election: &Election, sums: &[ContestSums]) -> Option<Vec<ContestResult>> {
-    let edition = Edition::named(&record.edition.name)?;
+    let edition = &record.edition.law()?;
     decide_election(election, sums, &record.decisions, edition).ok().or_else(|| {
         let mut standing = Vec::new();
         for decision in &record.decisions {

@@ -4,6 +4,7 @@ pub(crate) mod audit;
 pub(crate) mod comparison;
 mod constituencies;
 pub(crate) mod eligibility;
+mod list_totals;
 pub(crate) mod messages;
 mod notes;
 pub(crate) mod observed;

@@ -46,8 +46,9 @@ pub(super) fn paragraphs(record: &Record, words: &Words) -> Vec<Vec<String>> {
         }
     }
     let nearest = closeness::nearest(record, NEAREST, words);
-    let margins = nearest.iter().map(|near| format!("  {}", near.line()));
+    let margins = nearest.iter().map(closeness::Near::line).chain(closeness::withheld(record, words));
+    let margins: Vec<String> = margins.map(|line| format!("  {line}")).collect();
     paragraphs
-        .extend((!nearest.is_empty()).then(|| [words.plain("section-close")].into_iter().chain(margins).collect()));
+        .extend((!margins.is_empty()).then(|| [words.plain("section-close")].into_iter().chain(margins).collect()));
     paragraphs
 }

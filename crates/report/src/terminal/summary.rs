@@ -16,7 +16,7 @@ use saylau_words::{Values, Words, numbers};
 use crate::shell::shell_word;
 use crate::terminal::table::{self, Align, Rows};
 use crate::terminal::votes::{self, Round};
-use crate::terminal::{constituencies, notes, steps};
+use crate::terminal::{constituencies, list_totals, notes, steps};
 use crate::view::chamber::{Chamber, PartySeats};
 use crate::view::closeness::{self, Certain};
 use crate::view::deputies::ListDeputies;
@@ -68,7 +68,8 @@ impl Summary {
         let Headline { first, then, stand } = Headline::of(record, chamber.as_ref(), words);
         let then = then.map(|(_, name, rest)| format!(" {name} {rest}")).unwrap_or_default();
         let mut headline: Vec<String> = [first + &then].into_iter().chain(stand).collect();
-        let mut figures: Vec<Vec<String>> = chamber.iter().filter_map(|chamber| seats(chamber, words)).collect();
+        let mut figures: Vec<Vec<String>> =
+            chamber.iter().filter_map(|chamber| seats(record, chamber, steps, words)).collect();
         figures.extend(contests(record, steps, words));
         figures.extend(ListDeputies::all(record, words).into_iter().map(deputies));
         if steps {
@@ -168,14 +169,16 @@ fn parts(PartsTable { place, head, rows }: PartsTable) -> Vec<String> {
 }
 
 /// The seats of the parties, where several ballot papers give them.
-fn seats(chamber: &Chamber, words: &Words) -> Option<Vec<String>> {
+fn seats(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> Option<Vec<String>> {
     let row = |party: &PartySeats| {
         vec![format!("  {}", party.name), numbers::whole(party.seats, words.language()), party.from.clone()]
     };
     let rows: Vec<_> = chamber.rows().map(row).collect();
     let lines = table::lines(&rows, &[Align::Left, Align::Right, Align::Left]);
-    (chamber.is_of_many && chamber.is_by_parties && !chamber.parties.is_empty())
-        .then(|| [words.plain("column-seats")].into_iter().chain(lines).collect())
+    (chamber.is_of_many && chamber.is_by_parties && !chamber.parties.is_empty()).then(|| {
+        list_totals::lines(record, all, words)
+            .unwrap_or_else(|| [words.plain("column-seats")].into_iter().chain(lines).collect())
+    })
 }
 
 /// A table for each contest. The runoff of a single ballot paper shares that of its first round.

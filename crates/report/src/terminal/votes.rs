@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
-use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words, numbers};
@@ -90,6 +90,11 @@ impl<'r> Round<'r> {
         number.map(|number| numbers::whole(number, self.words.language())).unwrap_or_default()
     }
 
+    fn share_of(&self, id: &Id) -> String {
+        let share = |votes| contest::share(votes, self.whole(), contest::bar_for(self.of, id), self.words);
+        self.votes(id).map(share).unwrap_or_default()
+    }
+
     fn share(&self, votes: Option<u64>) -> String {
         votes.map(|votes| contest::share(votes, self.whole(), contest::bar(self.of), self.words)).unwrap_or_default()
     }
@@ -138,8 +143,8 @@ impl<'r> Round<'r> {
 
     /// How many votes a list lacks that misses the threshold by at most one per cent of all.
     fn just_below(&self, id: &Id) -> Option<String> {
-        let lacks =
-            self.least()?.checked_sub(self.votes(id)?).filter(|lacks| (1..=self.whole() / 100).contains(lacks))?;
+        let Comparison { part, whole, bar, .. } = contest::bar_of_list(self.of, id)?;
+        let lacks = bar.least(whole)?.checked_sub(part).filter(|lacks| (1..=whole / 100).contains(lacks))?;
         Some(self.words.say("mark-short", &Values::default().number("votes", lacks, self.words)))
     }
 
@@ -202,7 +207,7 @@ pub(super) fn lines(rounds: &[Round], is_alone: bool, all: bool) -> Vec<String> 
     };
     for id in &options {
         let named = rounds.iter().find(|round| round.paper.option(id).is_some()).unwrap_or(last);
-        add(named.names.option(id), mark(id), &|round| [round.number(round.votes(id)), round.share(round.votes(id))]);
+        add(named.names.option(id), mark(id), &|round| [round.number(round.votes(id)), round.share_of(id)]);
     }
     let more = words.say("text-others", &Values::default().number("options", others.len() as u64, words));
     add(more, String::new(), &|round| {

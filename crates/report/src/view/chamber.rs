@@ -88,7 +88,7 @@ impl Drawing {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Holder {
     Party(Id),
-    List(Id),
+    List(String),
     NotStated,
 }
 
@@ -294,7 +294,7 @@ fn held<'a>(
     let called = |name: &Text| name.get(words.language()).to_owned();
     let (holder, name, colour) = match record.election.party_of(option) {
         Some(party) => (Holder::Party(party.id.clone()), called(&party.name), colour),
-        None if is_list => (Holder::List(option.id.clone()), called(&option.name), colour),
+        None if is_list => (Holder::List(option.list_key().to_owned()), called(&option.name), colour),
         None => (Holder::NotStated, words.plain("seats-no-party"), 0),
     };
     won.entry(holder).or_insert_with(|| Won { colour, name, ..Won::default() })

@@ -41,6 +41,12 @@ pub(crate) fn nearest(record: &Record, most: usize, words: &Words) -> Vec<Near> 
     found.into_iter().filter_map(|(_, found)| found.near(record, words)).take(most).collect()
 }
 
+/// The note that a contest with a national threshold has no margins.
+pub(crate) fn withheld(record: &Record, words: &Words) -> Option<String> {
+    let is_withheld = |contest: &Contest| record.election.part.is_none() && record.has_national_threshold(contest);
+    record.election.contests.iter().any(is_withheld).then(|| words.plain("close-national-threshold"))
+}
+
 /// Who is ahead where voters have several votes. One ballot less for one and more for another is two votes.
 fn leads(record: &Record) -> impl Iterator<Item = (u64, Found<'_>)> {
     let contests = record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
@@ -219,10 +225,6 @@ fn standing(of: &OptionStanding, determination: &Determination, names: &Names, w
 
 /// How many votes a list lacks to clear its bar by the votes so far.
 fn short(option: &Id, determination: &Determination) -> Option<u64> {
-    let step = determination.steps.iter().find(|step| {
-        step.key == "list-below-bar"
-            && step.values.get("list") == Some(&saylau_tally::outcome::Value::Option(option.clone()))
-    })?;
-    let comparison = step.comparison?;
+    let comparison = contest::bar_of_list(determination, option).filter(|comparison| !comparison.met)?;
     comparison.bar.least(comparison.whole)?.checked_sub(comparison.part)
 }

@@ -4,7 +4,7 @@ use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::law::ContestResult;
 use saylau_tally::natural::natural;
-use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome};
+use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
 use saylau_tally::share::Bar;
 use saylau_tally::text::Id;
 
@@ -203,6 +203,7 @@ impl Decided {
         let reported = !counting || sums.constituencies.contains_key(&constituency.id);
         let near = NearBar::of(determination);
         let standing = Standing {
+            determination,
             outcome,
             base: base_number,
             bar,
@@ -374,6 +375,23 @@ pub(crate) fn bar(determination: &Determination) -> Option<Comparison> {
     determination.steps.iter().filter(|step| of_votes(&step.key)).find_map(|step| step.comparison)
 }
 
+/// The comparison of one list with its threshold, which may be its own or a national one.
+pub(crate) fn bar_of_list(determination: &Determination, list: &Id) -> Option<Comparison> {
+    let is_about = |step: &&Step| matches!(step.values.get("list"), Some(Value::Option(own)) if own == list);
+    determination.steps.iter().filter(is_about).find_map(|step| step.comparison)
+}
+
+/// The comparison that holds for an option: its own if it has one, or else the common one.
+pub(crate) fn bar_for(determination: &Determination, option: &Id) -> Option<Comparison> {
+    has_own_bars(determination).then(|| bar_of_list(determination, option)).flatten().or_else(|| bar(determination))
+}
+
+/// Whether any list has a threshold of its own, or is exempt from the common one.
+fn has_own_bars(determination: &Determination) -> bool {
+    let is_own = |key: &str| key.starts_with("own-bar-") || key == "list-admitted-without-bar";
+    determination.steps.iter().any(|step| is_own(&step.key))
+}
+
 /// A share that is never rounded onto the bar that votes are held against, or across it.
 pub(crate) fn share(votes: u64, base: u64, bar: Option<Comparison>, words: &Words) -> String {
     match bar {
@@ -391,6 +409,7 @@ pub(crate) fn bar_point(comparison: Comparison) -> u64 {
 
 /// What the rows of a ballot paper are shown by.
 struct Standing<'a> {
+    determination: &'a Determination,
     outcome: Option<&'a Outcome>,
     base: u64,
     bar: Option<Comparison>,
@@ -415,7 +434,7 @@ fn options(
     // The line is drawn once, where the votes pass the bar, and only among those who can win.
     let contender = |index: usize| constituency.options[index].role == Role::Contender;
     let below = order.iter().position(|index| contender(*index) && !clears(count.votes[*index]));
-    let below = below.filter(|place| *place > 0 && standing.bar.is_some());
+    let below = below.filter(|place| *place > 0 && standing.bar.is_some() && !has_own_bars(standing.determination));
     let row = |(place, index): (usize, usize)| {
         let (option, votes) = (&constituency.options[index], count.votes[index]);
         let seats = standing.outcome.and_then(|outcome| seats_of(outcome, &option.id));
@@ -443,7 +462,7 @@ fn options(
             name: name.to_owned(),
             beside: if name == beside { String::new() } else { beside.to_owned() },
             votes: numbers::whole(votes, language),
-            share: share(votes, standing.base, standing.bar, words),
+            share: share(votes, standing.base, bar_for(standing.determination, &option.id), words),
             // The track behind it is the whole that the share is taken of.
             fill: numbers::permille(votes, standing.base),
             colour: if coloured && !standing.outcome.is_some_and(is_void) {

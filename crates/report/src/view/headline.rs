@@ -339,7 +339,11 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
             };
             let others = say("stand-others", behind, ListSeats::taken);
             let vacant = say("stand-vacant", &won, |list| list.vacant);
-            let below = determination.steps.iter().filter(|step| step.key == "list-below-bar").count();
+            let below = determination
+                .steps
+                .iter()
+                .filter(|step| ["list-below-bar", "own-bar-missed"].contains(&step.key.as_str()))
+                .count();
             let below = u64::try_from(below).unwrap_or(0);
             let below = (below > 0).then(|| words.say("stand-below", &Values::default().number("lists", below, words)));
             Headline {

@@ -239,5 +239,6 @@ fn parameters(record: &Record, words: &Words) -> Vec<ParameterRow> {
         from: numbers::date(parameter.from, words.language()),
         source: parameter.source.clone(),
     };
-    record.edition.parameters.iter().map(row).collect()
+    // The list settings are worded with the rule.
+    record.edition.parameters.iter().filter(|one| one.key != saylau_tally::law::Edition::OWN_LISTS).map(row).collect()
 }

@@ -6,6 +6,7 @@ use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Code;
 use saylau_tally::law::{Act, Citation, Edition, Evidence};
+use saylau_tally::rules::Rule;
 use saylau_words::{Values, Words, citation, numbers, wording};
 
 /// The year of the first wording of the Constitution that the program has.
@@ -14,7 +15,7 @@ const FIRST_WORDING: i16 = 1998;
 /// The label `Law` or `Rule`, and one line for each act or for the stated rule.
 pub(crate) fn row(record: &Record, words: &Words) -> (String, Vec<String>) {
     if record.is_all_custom() {
-        return (words.plain("row-rule"), vec![stated_rule(record, words)]);
+        return (words.plain("row-rule"), stated_rule(record, words));
     }
     let mut by_act: BTreeMap<Act, Vec<Citation>> = BTreeMap::new();
     for cited in cited(record) {
@@ -30,7 +31,8 @@ pub(crate) fn row(record: &Record, words: &Words) -> (String, Vec<String>) {
 /// The same as sentences for a document.
 pub(crate) fn sentences(record: &Record, words: &Words) -> Vec<String> {
     let (label, lines) = row(record, words);
-    let law = format!("{label}: {}.", lines.join("; ").trim_end_matches('.'));
+    let separator = if record.is_all_custom() { " " } else { "; " };
+    let law = format!("{label}: {}.", lines.join(separator).trim_end_matches('.'));
     [law].into_iter().chain(other_edition(record, words)).collect()
 }
 
@@ -80,14 +82,35 @@ fn since(record: &Record, words: &Words) -> Values {
 }
 
 /// The rule of all contests. If they have different rules, each is shown with its contest.
-fn stated_rule(record: &Record, words: &Words) -> String {
+fn stated_rule(record: &Record, words: &Words) -> Vec<String> {
     let rule = |contest: &Contest| match &contest.kind {
-        ContestKind::Custom(rule) => Some(wording::rule(rule, words)),
+        ContestKind::Custom(rule) => Some(self::rule(record, contest, rule, words)),
         _ => None,
     };
     let mut rules = record.election.contests.iter().filter_map(rule).collect::<BTreeSet<_>>().into_iter();
     match (rules.next(), rules.next()) {
-        (Some(rule), None) => format!("{}.", wording::capital(&rule)),
-        _ => words.plain("text-rules"),
+        (Some(rule), None) => rule.iter().map(|sentence| format!("{sentence}.")).collect(),
+        _ => vec![words.plain("text-rules")],
     }
+}
+
+/// The custom `rule` of a contest with its list settings, as sentences without their full stops.
+pub(crate) fn rule(record: &Record, contest: &Contest, rule: &Rule, words: &Words) -> Vec<String> {
+    let &Rule::PartyList { seats, bar, base, method } = rule else {
+        return vec![wording::capital(&wording::rule(rule, words))];
+    };
+    let seats = contest.constituencies.iter().map(|one| one.seats.unwrap_or(seats)).fold(0, u64::saturating_add);
+    let mut sentences = vec![wording::capital(&wording::rule(&Rule::PartyList { seats, bar, base, method }, words))];
+    sentences.extend((contest.constituencies.len() > 1).then(|| words.plain("rule-in-constituencies")));
+    sentences.extend(record.has_national_threshold(contest).then(|| words.plain("rule-threshold-in-nation")));
+    for (name, threshold) in record.list_settings(contest).list_thresholds() {
+        let list = contest.constituencies.iter().flat_map(|one| &one.options).find(|option| option.is_called(name));
+        let values = Values::default().text("list", list.map_or(name, |list| list.name.get(words.language())));
+        sentences.push(if threshold.exempts() {
+            words.say("rule-list-exempt", &values)
+        } else {
+            words.say("rule-list-threshold", &values.text("bar", wording::bar(threshold, words)))
+        });
+    }
+    sentences
 }

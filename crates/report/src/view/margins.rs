@@ -9,6 +9,7 @@ use saylau_tally::law::Margin;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
 use saylau_tally::text::Id;
 
+use crate::view::contest::bar_of_list;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
@@ -67,7 +68,7 @@ pub(crate) fn closest(
             ahead.map(|votes| (votes, Lead { first: from, second: to, votes, last_seat: several }.say(names, words)))
         }
         Change::BelowBar { option } | Change::OverBar { option } => {
-            votes(&count.votes, option).and_then(|votes| from_bar(determination, votes)).map(|(met, votes)| {
+            votes(&count.votes, option).and_then(|votes| from_bar(determination, option, votes)).map(|(met, votes)| {
                 let values = Values::default().text("option", names.option(option)).number("votes", votes, words);
                 (votes, words.say(if met { "close-over-bar" } else { "close-below-bar" }, &values))
             })
@@ -87,10 +88,11 @@ pub(crate) fn closest(
 }
 
 /// Whether so many votes clear the bar that they were held against, and how many more or fewer they are than it asks.
-fn from_bar(determination: &Determination, votes: u64) -> Option<(bool, u64)> {
+fn from_bar(determination: &Determination, option: &Id, votes: u64) -> Option<(bool, u64)> {
     let of_votes = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
     let compared = determination.steps.iter().filter(|step| of_votes(&step.key)).filter_map(|step| step.comparison);
-    let comparison = compared.into_iter().find(|comparison| comparison.part == votes)?;
+    let comparison =
+        bar_of_list(determination, option).into_iter().chain(compared).find(|comparison| comparison.part == votes)?;
     Some((comparison.met, votes.abs_diff(comparison.bar.least(comparison.whole)?)))
 }
 

@@ -31,8 +31,8 @@ impl NearBar {
     pub(crate) fn of(determination: &Determination) -> Option<Self> {
         let compared = determination.steps.iter().filter_map(|step| {
             let (name, met) = match step.key.as_str() {
-                "list-admitted" => ("list", true),
-                "list-below-bar" => ("list", false),
+                "list-admitted" | "own-bar-met" => ("list", true),
+                "list-below-bar" | "own-bar-missed" => ("list", false),
                 "majority-reached" => ("option", true),
                 "majority-missed" => ("option", false),
                 _ => return None,

@@ -80,7 +80,9 @@ enum Family {
 
 fn family(step: &Step) -> Family {
     match step.key.as_str() {
-        "list-admitted" | "list-below-bar" if step.comparison.is_some() => Family::Lists,
+        "list-admitted" | "list-below-bar" | "nation-bar-met" | "nation-bar-missed" if step.comparison.is_some() => {
+            Family::Lists
+        }
         "region-majority" | "region-no-majority" if step.comparison.is_some() => Family::Regions,
         "integer-seats" | "remainder-seat" => Family::Quotas,
         "average-seats" => Family::Averages,
@@ -90,7 +92,10 @@ fn family(step: &Step) -> Family {
 
 /// The steps of a decision in the order they were taken.
 pub(crate) fn blocks(steps: &[Step], names: &Names, words: &Words) -> Vec<Block> {
-    let run = |a: &Step, b: &Step| family(a) != Family::Alone && family(a) == family(b) && a.citation == b.citation;
+    let bar = |step: &Step| step.comparison.map(|comparison| comparison.bar);
+    let run = |a: &Step, b: &Step| {
+        family(a) != Family::Alone && family(a) == family(b) && a.citation == b.citation && bar(a) == bar(b)
+    };
     let runs = steps.chunk_by(run);
     runs.filter_map(|run| {
         let first = run.first()?;
@@ -146,7 +151,8 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
     });
     let bar = run.iter().find_map(|step| step.comparison).map(|comparison| wording::bar(comparison.bar, words));
     let regions = run.iter().any(|step| step.values.contains_key("region"));
-    let (of, caption) = if regions { ("column-region", "caption-regions") } else { ("column-list", "caption-bar") };
+    let of_lists = if run[0].key.starts_with("nation-") { "caption-nation-bar" } else { "caption-bar" };
+    let (of, caption) = if regions { ("column-region", "caption-regions") } else { ("column-list", of_lists) };
     let caption = bar.map(|bar| words.say(caption, &Values::default().text("bar", bar))).unwrap_or_default();
     Table { citation: cited(run, words), of, caption, rows: rows.collect() }
 }

@@ -96,7 +96,7 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
             words.plain("kind-kurultai-list")
         }
         ContestKind::MajilisList => words.plain("kind-majilis-list"),
-        ContestKind::Custom(rule) => wording::capital(&wording::rule(rule, words)),
+        ContestKind::Custom(rule) => super::law::rule(record, contest, rule, words).join(". "),
         _ => kind_key(election, contest).map(|key| words.plain(key)).unwrap_or_default(),
     }
 }

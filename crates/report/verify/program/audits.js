@@ -9,7 +9,7 @@ const DECIDED_OTHERWISE = ["decided-by-lot", "decided-by-ruling", "reading-chose
 function comparisonsOf(contest, place, { outcome, steps }, parameters) {
   const { options } = place, step = (...keys) => steps.find(s => keys.includes(s.key)), at = id => options.findIndex(o => o.id === id);
   const unconfirmed = () => fail("audit-unconfirmed", `${contest.id}, ${place.id}`);
-  if ((contest.votes_each ?? 1) > 1 || contest.ranked || isRanked(contest) || ["unresolved", "leads"].includes(outcome.kind) || step(...DECIDED_OTHERWISE)) unconfirmed();
+  if ((contest.votes_each ?? 1) > 1 || contest.ranked || isRanked(contest) || ["unresolved", "leads"].includes(outcome.kind) || step(...DECIDED_OTHERWISE, "nation-base")) unconfirmed();
   const ofValid = (steps.find(s => s.key.startsWith("base-"))?.key ?? "base-valid") === "base-valid";
   const weigh = (parts, ofBase = 0n, constant = 0n) => {
     const weights = [...options.map(() => ofBase), ofValid ? 0n : ofBase];
@@ -56,8 +56,8 @@ function comparisonsOf(contest, place, { outcome, steps }, parameters) {
 function seatsHeld({ contest, place, outcome, steps, parameters, step, at, weigh, atBar, contenders }) {
   const found = [], admitted = [], number = v => BigInt(v.number);
   for (const { key, values, comparison } of steps) {
-    if (key === "list-admitted" || key === "list-below-bar") found.push(atBar(at(values.list.option), comparison.bar, comparison.met));
-    if (key === "list-admitted" || key === "list-admitted-without-bar") admitted.push(at(values.list.option));
+    if (["list-admitted", "list-below-bar", "own-bar-met", "own-bar-missed"].includes(key)) found.push(atBar(at(values.list.option), comparison.bar, comparison.met));
+    if (["list-admitted", "own-bar-met", "list-admitted-without-bar"].includes(key)) admitted.push(at(values.list.option));
   }
   const together = weight => admitted.map(list => [list, weight]);
   if (outcome.kind !== "seats") return admitted.length ? [...found, weigh(together(-1n), 0n, 1n)] : found;
@@ -93,7 +93,7 @@ function auditFrame({ record, contests }, terms) {
     const { contest, stations } = contests.get(id), within = new Map();
     for (const one of record.results.find(r => r.contest === id).determinations.filter(inScope)) {
       const place = contest.constituencies.find(c => c.id === one.constituency);
-      const held_ = comparisonsOf(contest, place, one, parameters).map(comparison => ({ contest: id, constituency: place.id, lead: comparison.constant, ...comparison }));
+      const held_ = comparisonsOf(contest, withOthers(contest, place, parameters), one, parameters).map(comparison => ({ contest: id, constituency: place.id, lead: comparison.constant, ...comparison }));
       within.set(place.id, held_);
       asserted.push(...held_);
     }

@@ -41,6 +41,40 @@ class Open { constructor(question) { this.question = question; } }
 /** Thrown where a record holds what no election decided by this law can hold. */
 class Impossible { constructor(reason, about) { this.reason = reason; this.about = about; } }
 
+const NO_LIST_SETTINGS = { others: [], threshold_in: "constituency", thresholds: {} };
+
+/** The settings that the parameter `own-lists` has for a contest. A ranked count has none. */
+const listSettings = (contest, parameters) => (!isRanked(contest) && new Map(Object.entries(JSON.parse(parameters.get("own-lists")?.value ?? "{}"))).get(contest.id)) || NO_LIST_SETTINGS;
+
+const isCalled = (option, name) => option.id === name || Object.values(option.name).includes(name);
+
+/** What identifies a list in all constituencies. */
+const listKey = ({ party, name }) => party ?? name.en ?? name.kk ?? name.ru;
+
+/** A constituency whose options for those who are not named have the role `others`. */
+function withOthers(contest, place, parameters) {
+  const { others } = listSettings(contest, parameters);
+  const isOthers = option => ["contender", "write-in"].includes(option.role) && others.some(name => isCalled(option, name));
+  return { ...place, options: place.options.map(option => (isOthers(option) ? { ...option, role: "others" } : option)) };
+}
+
+/** The sums of all constituencies of a contest with a national threshold, or else nothing. */
+function nationOf(contest, sum, parameters) {
+  if (contest.kind.custom?.rule !== "party-list" || contest.constituencies.length < 2 || listSettings(contest, parameters).threshold_in !== "nation") return undefined;
+  const nation = { stations: 0, accounts: {}, votes: 0n, byList: new Map() };
+  for (const place of contest.constituencies) {
+    const c = new Case(contest, withOthers(contest, place, parameters), sum.constituencies[place.id]);
+    nation.stations += c.stations;
+    nation.votes += c.votes;
+    for (const [name, line] of Object.entries(c.accounts)) {
+      const before = nation.accounts[name] ?? { sum: 0n, stations: 0 };
+      nation.accounts[name] = { sum: before.sum + BigInt(line.sum), stations: before.stations + line.stations };
+    }
+    for (const list of c.contenders) nation.byList.set(listKey(list), (nation.byList.get(listKey(list)) ?? 0n) + list.votes);
+  }
+  return nation;
+}
+
 /** One contest in one constituency on its way to an outcome: the figures, the steps made so far, the flags raised. */
 class Case {
   constructor(contest, place, sum, parameters, decisions, regions, election) {
@@ -155,6 +189,18 @@ function base(c, kind, citation, validCitation) {
     base: value.number(found.summed), invalid: value.number(found.invalid), not_counted: value.number(found.notCounted), votes: value.number(c.votes),
   });
   return found.summed;
+}
+
+/** The base of a national threshold. The constituency's own base is stated first. */
+function nationalBase(c, kind) {
+  if (c.supposedBase !== undefined) return c.supposedBase;
+  const all = Object.assign(Object.create(Case.prototype), c, c.nation), before = c.steps.length;
+  const whole = base(all, kind, CUSTOM, CUSTOM);
+  c.steps.length = before;
+  base(c, kind, CUSTOM, CUSTOM);
+  c.other = all.other;
+  c.step(CUSTOM, "nation-base", { base: value.number(whole) });
+  return whole;
 }
 
 /** The same where nothing is decided anew on another base. */
@@ -302,12 +348,15 @@ function plurality(c, seats, citation) {
 /** Party lists: the bar, then the seats (Art. 51(5); Law on Elections, Art. 97-1). */
 function lists(c, whole, rule) {
   if (whole === 0n) { c.step(rule.barCitation, "nobody-took-part"); return { kind: "not-distributed" }; }
-  const admitted = c.contenders.filter(list => {
-    const met = !rule.bar || held(list.votes, whole, rule.bar);
-    c.step(rule.barCitation, !rule.bar ? "list-admitted-without-bar" : met ? "list-admitted" : "list-below-bar",
-      { list: value.option(list), votes: value.number(list.votes) }, rule.bar && [list.votes, whole, rule.bar]);
+  const thresholds = c.contest.kind.custom ? Object.entries(listSettings(c.contest, c.parameters).thresholds) : [];
+  const ownBar = list => thresholds.find(([name]) => isCalled(list, name))?.[1];
+  const admitted = [...c.contenders.filter(list => !ownBar(list)), ...c.contenders.filter(ownBar)].filter(list => {
+    const own = ownBar(list) && readBar(ownBar(list)), bar = own ? (own.kind === "more_than" || own.n > 0n) && own : rule.bar;
+    const votes = bar && c.nation ? c.nation.byList.get(listKey(list)) : list.votes, met = !bar || held(votes, whole, bar);
+    const keys = c.nation ? ["nation-bar-met", "nation-bar-missed"] : own ? ["own-bar-met", "own-bar-missed"] : ["list-admitted", "list-below-bar"];
+    c.step(rule.barCitation, bar ? keys[met ? 0 : 1] : "list-admitted-without-bar", { list: value.option(list), votes: value.number(votes) }, bar && [votes, whole, bar]);
     return met;
-  });
+  }).sort((a, b) => a.at - b.at);
   if (!admitted.length || total(admitted.map(l => l.votes)) === 0n) { c.step(rule.barCitation, "no-list-admitted"); return { kind: "not-distributed" }; }
   const won = new Map(c.contenders.map(list => [list.id, 0n]));
   const next = admitted.length === 1 && rule.nextList ? nextList(c, admitted[0], rule) : null;
@@ -706,7 +755,7 @@ function customRule(rule) {
   if (rule.rule === "plurality") return { first: c => plurality(c, c.place.seats ?? rule.seats, citation) };
   if (rule.rule === "party-list") {
     const seats = c => BigInt(c.place.seats ?? rule.seats);
-    return { first: c => lists(c, whole(c), { barCitation: citation, citation, seatsCitation: citation, bar, seats: seats(c), method: rule.method, registration: false, nextList: null }) };
+    return { first: c => lists(c, c.nation ? nationalBase(c, rule.base) : whole(c), { barCitation: citation, citation, seatsCitation: citation, bar, seats: seats(c), method: rule.method, registration: false, nextList: null }) };
   }
   return { first: c => question(c, whole(c), { citation, bar, quorum: rule.quorum && readBar(rule.quorum) }) };
 }
@@ -723,6 +772,19 @@ function outcomeOf(c, decide) {
 /** The options an outcome names: those elected, in the second round, with a seat, or asked about. */
 const named = (c, outcome) => (outcome.elected ?? outcome.between ?? outcome.question?.among ?? (outcome.seats ?? []).filter(s => s.seats > 0).map(s => s.option))
   .filter(id => c.ballot.some(o => o.id === id));
+
+/** A step for each option of those who are not named, after the quorum and the base; and a flag where one of them could be ahead. */
+function explainOthers(c, outcome) {
+  const at = c.steps.findIndex(step => !/^(base|quorum)-/.test(step.key)), added = [];
+  if (at < 0) return;
+  const { citation } = c.steps[at], ahead = c.ballot.filter(o => (outcome.elected ?? outcome.between ?? []).includes(o.id));
+  for (const option of c.ballot.filter(o => o.role === "others")) {
+    const values = { option: value.option(option), votes: value.number(option.votes) };
+    c.note(added, citation, "others-counted", values);
+    if (ahead.some(o => o.votes <= option.votes)) c.flag(citation, "others-lead", values);
+  }
+  c.steps.splice(at, 0, ...added);
+}
 
 /** The determination of one constituency: its outcome, its steps, its flags. */
 function determine(c, decide, after) {
@@ -752,6 +814,7 @@ function determine(c, decide, after) {
     if (isRanked(c.contest)) c.flag(CUSTOM, "withdrawn-passed-over", { option: value.option(option) });
     else c.flag(c.steps[0].citation, "withdrawn-on-ballot", { option: value.option(option), votes: value.number(option.votes) });
   }
+  explainOthers(c, outcome);
   const entitled_ = c.place.entitled === undefined ? c.account("on_list") : BigInt(c.place.entitled);
   return { constituency: c.place.id, outcome, steps: c.steps, flags: c.flags, rounds: c.rounds, contenders: c.contenders, entitled: entitled_ };
 }
@@ -788,10 +851,12 @@ function decideElection(record) {
     if (!decide) throw new Impossible("no-rule", { contest: contest.id });
     const sum = sums.find(s => s.contest === contest.id) ?? { constituencies: {}, regions: {} };
     const before = contest.round === "first" ? null : results.get(contest.round.second.follows);
-    results.set(contest.id, contest.constituencies.map(place => {
+    const nation = nationOf(contest, sum, parameters);
+    results.set(contest.id, contest.constituencies.map(place => withOthers(contest, place, parameters)).map(place => {
       checkPaper(contest, place, parameters.get("list-seats").value);
       const c = new Case(contest, place, sum.constituencies[place.id], parameters, decisions, sum.regions[place.id] ?? {}, election);
       c.paths = sum.paths?.[place.id];
+      c.nation = nation;
       const first = before && before.find(d => d.constituency === place.id);
       // Ranked ballots are counted by their first preferences; whom the others elect is not known.
       if (contest.ranked) return determine(c, () => c.missing(CUSTOM, "preferences"));

@@ -20,7 +20,7 @@ pub use self::caveats::{Assumed, Caveats};
 pub use self::contest::{BallotOption, Constituencies, Constituency, Contest, VotesEach};
 pub use self::election::{Election, Open, StationCount};
 pub use self::profile::with_files;
-pub use self::rule::{DraftRule, Rule, law_toml};
+pub use self::rule::{DraftRule, Rule, law_toml, threshold_toml};
 pub use self::source::{COPIED_TOTAL, Layout, Opening, Source};
 pub use self::totals::{EmptyVotes, TableFormat, TotalsSource};
 

@@ -140,7 +140,7 @@ pub fn law_toml(edition: Option<&Edition>, quorum: Option<&str>) -> String {
 }
 
 /// Formats a share as TOML: `more_than` if it starts with `>`, else `not_less_than`.
-fn threshold_toml(share: &str) -> String {
+pub fn threshold_toml(share: &str) -> String {
     let share = share.trim().trim_start_matches(">=").trim_end_matches('%');
     match share.strip_prefix('>') {
         Some(share) => format!("{{ more_than = {} }}", text(share.trim())),

@@ -38,7 +38,7 @@ pub enum NoAssertions {
     /// The law or a fact leaves a question, or no rule says who is elected.
     #[error("constituency `{0}` is not decided; answer its open question in election.toml and certify it first")]
     Open(Id),
-    /// A lot, a ruling, a reading of the law or equal votes decided, or nobody took part.
+    /// A lot, a ruling, a reading of the law, equal votes or a national threshold decided, or nobody took part.
     #[error(
         "the outcome of constituency `{0}` hangs on a lot, a ruling or equal votes, so that a single ballot can change it; count every station of it again"
     )]
@@ -89,8 +89,12 @@ fn of_constituency(
         return Err(NoAssertions::Open(id.clone()));
     }
     let otherwise = || NoAssertions::Otherwise(id.clone());
+    if edition.has_national_threshold(case.contest) {
+        return Err(otherwise());
+    }
     let constituency = case.contest.constituency(id).ok_or_else(otherwise)?;
-    let ballot = Ballot::new(case.contest, constituency, case.sums).map_err(|_| otherwise())?;
+    let ballot = Ballot::new(case.contest, constituency, case.sums, edition.list_settings(case.contest))
+        .map_err(|_| otherwise())?;
     let least = least_seats(case.contest, edition);
     let mut comparisons = held_up_on_paper(&ballot, determination, least).ok_or_else(otherwise)?;
     let regions = in_regions(case, &ballot, determination, edition)?;

@@ -6,6 +6,7 @@ use super::Error;
 use crate::count::{ContestSums, Count};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use crate::outcome::Step;
+use crate::rules::ListSettings;
 use crate::rules::ranked::Path;
 use crate::text::Id;
 
@@ -15,6 +16,7 @@ pub(super) struct Ballot<'a> {
     pub(super) constituency: &'a Constituency,
     pub(super) count: Cow<'a, Count>,
     pub(super) paths: Option<&'a [Path]>,
+    pub(super) settings: &'a ListSettings,
 }
 
 impl<'a> Ballot<'a> {
@@ -23,6 +25,7 @@ impl<'a> Ballot<'a> {
         contest: &'a Contest,
         constituency: &'a Constituency,
         sums: &'a ContestSums,
+        settings: &'a ListSettings,
     ) -> Result<Self, Error> {
         let options = constituency.options.len();
         let count = sums.constituencies.get(&constituency.id);
@@ -35,7 +38,8 @@ impl<'a> Ballot<'a> {
                 found: count.votes.len(),
             });
         }
-        Ok(Self { contest, constituency, count, paths: sums.paths.get(&constituency.id).map(Vec::as_slice) })
+        let paths = sums.paths.get(&constituency.id).map(Vec::as_slice);
+        Ok(Self { contest, constituency, count, paths, settings })
     }
 
     pub(super) fn votes(&self) -> &[u64] {
@@ -56,14 +60,23 @@ impl<'a> Ballot<'a> {
 
     /// Those who can be elected, and the names written in, of whom one may be: see [`super::custom`].
     pub(super) fn contenders(&self) -> Vec<usize> {
-        let options = self.constituency.options.iter().enumerate();
         let contend = |(_, option): &(usize, &BallotOption)| matches!(option.role, Role::Contender | Role::WriteIn);
-        options.filter(contend).map(|(place, _)| place).collect()
+        self.named().filter(contend).map(|(place, _)| place).collect()
+    }
+
+    /// The options with their places, without [`Self::others`].
+    fn named(&self) -> impl Iterator<Item = (usize, &BallotOption)> {
+        self.constituency.options.iter().enumerate().filter(|(_, option)| !self.settings.is_others(option))
+    }
+
+    /// The options that collect the votes for those who are not named. They count in the base and have no other role.
+    pub(super) fn others(&self) -> impl Iterator<Item = usize> {
+        let options = self.constituency.options.iter().enumerate();
+        options.filter(|(_, option)| self.settings.is_others(option)).map(|(place, _)| place)
     }
 
     pub(super) fn with_role(&self, role: Role) -> impl Iterator<Item = usize> {
-        let options = self.constituency.options.iter().enumerate();
-        options.filter(move |(_, option)| option.role == role).map(|(place, _)| place)
+        self.named().filter(move |(_, option)| option.role == role).map(|(place, _)| place)
     }
 
     /// The place of the option with this identifier.
@@ -88,7 +101,7 @@ impl<'a> Ballot<'a> {
             Role::WriteIn => written_in,
             Role::Yes | Role::No => false,
         };
-        let fits = self.constituency.options.iter().all(|option| may_be_there(option.role))
+        let fits = self.named().all(|(_, option)| may_be_there(option.role))
             && !self.contenders().is_empty()
             && self.with_role(Role::AgainstAll).count() <= 1;
         self.must(fits, "expected candidates or lists, and at most one option `against-all`")

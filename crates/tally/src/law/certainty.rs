@@ -8,7 +8,7 @@ use super::ballot::Ballot;
 use super::decide::{Case, ContestResult};
 use super::decisive::{Steps, held_up};
 use super::edition::{Edition, SingleList};
-use super::margins::{Again, cases, least_seats};
+use super::margins::{Again, alone, cases, least_seats};
 use super::maslikhat::lists_of;
 use super::seat_range::{SeatRange, SeatRule};
 use crate::count::{Account, ContestSums, Count, Figure};
@@ -69,7 +69,7 @@ pub enum Standing {
 }
 
 /// What is certain in every constituency of which stations are missing, where their voters are known. A college of electors is left out: it
-/// sits in one place and has no missing stations.
+/// sits in one place and has no missing stations. So is a contest with a national threshold.
 pub fn certainty(
     election: &Election,
     sums: &[ContestSums],
@@ -110,7 +110,7 @@ fn of_constituency(
 ) -> Option<Certainty> {
     let constituency = case.contest.constituency(&determination.constituency)?;
     case.sums.constituencies.get(&constituency.id)?;
-    let ballot = Ballot::new(case.contest, constituency, case.sums).ok()?;
+    let ballot = alone(case, constituency, edition)?;
     let voters = missing.iter().try_fold(0_u64, |sum, (voters, _)| sum.checked_add(*voters))?;
     let mut found = Certainty {
         contest: case.contest.id.clone(),
@@ -168,7 +168,7 @@ fn lists(ballot: &Ballot, steps: &Steps, rule: &SeatRule, voters: u64) -> Option
     let lists = ballot.contenders();
     let mut admitted = BTreeMap::new();
     for &list in &lists {
-        let standing = match rule.bar {
+        let standing = match rule.bar_of(ballot, list) {
             None => Standing::Certain,
             Some(bar) if surely(steps, list, bar, true, voters)? => Standing::Certain,
             Some(bar) if surely(steps, list, bar, false, voters)? => Standing::OutOfReach,
@@ -317,6 +317,14 @@ fn station_of(ballot: &Ballot, role: Option<Role>, on_list: u64) -> Count {
 }
 
 impl SeatRule {
+    /// The threshold of one list. Only a custom rule has thresholds of single lists.
+    fn bar_of(&self, ballot: &Ballot, list: usize) -> Option<Bar> {
+        match ballot.contest.kind {
+            ContestKind::Custom(_) => ballot.settings.threshold_of(&ballot.constituency.options[list], self.bar),
+            _ => self.bar,
+        }
+    }
+
     /// The rule by which a contest gives seats to lists; nothing where it gives none.
     fn of(
         contest: &crate::election::Contest,

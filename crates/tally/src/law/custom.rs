@@ -2,18 +2,19 @@
 //! by a procedure set locally (Art. 89(2)).
 
 use super::ballot::{Ballot, Course};
-use super::base::{decide_on, determined, in_boxes, subjects};
+use super::base::{decide_on, determined, in_boxes, subjects, take};
 use super::edition::{Provision, SingleList};
 use super::entitled::{entitled, entitled_since, figure_missing};
 use super::lists::Lists;
 use super::most_votes::{leading, most_votes};
+use super::national::Nation;
 use super::referendum::{adopted, enough};
 use super::replay::Replay;
 use super::rounds::{Before, DropOut, FirstRound, SecondRound, Then, first_round, second_round};
 use super::{Citation, Error, ranked};
 use crate::count::Account;
 use crate::election::Role;
-use crate::outcome::{Determination, Outcome};
+use crate::outcome::{Determination, Outcome, Step};
 use crate::rules::{Base, Rule};
 use crate::share::Bar;
 use crate::text::Id;
@@ -25,10 +26,11 @@ use crate::text::Id;
 pub(super) fn first(
     ballot: &Ballot,
     rule: &Rule,
+    nation: Option<&Nation>,
     quorum: Option<Bar>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let determination = if_quorate(ballot, None, quorum, || by_rule(ballot, rule, replay))?;
+    let determination = if_quorate(ballot, None, quorum, || by_rule(ballot, rule, nation, replay))?;
     let written_in: Vec<Id> = ballot.with_role(Role::WriteIn).map(|place| ballot.id(place)).collect();
     if !subjects(&determination.outcome).iter().any(|option| written_in.contains(option)) {
         return Ok(determination);
@@ -62,7 +64,7 @@ fn if_quorate(
     Ok(determined(ballot, outcome, course))
 }
 
-fn by_rule(ballot: &Ballot, rule: &Rule, replay: &mut Replay) -> Result<Determination, Error> {
+fn by_rule(ballot: &Ballot, rule: &Rule, nation: Option<&Nation>, replay: &mut Replay) -> Result<Determination, Error> {
     match rule {
         Rule::Count => {
             ballot.must_have_contenders()?;
@@ -96,9 +98,12 @@ fn by_rule(ballot: &Ballot, rule: &Rule, replay: &mut Replay) -> Result<Determin
                 by_registration: false,
                 distributes: Citation::custom(),
             };
-            decide_on(ballot, *base, &Citation::custom(), replay, |base, course, replay| {
-                rule.distribute(ballot, base, course, replay)
-            })
+            match nation {
+                Some(nation) => by_national_threshold(ballot, &rule, *base, nation, replay),
+                None => decide_on(ballot, *base, &Citation::custom(), replay, |base, course, replay| {
+                    rule.distribute(ballot, base, course, replay)
+                }),
+            }
         }
         Rule::Question { quorum, bar, base } => {
             ballot.must_be_a_question()?;
@@ -109,6 +114,28 @@ fn by_rule(ballot: &Ballot, rule: &Rule, replay: &mut Replay) -> Result<Determin
             ranked::decide(ballot, ballot.contest.ranked_method(ballot.constituency).ok_or_else(unknown)?, replay)
         }
     }
+}
+
+/// Distributes the seats of a constituency among the lists that clear their threshold in the nation.
+fn by_national_threshold(
+    ballot: &Ballot,
+    rule: &Lists,
+    base: Base,
+    nation: &Nation,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
+    let citation = Citation::custom();
+    let mut determination = decide_on(&nation.accounts(ballot), base, &citation, replay, |base, course, replay| {
+        course.step(Step::new(citation.clone(), "nation-base").with("base", base));
+        rule.distribute_among(ballot, base, Some(nation), course, replay)
+    })?;
+    // The first step states the base of a constituency's own shares.
+    if let (Some(first), Ok(own)) = (determination.steps.first_mut(), take(ballot, base, &citation)?)
+        && first.key.starts_with("base-")
+    {
+        *first = own.step;
+    }
+    Ok(determination)
 }
 
 fn question(

@@ -1,7 +1,7 @@
 //! The one way from the count of an election to its outcomes.
 //!
 //! A first round is decided before the second that follows it, whatever their order in the election; each constituency is decided
-//! apart from all others. What the commission recorded is replayed where it answers a question asked, and refused where not.
+//! apart from all others, except for a national threshold. What the commission recorded is replayed where it answers a question asked, and refused where not.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,14 +9,15 @@ use super::ballot::{Ballot, Course};
 use super::base::determined;
 use super::edition::{ConstituencyRule, Known, MaslikhatSeats, Provision};
 use super::entitled::figure_missing;
+use super::national::Nation;
 use super::referendum::Regions;
 use super::replay::{Replay, not_asked};
 use super::rounds::{Before, pair_on};
-use super::{Citation, Edition, Error, custom, majilis, maslikhat, president, referendum, senate};
+use super::{Citation, Edition, Error, custom, majilis, maslikhat, others, president, referendum, senate};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
 use crate::outcome::{Determination, Outcome, RecordedDecision, Step};
-use crate::rules::Rule;
+use crate::rules::{ListSettings, Rule};
 use crate::text::Id;
 
 /// One contest with all that its decision needs.
@@ -154,7 +155,7 @@ fn figures(contest: &Contest, sums: &ContestSums) -> Result<ContestResult, Error
     let of = |constituency| {
         let mut course = Course::default();
         course.step(Step::new(Citation::custom(), "part-of-an-election"));
-        Ok(determined(&Ballot::new(contest, constituency, sums)?, Outcome::Figures, course))
+        Ok(determined(&Ballot::new(contest, constituency, sums, &ListSettings::new())?, Outcome::Figures, course))
     };
     let determinations = contest.constituencies.iter().map(of).collect::<Result<_, Error>>()?;
     Ok(ContestResult { contest: contest.id.clone(), determinations })
@@ -173,17 +174,21 @@ pub fn decide(case: Case, edition: &Edition) -> Result<Vec<Determination>, Error
         return Err(not_asked(stray));
     }
     must_know_dropped_out(contest)?;
+    let settings = edition.list_settings(contest);
+    let nation =
+        edition.has_national_threshold(contest).then(|| Nation::new(contest, case.sums, settings)).transpose()?;
     let mut determinations = Vec::with_capacity(contest.constituencies.len());
     for constituency in &contest.constituencies {
-        let ballot = Ballot::new(contest, constituency, case.sums)?;
+        let ballot = Ballot::new(contest, constituency, case.sums, settings)?;
         let mut replay = Replay::new(case.decisions, &contest.id, &constituency.id);
         let mut determination = match &contest.round {
             _ if contest.ranked => not_by_first_preferences(&ballot),
-            Round::First => first_round(&ballot, &case, edition, &mut replay)?,
+            Round::First => first_round(&ballot, &case, nation.as_ref(), edition, &mut replay)?,
             Round::Second { .. } => second_round(&ballot, &case, edition, &mut replay)?,
         };
         replay.must_be_used_up()?;
         flag_unforeseen(&ballot, edition, &mut determination);
+        others::explain(&ballot, &mut determination);
         determinations.push(determination);
     }
     Ok(determinations)
@@ -196,9 +201,15 @@ fn not_by_first_preferences(ballot: &Ballot) -> Determination {
     determined(ballot, outcome, course)
 }
 
-fn first_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Replay) -> Result<Determination, Error> {
+fn first_round(
+    ballot: &Ballot,
+    case: &Case,
+    nation: Option<&Nation>,
+    edition: &Edition,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
     match &ballot.contest.kind {
-        ContestKind::Custom(rule) => return custom::first(ballot, rule, edition.own_quorum(), replay),
+        ContestKind::Custom(rule) => return custom::first(ballot, rule, nation, edition.own_quorum(), replay),
         ContestKind::Referendum { .. } => ballot.must_be_a_question()?,
         _ => ballot.must_have_contenders()?,
     }
@@ -232,14 +243,14 @@ fn first_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Rep
             };
             referendum::decide(ballot, &regions, edition, replay)
         }
-        ContestKind::Custom(rule) => custom::first(ballot, rule, edition.own_quorum(), replay),
+        ContestKind::Custom(rule) => custom::first(ballot, rule, nation, edition.own_quorum(), replay),
     }
 }
 
 fn second_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Replay) -> Result<Determination, Error> {
     ballot.must_have_contenders()?;
     ballot.must_have_seats(1)?;
-    let before = before(ballot, case)?;
+    let before = before(ballot, case, edition)?;
     let before = before.as_ref();
     let mut determination = match &ballot.contest.kind {
         ContestKind::President => president::second(ballot, before, edition, replay),
@@ -261,7 +272,7 @@ fn same_kind(first: &ContestKind, second: &ContestKind) -> bool {
 }
 
 /// The first round of the ballot's constituency; nothing where it is not at hand, and the ballot paper alone says who the two are.
-fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>) -> Result<Option<Before<'a>>, Error> {
+fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>, edition: &'a Edition) -> Result<Option<Before<'a>>, Error> {
     let (contest, constituency) = (ballot.contest, ballot.constituency);
     let Round::Second { follows, dropped_out } = &contest.round else {
         return Err(Error::RoundUnknown { contest: contest.id.clone() });
@@ -281,7 +292,7 @@ fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>) -> Result<Option<Before<'a>>
     let first_constituency = first.constituency(&constituency.id).ok_or_else(not_called)?;
     let determination = determinations.iter().find(|earlier| earlier.constituency == constituency.id);
     Ok(Some(Before {
-        ballot: Ballot::new(first, first_constituency, sums)?,
+        ballot: Ballot::new(first, first_constituency, sums, edition.list_settings(first))?,
         determination: determination.ok_or_else(not_called)?,
         dropped_out: dropped_out
             .iter()

@@ -329,7 +329,8 @@ fn list_of(step: &Step) -> Option<&Id> {
 
 /// How a list stands against the bar, if the step says so.
 fn against_bar(step: &Step) -> Option<Comparison> {
-    step.comparison.filter(|_| matches!(step.key.as_str(), "list-admitted" | "list-below-bar"))
+    step.comparison
+        .filter(|_| matches!(step.key.as_str(), "list-admitted" | "list-below-bar" | "own-bar-met" | "own-bar-missed"))
 }
 
 /// The ballots in the boxes without a valid vote, as far as they are reported; `Some(None)` where they are not.

@@ -5,6 +5,7 @@
 //! on its day, unless another is named.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use jiff::civil::Date;
@@ -12,9 +13,11 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
 use super::citation::{Act, Citation};
+use crate::election::{Contest, ContestKind};
 use crate::message::ToMessage;
-use crate::rules::Base;
+use crate::rules::{Base, ListSettings, Rule};
 use crate::share::{Bar, Ratio};
+use crate::text::Id;
 
 /// The law as it stood from one day until the next edition.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +26,8 @@ pub struct Edition {
     in_force_from: Date,
     parameters: Vec<Parameter>,
     values: Values,
+    /// The parsed parameter [`Edition::OWN_LISTS`], by contest.
+    lists: BTreeMap<Id, ListSettings>,
 }
 
 /// One parameter in force.
@@ -234,6 +239,10 @@ impl Edition {
     #[doc(hidden)]
     pub const OWN_QUORUM: &str = "own-quorum";
 
+    /// The key of the parameter that [`Edition::with_list_settings`] adds.
+    #[doc(hidden)]
+    pub const OWN_LISTS: &str = "own-lists";
+
     /// The edition in force on `date`; none before the first.
     pub fn on(date: Date) -> Option<&'static Self> {
         Self::all().iter().rev().find(|edition| edition.in_force_from <= date)
@@ -271,21 +280,67 @@ impl Edition {
     pub fn with_quorum(&self, quorum: Option<&str>) -> Cow<'_, Self> {
         let mut edition = Cow::Borrowed(self);
         if let Some(quorum) = quorum.and_then(Bar::from_written) {
-            edition.to_mut().parameters.push(Parameter {
-                key: Self::OWN_QUORUM.to_owned(),
-                value: quorum.written(),
-                from: self.in_force_from,
-                citation: Citation::custom(),
-                sure: Evidence::Text,
-                source: "election.toml".to_owned(),
-            });
+            edition.to_mut().set_own(Self::OWN_QUORUM, quorum.written());
         }
         edition
     }
 
+    /// Returns the same edition with the `settings` of a contest. They become a parameter, so that a record holds them.
+    #[must_use]
+    pub fn with_list_settings(mut self, contest: &Id, settings: ListSettings) -> Self {
+        if settings != ListSettings::new() {
+            self.lists.insert(contest.clone(), settings);
+            self.set_own(Self::OWN_LISTS, Self::lists_value(&self.lists));
+        }
+        self
+    }
+
+    /// The same edition with the values of the parameters [`Self::OWN_QUORUM`] and [`Self::OWN_LISTS`]. A value that
+    /// cannot be parsed is left out.
+    #[doc(hidden)]
+    pub fn with_own(&self, quorum: Option<&str>, lists: Option<&str>) -> Cow<'_, Self> {
+        let lists: BTreeMap<Id, ListSettings> =
+            lists.and_then(|lists| serde_json::from_str(lists).ok()).unwrap_or_default();
+        lists.into_iter().fold(self.with_quorum(quorum), |edition, (contest, settings)| {
+            Cow::Owned(edition.into_owned().with_list_settings(&contest, settings))
+        })
+    }
+
+    /// The value of the parameter [`Self::OWN_LISTS`] for these settings.
+    #[doc(hidden)]
+    pub fn lists_value(lists: &BTreeMap<Id, ListSettings>) -> String {
+        serde_json::to_string(lists).expect("all keys are strings")
+    }
+
+    fn set_own(&mut self, key: &str, value: String) {
+        self.parameters.retain(|parameter| parameter.key != key);
+        self.parameters.push(Parameter {
+            key: key.to_owned(),
+            value,
+            from: self.in_force_from,
+            citation: Citation::custom(),
+            sure: Evidence::Text,
+            source: "election.toml".to_owned(),
+        });
+    }
+
+    /// Returns the settings of a contest. A ranked count has none.
+    pub fn list_settings(&self, contest: &Contest) -> &ListSettings {
+        static NONE: ListSettings = ListSettings::new();
+        self.lists.get(&contest.id).filter(|_| contest.ranked_reading().is_none()).unwrap_or(&NONE)
+    }
+
+    /// Returns `true` if the seats of each constituency of a contest depend on the votes in the others.
+    #[doc(hidden)]
+    pub fn has_national_threshold(&self, contest: &Contest) -> bool {
+        matches!(contest.kind, ContestKind::Custom(Rule::PartyList { .. }))
+            && contest.constituencies.len() > 1
+            && self.list_settings(contest).is_national()
+    }
+
     /// The share of the voters who must cast a ballot under a rule of the election's own.
     pub(super) fn own_quorum(&self) -> Option<Bar> {
-        Bar::from_written(&self.parameters.last().filter(|last| last.key == Self::OWN_QUORUM)?.value)
+        Bar::from_written(&self.parameters.iter().rfind(|one| one.key == Self::OWN_QUORUM)?.value)
     }
 
     /// The first day it is in force.
@@ -461,7 +516,7 @@ fn read(files: &[&str]) -> Result<Vec<Edition>, DataError> {
         let name = if editions.iter().any(|edition| edition.name == year) { day.to_string() } else { year };
         let parameters = in_force(&histories, day);
         let values = Values::read(&parameters, day)?;
-        editions.push(Edition { name, in_force_from: day, parameters, values });
+        editions.push(Edition { name, in_force_from: day, parameters, values, lists: BTreeMap::new() });
     }
     Ok(editions)
 }

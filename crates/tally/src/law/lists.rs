@@ -2,12 +2,14 @@
 
 use super::ballot::{Ballot, Course};
 use super::edition::{Provision, SingleList};
+use super::national::Nation;
 use super::replay::{Asked, Replay};
 use super::{Citation, Error};
+use crate::election::ContestKind;
 use crate::outcome::{ListSeats, Outcome, QuestionKind, Step, Value};
 use crate::rules::Method;
 use crate::rules::party_list::{
-    Divisors, LargestRemainders, RemainderTie, SeatTie, against_bar, highest_averages, largest_remainders,
+    Divisors, LargestRemainders, RemainderTie, SeatTie, highest_averages, largest_remainders,
 };
 use crate::rules::plurality::plurality;
 use crate::share::{Bar, Ratio};
@@ -45,12 +47,24 @@ impl Lists {
         course: &mut Course,
         replay: &mut Replay,
     ) -> Result<Outcome, Error> {
+        self.distribute_among(ballot, base, None, course, replay)
+    }
+
+    /// The same, comparing the lists' votes in the `nation` with `base` if it is given.
+    pub(super) fn distribute_among(
+        &self,
+        ballot: &Ballot,
+        base: u64,
+        nation: Option<&Nation>,
+        course: &mut Course,
+        replay: &mut Replay,
+    ) -> Result<Outcome, Error> {
         if base == 0 {
             // Nothing is a share of nothing, so there is no share to hold against the bar.
             course.step(Step::new(self.admits(), "nobody-took-part"));
             return Ok(Outcome::NotDistributed);
         }
-        let admitted = self.admit(ballot, base, course);
+        let admitted = self.admit(ballot, base, nation, course);
         let votes: u128 = admitted.iter().map(|&list| u128::from(ballot.votes_of(list))).sum();
         if votes == 0 {
             course.step(Step::new(self.admits(), "no-list-admitted"));
@@ -68,28 +82,33 @@ impl Lists {
         }
     }
 
-    /// Which lists clear the bar.
-    fn admit(&self, ballot: &Ballot, base: u64, course: &mut Course) -> Vec<usize> {
-        let lists = ballot.contenders();
-        let list_step = |key, list| {
-            let step = Step::new(self.admits(), key);
-            step.with("list", ballot.id(list)).with("votes", ballot.votes_of(list))
-        };
-        let Some(bar) = &self.bar else {
-            for &list in &lists {
-                course.step(list_step("list-admitted-without-bar", list));
-            }
-            return lists;
-        };
-        let mut admitted = Vec::new();
-        for (list, comparison) in against_bar(ballot.votes(), &lists, base, bar.value) {
-            let key = if comparison.met { "list-admitted" } else { "list-below-bar" };
-            course.step(list_step(key, list).comparing(comparison.part, comparison.whole, comparison.bar));
-            if comparison.met {
-                admitted.push(list);
-            }
-        }
-        admitted
+    /// Returns the lists that clear their threshold, in the order of the ballot paper. The steps of lists with a
+    /// threshold of their own come last.
+    fn admit(&self, ballot: &Ballot, base: u64, nation: Option<&Nation>, course: &mut Course) -> Vec<usize> {
+        let (options, common) = (&ballot.constituency.options, self.bar.as_ref().map(|bar| bar.value));
+        let is_custom = matches!(ballot.contest.kind, ContestKind::Custom(_));
+        let has_own = |list: usize| is_custom && ballot.settings.own_threshold(&options[list]).is_some();
+        let mut lists = ballot.contenders();
+        lists.sort_by_key(|list| has_own(*list));
+        lists.retain(|&list| {
+            let step =
+                |key, votes: u64| Step::new(self.admits(), key).with("list", ballot.id(list)).with("votes", votes);
+            let Some(bar) = (if has_own(list) { ballot.settings.threshold_of(&options[list], common) } else { common })
+            else {
+                course.step(step("list-admitted-without-bar", ballot.votes_of(list)));
+                return true;
+            };
+            let (votes, [met, missed]) = match nation {
+                Some(nation) => (nation.votes_of(&options[list]), ["nation-bar-met", "nation-bar-missed"]),
+                None if has_own(list) => (ballot.votes_of(list), ["own-bar-met", "own-bar-missed"]),
+                None => (ballot.votes_of(list), ["list-admitted", "list-below-bar"]),
+            };
+            let is_met = bar.is_met(votes, base);
+            course.step(step(if is_met { met } else { missed }, votes).comparing(votes, base, bar));
+            is_met
+        });
+        lists.sort_unstable();
+        lists
     }
 
     /// The seats of the admitted lists.

@@ -16,7 +16,7 @@ use super::maslikhat::lists_of;
 use super::referendum;
 use crate::comparisons::{Change, Group, fewest_in_groups};
 use crate::count::{Account, ContestSums, Count};
-use crate::election::{Contest, ContestKind, Election, Role, Round};
+use crate::election::{Constituency, Contest, ContestKind, Election, Role, Round};
 use crate::outcome::{Determination, Outcome};
 use crate::text::Id;
 
@@ -55,7 +55,7 @@ pub struct Margin {
 }
 
 /// How close every outcome of an election was, in the order of its contests and constituencies. An outcome that a lot, a ruling or a reading
-/// decided, or that is open, is left out.
+/// decided, that is open, or that depends on a national threshold is left out.
 pub fn closeness(
     election: &Election,
     sums: &[ContestSums],
@@ -92,9 +92,15 @@ pub(super) fn cases<'a>(
     all
 }
 
+/// The ballot of a constituency, unless its outcome depends on the votes in other constituencies.
+pub(super) fn alone<'a>(case: &Case<'a>, constituency: &'a Constituency, edition: &'a Edition) -> Option<Ballot<'a>> {
+    let ballot = Ballot::new(case.contest, constituency, case.sums, edition.list_settings(case.contest)).ok();
+    ballot.filter(|_| !edition.has_national_threshold(case.contest))
+}
+
 fn of_constituency(case: &Case, determination: &Determination, edition: &Edition) -> Option<Closeness> {
     let constituency = case.contest.constituency(&determination.constituency)?;
-    let ballot = Ballot::new(case.contest, constituency, case.sums).ok()?;
+    let ballot = alone(case, constituency, edition)?;
     let held_up = held_up(&ballot, determination, least_seats(case.contest, edition))?;
     let again = Again::new(case, &ballot, edition);
     let mut margins = if let Some(question) = Question::of(case, &ballot, determination, edition) {

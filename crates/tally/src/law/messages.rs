@@ -10,6 +10,8 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("base-valid", &["base"]),
     ("base-ballots", &["base"]),
     ("base-ballots-summed", &["base", "votes", "invalid", "not_counted"]),
+    // Votes for lists or candidates that are not named.
+    ("others-counted", &["option", "votes"]),
     // The base is zero: there is nothing to take a share of.
     ("nobody-took-part", &[]),
     // `figure` is a word of `WORDS`: the account that the protocols do not report.
@@ -69,7 +71,14 @@ pub const STEPS: &[(&str, &[&str])] = &[
     // Party lists, compares: one step for each list and phase.
     ("list-admitted", &["list", "votes"]),
     ("list-below-bar", &["list", "votes"]),
-    // The rule has no bar (no comparison).
+    // The same for a list with a threshold of its own.
+    ("own-bar-met", &["list", "votes"]),
+    ("own-bar-missed", &["list", "votes"]),
+    // A national threshold: `base` and `votes` are those of all constituencies. The last two compare.
+    ("nation-base", &["base"]),
+    ("nation-bar-met", &["list", "votes"]),
+    ("nation-bar-missed", &["list", "votes"]),
+    // No threshold applies to the list (no comparison).
     ("list-admitted-without-bar", &["list", "votes"]),
     ("no-list-admitted", &[]),
     // Only one list cleared the bar and takes all seats.
@@ -143,6 +152,8 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     // In a ranked count: such a candidate is passed over; the names written in had as many first preferences as a leader.
     ("withdrawn-passed-over", &["option"]),
     ("write-ins-led", &["votes"]),
+    // Candidates who are not named have as many votes together as one who is elected or goes on.
+    ("others-lead", &["option", "votes"]),
     // With the votes of both lists in the quota the next one would have `otherwise` seats.
     ("reduced-quota-reading", &["list", "seats", "otherwise"]),
     // More votes against all than for the contender who leads.

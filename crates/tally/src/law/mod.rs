@@ -23,6 +23,8 @@ mod margins;
 mod maslikhat;
 pub mod messages;
 mod most_votes;
+mod national;
+mod others;
 mod president;
 mod ranked;
 mod referendum;

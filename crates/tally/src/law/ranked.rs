@@ -8,6 +8,7 @@ use super::{Citation, Error};
 use crate::count::{Account, ContestSums, Rankings};
 use crate::election::{Election, Role};
 use crate::outcome::{Determination, Outcome, Question, RankedRound, RecordedDecision, Step};
+use crate::rules::ListSettings;
 use crate::rules::ranked::{self, Counted, Method, Path, Round, Tie, Ties};
 use crate::text::Id;
 
@@ -27,7 +28,8 @@ pub fn keep_paths(
                 continue;
             };
             let mut replay = Replay::new(decisions, &contest.id, &constituency.id);
-            let (counted, _) = count(&Ballot::new(contest, constituency, sums)?, rule, rankings, &mut replay)?;
+            let (counted, _) =
+                count(&Ballot::new(contest, constituency, sums, &ListSettings::new())?, rule, rankings, &mut replay)?;
             sums.paths.insert(constituency.id.clone(), counted.paths);
         }
     }

@@ -167,6 +167,7 @@ pub(super) fn region_counts<'a>(
         let empty = Count::empty(ballot.votes().len());
         let count = found.get(region).unwrap_or(&empty);
         let part = Ballot {
+            settings: ballot.settings,
             paths: None,
             contest: ballot.contest,
             constituency: ballot.constituency,

@@ -93,7 +93,8 @@ impl Case {
     }
 
     fn ballot(&self) -> Ballot<'_> {
-        Ballot::new(&self.contest, &self.contest.constituencies[0], &self.sums).unwrap()
+        static NONE: crate::ListSettings = crate::ListSettings::new();
+        Ballot::new(&self.contest, &self.contest.constituencies[0], &self.sums, &NONE).unwrap()
     }
 }
 
@@ -118,12 +119,20 @@ fn decided(rule: &Value, ballot: &Ballot) -> Determination {
             let decide = |base, course: &mut _, replay: &mut _| first_round(ballot, base, &first, course, replay);
             base::decide_on(ballot, of, &citation, &mut replay, decide).unwrap()
         }
-        "most" => custom::first(ballot, &Rule::Plurality { seats: rule["seats"].as_u64().unwrap() }, None, &mut replay)
-            .unwrap(),
+        "most" => {
+            custom::first(ballot, &Rule::Plurality { seats: rule["seats"].as_u64().unwrap() }, None, None, &mut replay)
+                .unwrap()
+        }
         "question" => {
             let quorum = rule["entitled"].as_u64().map(|_| Bar::MAJORITY);
-            custom::first(ballot, &Rule::Question { quorum, bar: bar_of(rule).unwrap(), base: of }, None, &mut replay)
-                .unwrap()
+            custom::first(
+                ballot,
+                &Rule::Question { quorum, bar: bar_of(rule).unwrap(), base: of },
+                None,
+                None,
+                &mut replay,
+            )
+            .unwrap()
         }
         _ => {
             let next =

@@ -4,6 +4,7 @@
 //! value that holds all the arithmetic, so that anybody can redo it by hand. A tie is part of that value and never broken
 //! here, by lot or otherwise.
 
+mod list_settings;
 pub mod majority;
 pub mod party_list;
 pub mod plurality;
@@ -13,6 +14,7 @@ pub mod supermajority;
 
 use serde::{Deserialize, Serialize};
 
+pub use self::list_settings::{ListSettings, ThresholdIn};
 use crate::share::Bar;
 
 /// A voting rule written out in full, for contests of any country.

@@ -41,7 +41,7 @@ export const en = {
   choose: "Choose…",
   lawOfTheDay: "In force on that day",
   fields: {
-    law: "Edition of the law", quorum: "Quorum, % (optional)",
+    law: "Edition of the law", "threshold-in": "Threshold is measured", quorum: "Quorum, % (optional)",
     kind: "Election", date: "Day of voting", rule: "Rule", seats: "Seats", threshold: "Threshold, % (optional)", method: "Method",
     "second-date": "Day of the runoff", voters: "Registered voters (optional)", present: "Electors present (optional)", title: "Title (optional)",
     part: "District or region (if you count only a part)",
@@ -77,7 +77,7 @@ export const en = {
   roleOf: (/** @type {string} */ column) => `Role of the column ${column}`,
   automatic: "Automatic",
   roles: {
-    station: "Station", region: "Region", place: "Other place", constituency: "Constituency", contest: "Contest", round: "Round",
+    seats: "Seats", station: "Station", region: "Region", place: "Other place", constituency: "Constituency", contest: "Contest", round: "Round",
     version: "Protocol version", ballot: "Ballot number", voter: "Voter", status: "Status", time: "Time", choice: "Choice", party: "Party",
     votes: "Number of votes", weight: "Weight", option: "Candidate’s votes", rank: "Rank", preference: "Candidate at a rank", score: "Score", none: "Not used",
     on_list: "Registered voters", present: "Electors present", received: "Ballots received", issued: "Ballots issued", issued_outside: "Issued off the premises",
@@ -168,6 +168,7 @@ export const en = {
   value: "Value",
   apply: "Apply",
   options: {
+    others: "Votes for other lists or candidates", "list-threshold": "Threshold of one list",
     "amends-constitution": "The question amends the Constitution", "merge-small": "Merge small stations",
     column: "Role of a column", keep: "Which of a voter’s ballots counts", base: "Shares are of", round: "Round", reason: "Reason",
     skip: "Leave out rows", only: "Count only these rows", invalid: "Word for a spoilt ballot", same: "Two spellings of a name", withdrawn: "Withdrew before the runoff",
@@ -176,7 +177,10 @@ export const en = {
   },
   column: "Column",
   asWritten: "As it is written",
+  list: "List",
+  listThreshold: "Threshold, % (0 for none)",
   values: {
+    "threshold-in": { constituency: "In each constituency", nation: "In the whole country" },
     keep: { first: "The first", last: "The last", every: "All of them" }, base: { ballots: "All ballots", valid: "Valid ballots" },
     "amends-constitution": { yes: "Yes", no: "No" }, round: { 2: "A runoff without its first round" },
   },

@@ -9,6 +9,7 @@ use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, E
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language, Text};
+use saylau_tally::{ListSettings, ThresholdIn};
 
 use crate::amend::candidates::name;
 use crate::amend::is_second;
@@ -29,6 +30,8 @@ pub(super) struct Whole<'r> {
     pub assume_stations: BTreeSet<Id>,
     /// The contests of which a part assumes that no ballots were invalid.
     pub assume_no_invalid: BTreeSet<Id>,
+    /// The list settings that the parts state for each contest.
+    pub list_settings: BTreeMap<Id, ListSettings>,
     pub warnings: Vec<Message>,
     /// The title of the first part that answers one question. That title is the question.
     question: Option<String>,
@@ -52,6 +55,23 @@ pub(super) fn is_alike(one: &str, other: &str) -> bool {
     one == other || (match_key(one) == match_key(other) && !match_key(one).is_empty())
 }
 
+/// Adds the list settings of a part to the `known` ones. Fails if they give a list different thresholds, unless
+/// `--list-threshold` says which holds.
+fn joined(known: ListSettings, part: &ListSettings, hints: &Hints) -> Result<ListSettings, DraftError> {
+    let mut all = part.other_names().fold(known, ListSettings::others);
+    for (list, threshold) in part.list_thresholds() {
+        let list = respelt(list, &hints.same);
+        let is_settled = hints.list_thresholds.iter().any(|(given, _)| is_alike(given, list));
+        if !is_settled && all.list_thresholds().any(|(other, own)| other == list && own != threshold) {
+            return Err(DraftError::File(say!(
+                "the parts state different thresholds for “{list}”; say which holds with --list-threshold"
+            )));
+        }
+        all = all.list_threshold(list, threshold);
+    }
+    Ok(if part.is_national() { all.threshold_in(ThresholdIn::Nation) } else { all })
+}
+
 fn free_id<'i>(wanted: &Id, taken: &(impl Iterator<Item = &'i Id> + Clone)) -> Id {
     Id::new(numbered(wanted.as_str(), |id| taken.clone().all(|other| other.as_str() != id)))
         .unwrap_or_else(|_| wanted.clone())
@@ -66,6 +86,7 @@ impl<'r> Whole<'r> {
             days,
             assume_stations,
             assume_no_invalid,
+            list_settings: BTreeMap::new(),
             warnings,
             question: None,
             hints,
@@ -114,6 +135,9 @@ impl<'r> Whole<'r> {
             self.assume_stations
                 .extend(received.record.listed(Code::StationsNotStated.name()).map(|_| ours.id.clone()));
             self.assume_no_invalid.extend(received.assumes_no_invalid(theirs).then(|| ours.id.clone()));
+            let known = self.list_settings.remove(&ours.id).unwrap_or_default();
+            self.list_settings
+                .insert(ours.id.clone(), joined(known, &received.record.list_settings(theirs), self.hints)?);
             for paper in &theirs.constituencies {
                 self.add_paper(at, received, (theirs, paper), renamed)?;
             }

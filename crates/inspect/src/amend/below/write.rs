@@ -47,6 +47,10 @@ impl Whole<'_> {
                 self.write_head(contest, table);
             }
             table.extend(self.assume_no_invalid.get(&contest.id).map(|_| ("unstated_invalid", "zero")));
+            if let Some(settings) = self.list_settings.get(&contest.id) {
+                text.add_list_settings(&contest.id, settings);
+            }
+            let table = text.contest(&contest.id);
             if earlier.is_some_and(|earlier| earlier.constituencies == contest.constituencies) {
                 continue;
             }

@@ -9,6 +9,7 @@ mod short;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::words::Word;
 use saylau_statement::DraftRule;
 use saylau_tally::message::{Message, say};
 
@@ -202,6 +203,10 @@ impl<'n> Names<'n> {
             if is_spelling { ways.len() } else { 0 },
             Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
         );
+        if !self.choices().answers() && (Word::Rest.is(name) || role(name) == Some("write-in")) {
+            let meaning = say!("valid votes for lists or candidates that are not named; they win no seat");
+            ways.insert(0, Answer::new([Argument::new("others", name)], meaning));
+        }
         ways.extend(may_stand.then(|| same(name, say!("a candidate or list of this name"))));
         if self.choices().rule == Some(DraftRule::Plurality) && answer(name) == Some(false) {
             ways.push(Answer::advice(say!(

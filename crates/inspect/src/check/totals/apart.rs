@@ -29,7 +29,7 @@ use crate::words::times::days_in;
 /// rival slates, so it is a warning unless a column tells the sets apart.
 pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let (choices, taken) = (&request.choices, paper.places[0].taken);
-    let in_constituencies = choices.kind.in_constituencies();
+    let in_constituencies = choices.in_constituencies();
     if !choices.decides() || taken.reading.facts.ballots || (request.hints.candidates.is_some() && !in_constituencies) {
         return;
     }

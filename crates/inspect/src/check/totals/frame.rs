@@ -34,7 +34,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     if !is_whole || !request.choices.has_one_vote() {
         return;
     }
-    if papers.len() == 1 || request.choices.kind.in_constituencies() {
+    if papers.len() == 1 || request.choices.in_constituencies() {
         check_ballots(&notes, &papers, request, ledger);
     } else if request.choices.answers() {
         // The same people vote on all motions, and the largest vote shows best how many they are.

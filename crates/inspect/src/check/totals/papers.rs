@@ -64,7 +64,7 @@ impl<'p> Paper<'p> {
         let is_one = together && results.len() > 1;
         for (number, taken) in results.iter().enumerate().filter(|(_, taken)| taken.open.is_whole()) {
             let facts = &taken.reading.facts;
-            let district = taken.district().filter(|_| choices.kind.in_constituencies());
+            let district = taken.district().filter(|_| choices.in_constituencies());
             let district = district.map(|position| &taken.table.columns[position - 1]);
             let contests: FxHashMap<u32, _> = taken.contests().map(|contest| (contest.number, contest)).collect();
             let options: FxHashMap<_, _> = taken

@@ -35,7 +35,7 @@ pub(crate) fn check(results: &[TableReading], Request { choices, .. }: &Request,
     if !sheets::are_sheets(results) || sheets::are_places(results, choices) || choices.has_sheet_for_each_vote() {
         return;
     }
-    if choices.kind.in_constituencies() {
+    if choices.in_constituencies() {
         check_constituencies(results, choices, ledger);
     } else if let Some(pair) = continued(results, choices) {
         let mut ways = ways_to_count(results, choices);
@@ -52,7 +52,7 @@ pub(crate) fn check(results: &[TableReading], Request { choices, .. }: &Request,
 
 /// Asks about the files of places that each get a result because some lack a candidate.
 pub(crate) fn check_files(results: &[TableReading], choices: &DraftChoices, ledger: &mut Ledger) {
-    if choices.kind.in_constituencies() && !sheets::are_sheets(results) && !choices.has_sheet_for_each_vote() {
+    if choices.in_constituencies() && !sheets::are_sheets(results) && !choices.has_sheet_for_each_vote() {
         check_constituencies(results, choices, ledger);
     } else if choices.kind == DraftKind::Custom
         && choices.decides()

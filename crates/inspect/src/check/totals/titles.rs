@@ -63,7 +63,7 @@ pub(super) fn check_files(files: &Column, role: Role, request: &Request, ledger:
 
 /// Whether the law elects by constituencies, and these `names` are those of stations alone.
 fn are_stations(names: &Column, request: &Request) -> bool {
-    request.choices.kind.in_constituencies()
+    request.choices.in_constituencies()
         && names.texts[1..].iter().all(|name| is_named(name, "station") && !is_named(name, "constituency"))
 }
 

@@ -34,7 +34,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         return;
     }
     let (table, roles) = (taken.table, &taken.reading.roles);
-    let district = taken.district().filter(|_| request.choices.kind.in_constituencies()).map(|position| position - 1);
+    let district = taken.district().filter(|_| request.choices.in_constituencies()).map(|position| position - 1);
     let contests = Groups::by(&table.at(&[&roles.contests[..], district.as_slice()].concat()), table.rows());
     let mut sums: BTreeMap<u32, BTreeMap<Label, u64>> = BTreeMap::new();
     for (row, label, figure) in figures {

@@ -131,7 +131,7 @@ pub(crate) fn state_contests(
                 () if !own.papers.is_empty() => Constituencies::Listed(own.papers.iter().map(listed).collect()),
                 () if own.apart => Constituencies::AsFound,
                 // Neither a file name nor an arbitrary column may stand in for the constituency.
-                () if choices.kind.in_constituencies() => Constituencies::Unnamed,
+                () if choices.in_constituencies() => Constituencies::Unnamed,
                 () => Constituencies::Nation,
             },
             options: paper(&own.options, choices, &mut assumed),

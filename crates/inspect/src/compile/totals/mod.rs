@@ -28,6 +28,7 @@ use crate::propose::totals::accounts::adds_up;
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::OpenTable;
+use crate::state::columns::seats_columns;
 use crate::state::headers::is_spelt_twice;
 use crate::words::choices::{can_be_id, role};
 
@@ -74,7 +75,7 @@ impl TotalsLayout {
             .any(|added| taken.open.applied.skipped.contains_key(&(added.at + 1)));
         // `election.toml` has spellings for names only, not for constituencies.
         let is_split = table.columns.iter().any(|column| {
-            let is_added_up = roles.places.contains(&column.at) && !choices.kind.in_constituencies();
+            let is_added_up = roles.places.contains(&column.at) && !choices.in_constituencies();
             let divides =
                 roles.contests.contains(&column.at) || (column.header == Some(Header::Contest) && !is_added_up);
             divides && is_spelt_twice(column)
@@ -142,6 +143,7 @@ impl TotalsLayout {
             described.source.no_votes = taken.non_vote_columns();
         } else {
             (described.source.choice, described.source.votes) = (positions(&roles.choices), positions(&roles.votes));
+            described.source.no_votes = positions(&seats_columns(&taken.open.given));
             described.source.account_cells = taken.account_rows.clone();
             described.source.spellings = spellings(table, &roles.choices);
             described.empty_is_zero = described.blank > 0 && !taken.has_unreported();
@@ -230,7 +232,7 @@ impl TotalsLayout {
         let of_places = ((self.source.choice.is_empty() && choices.rule.is_some()) || self.shares_no_station)
             && choices.splits()
             && self.contests.iter().all(|contest| seats_in(&contest.id).is_none());
-        let by_law = choices.kind.in_constituencies();
+        let by_law = choices.in_constituencies();
         match (&self.source.contest[..], &mut self.contests[..]) {
             (&[column], _) if self.source.left_out => self.district = self.district.or(Some(column)),
             _ if self.source.left_out => {}
@@ -260,15 +262,15 @@ impl TotalsLayout {
         let [only] = &mut self.contests[..] else { return None };
         only.id = visible(&format!("{name} {}", only.title.take().unwrap_or_default()));
         self.source.contest = Vec::new();
-        (!self.source.left_out && !choices.kind.in_constituencies()).then(|| self.decide_listing(choices, true))
+        (!self.source.left_out && !choices.in_constituencies()).then(|| self.decide_listing(choices, true))
     }
 
     /// Decides whether the draft lists the options. It does if the ballot paper is known: the law fixes it before the
     /// vote, so a name that appears or vanishes later is a mistake.
     fn decide_listing(mut self, choices: &DraftChoices, alone: bool) -> Self {
         let by_law = choices.kind != DraftKind::Custom;
-        let is_one = alone || !(choices.kind.in_constituencies() || self.source.constituency.is_some());
-        let lacks = !self.has_no_gaps && !choices.kind.in_constituencies();
+        let is_one = alone || !(choices.in_constituencies() || self.source.constituency.is_some());
+        let lacks = !self.has_no_gaps && !choices.in_constituencies();
         self.listed = choices.answers()
             || (is_one && self.is_full && (by_law || self.source.choice.is_empty()))
             || (by_law && lacks);
@@ -281,7 +283,7 @@ impl TotalsLayout {
 
     /// The column of the constituencies that are decided separately in this kind of election.
     pub(super) fn constituency_column(&self, choices: &DraftChoices) -> Option<usize> {
-        self.source.constituency.or(self.district.filter(|_| choices.kind.in_constituencies()))
+        self.source.constituency.or(self.district.filter(|_| choices.in_constituencies()))
     }
 
     /// The source, completed with what the kind of election says.

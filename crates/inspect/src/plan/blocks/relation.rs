@@ -120,7 +120,7 @@ impl<'s> Sheets<'s> {
             (true, false) => "station",
         };
         if relation != Relation::Parts && first.len() > 1 {
-            let role = if self.request.choices.kind.in_constituencies() { "constituency" } else { "contest" };
+            let role = if self.request.choices.in_constituencies() { "constituency" } else { "contest" };
             let names = distinct(first.iter().map(|(_, vote)| vote.name.as_str()));
             let mut filed: Vec<_> = first.iter().map(|(_, vote)| *vote).zip(&names).collect();
             for (_, vote) in &second {

@@ -83,7 +83,7 @@ impl Titles {
 fn is_place(clause: &str, may_be_motion: bool, choices: &DraftChoices) -> bool {
     let is_of_place =
         |word: &str| has_digit(word) || names_part(word) || has(word, "election") || is_all(word, "serial");
-    let elects = choices.kind.in_constituencies()
+    let elects = choices.in_constituencies()
         && matches!(header_role(&clause.to_lowercase()), Some(Role::Region | Role::Constituency | Role::Place));
     (has_digit(clause) || clause.split(' ').count() <= MAX_PLACE_WORDS)
         && names_part(clause)

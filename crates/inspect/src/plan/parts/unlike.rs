@@ -176,7 +176,7 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
     }
     let first = further.counted.iter().map(|sheet| count_only("sheet", sheet));
     let apart = Answer::advice(say!("If each workbook is a constituency, certify each by itself."));
-    let apart = request.choices.kind.in_constituencies().then_some(apart);
+    let apart = request.choices.in_constituencies().then_some(apart);
     let ways = all_sheets(request).into_iter().chain(first).chain([as_counted(), save_sheets()]).chain(apart);
     let question = say!("{doubt}. Are any votes lost?", doubt = further.doubt());
     Err(DraftError::ask(further.file.clone(), question, ways).into())

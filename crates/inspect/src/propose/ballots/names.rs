@@ -172,7 +172,7 @@ pub(super) fn build_papers(
         let found = values.entry(value).or_default();
         *found = ValueCount { ballots: found.ballots + more.ballots, party: found.party.or(more.party), ..more };
     }
-    let listed = allowed_candidates(contest, &values, known, asking).map(|all| with_against_all(all, &values, asking));
+    let listed = allowed_candidates(contest, &values, known, asking).map(|all| with_lines(all, &values, asking));
     let is_marked = contest.parts.iter().all(|part| all[part.table].has_printed_paper(part));
     let mut names =
         NameResolver { contest, all, meanings: BTreeMap::new(), votes: BTreeMap::new(), values: &values, asking };
@@ -290,8 +290,9 @@ fn allowed_candidates(
     (!own.is_empty() || !asking.has_two_votes() || are_offices).then_some(own)
 }
 
-/// Adds the line "against all", which the law prints, in every spelling that the ballots have.
-fn with_against_all(mut listed: Vec<Candidate>, values: &ValueCounts, asking: &BallotContext) -> Vec<Candidate> {
+/// Adds the lines that no table of candidates has: "against all" in every spelling that the ballots have, and those of
+/// `--others`.
+fn with_lines(mut listed: Vec<Candidate>, values: &ValueCounts, asking: &BallotContext) -> Vec<Candidate> {
     let is_line = |name: &String| role(name) == Some("against-all");
     let meant = asking.hints.same.iter().map(|(_, name)| visible(name));
     let spellings: BTreeSet<String> =
@@ -299,6 +300,12 @@ fn with_against_all(mut listed: Vec<Candidate>, values: &ValueCounts, asking: &B
     for spelling in spellings {
         let name = listed.iter().map(|one| &one.name).find(|name| is_line(name)).unwrap_or(&spelling).clone();
         listed.push(Candidate { name, code: Some(spelling), constituency: None, party: None, facts: Facts::default() });
+    }
+    let meant = values.keys().map(|(value, _)| visible(asking.hints.renamed(value).unwrap_or(value)));
+    for name in meant.filter(|name| asking.hints.is_others(name)).collect::<BTreeSet<_>>() {
+        if listed.iter().all(|one| one.name != name) {
+            listed.push(Candidate { name, code: None, constituency: None, party: None, facts: Facts::default() });
+        }
     }
     listed
 }

@@ -25,7 +25,8 @@ pub(super) fn statement(
     let headers = headers(header);
     let options: Vec<_> = told.iter().rev().flat_map(|told| told.columns.iter().map(|at| (*at, told.role))).collect();
     let vote = if asking.elects_lists() { Vote::Lists } else { asking.choices.vote() };
-    let mut statement = Statement::new(&headers, &options, asking.paper, vote);
+    let mut statement =
+        Statement::new(&headers, &options, asking.paper, vote).with_district_seats(asking.choices.has_seats_column());
     statement.find_vote(&headers, |at| rows.iter().any(|row| whole_number(&row[at]).is_some()));
     let may_choose =
         |at: usize| !suggested_role(headers[at]).is_some_and(|role| role.is_place() || role == Role::Beside);

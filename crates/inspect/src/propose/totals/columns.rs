@@ -273,9 +273,10 @@ impl<'t> Stated<'t> {
         let is_within = |region: &&Column| areas.determines(region, Tolerance::Exactly);
         match statement.vote() {
             Vote::Open => false,
-            Vote::Nationwide | Vote::Lists | Vote::Question => true,
+            Vote::Nationwide | Vote::Question => true,
+            Vote::Lists if statement.constituency().is_empty() => true,
             // Each region may number its own constituencies.
-            Vote::Constituencies | Vote::Regions => {
+            Vote::Lists | Vote::Constituencies | Vote::Regions => {
                 !statement.constituency().is_empty() && table.at(&statement.columns(Role::Region)).iter().all(is_within)
             }
         }

@@ -25,7 +25,9 @@ use crate::ask::Argument;
 use crate::open::register::Register;
 use crate::open::roles::{Layout, Roles, Why};
 use crate::open::stations;
+use crate::request::hints::Hints;
 use crate::state::OpenTable;
+use crate::state::columns::seats_columns;
 use crate::state::columns::{self, role_of};
 use crate::words::choices::{account_named_by, column_of_names, has_yes, one_name_each, role};
 use crate::words::wording::{column_names, sanitized};
@@ -220,6 +222,9 @@ impl<'t> TableReading<'t> {
             let guessed = self.inferred_role(column, region, &accounts);
             let stated = self.open.statement.as_ref().and_then(|statement| statement.stated(column.at));
             let guessed = if stated == Some(guessed.0) { (guessed.0, Why::Header) } else { guessed };
+            if seats_columns(&self.open.given).contains(&column.at) {
+                return (Role::Seats, Why::Person);
+            }
             role_of(&self.open.given, column.at)
                 .map_or(guessed, |role| (if role.account().is_some() { guessed.0 } else { role }, Why::Person))
         };
@@ -504,10 +509,12 @@ impl<'t> TableReading<'t> {
     }
 
     /// The note on a sizeable catch-all option such as "Others", which a rule would treat as one candidate.
-    pub(crate) fn catch_all_note(&self) -> Option<Message> {
+    pub(crate) fn catch_all_note(&self, hints: &Hints) -> Option<Message> {
         let (_, name, _) = self.contests().find_map(|contest| {
             let most = contest.options.iter().map(|(.., votes)| *votes).max()?;
-            contest.options.iter().find(|(_, name, votes)| *votes > most / CATCH_ALL_DIVISOR && Word::Rest.is(name))
+            contest.options.iter().find(|(_, name, votes)| {
+                *votes > most / CATCH_ALL_DIVISOR && Word::Rest.is(name) && !hints.is_others(name)
+            })
         })?;
         Some(sanitized(&say!("“{name}” is treated as one candidate or list, and can win seats")))
     }

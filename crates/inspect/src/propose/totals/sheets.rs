@@ -52,7 +52,7 @@ pub(crate) fn may_repeat(taken: &TableReading, other: &TableReading, choices: &D
     let may_be_one = |one: &String, other: &String| one.is_ascii() != other.is_ascii() || may_be_same_name(one, other);
     let have_own_people = || {
         let others = candidates(other, 0);
-        choices.kind.in_constituencies()
+        choices.in_constituencies()
             && (taken.open.headers == other.open.headers || are_alike(taken.open, other.open))
             && !candidates(taken, 0).iter().any(|one| others.iter().any(|other| one == other || may_be_one(one, other)))
     };

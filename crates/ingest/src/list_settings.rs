@@ -1,0 +1,94 @@
+//! Validates the names in the list settings against the ballot papers, and marks the options for other lists.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_definition::{ElectionFile, StatedLists};
+use saylau_sheets::error::Error;
+use saylau_sheets::nearest::did_you_mean;
+use saylau_tally::ListSettings;
+use saylau_tally::election::{BallotOption, Contest, Election, Role};
+use saylau_tally::message::{Message, say};
+use saylau_tally::text::{Id, Language, Text};
+use toml::Spanned;
+
+/// The name of the option for other lists, where a ballot paper has only one.
+const OTHER_LISTS: Message = say!("Other lists");
+
+/// Returns the settings of each contest that has any.
+pub(crate) fn enter(file: &ElectionFile, election: &mut Election) -> Result<BTreeMap<Id, ListSettings>, Error> {
+    let mut all = BTreeMap::new();
+    let is_part = election.part.is_some();
+    for (contest, stated) in election.contests.iter_mut().zip(&file.premises().list_settings) {
+        // A list need not stand in every part of an election.
+        if !is_part {
+            validate(file, contest, stated)?;
+        }
+        let settings = mark_others(contest, stated).threshold_in(stated.threshold_in);
+        let settings =
+            stated.thresholds.iter().fold(settings, |all, (name, bar)| all.list_threshold(name.get_ref(), *bar));
+        if settings != ListSettings::new() {
+            all.insert(contest.id.clone(), settings);
+        }
+    }
+    Ok(all)
+}
+
+fn other_lists() -> Text {
+    let name = |language| Some(OTHER_LISTS.get(language).to_owned());
+    Text { kk: name(Language::Kazakh), ru: name(Language::Russian), en: name(Language::English) }
+}
+
+/// An option that was renamed and then written back into `election.toml` has lost the name that `others` gives.
+fn is_others(option: &BallotOption, name: &str) -> bool {
+    matches!(option.role, Role::Contender | Role::WriteIn)
+        && (option.is_called(name) || (option.role == Role::WriteIn && option.name == other_lists()))
+}
+
+fn validate(file: &ElectionFile, contest: &Contest, stated: &StatedLists) -> Result<(), Error> {
+    let options = || contest.constituencies.iter().flat_map(|paper| &paper.options);
+    let unknown = |name: &Spanned<String>| {
+        let meant = did_you_mean(name.get_ref(), options().map(|option| option.name.get(Language::English)));
+        let error = file.complain(name.span(), say!("no candidate or list is called “{}”", name.get_ref()));
+        error.help(say!("{meant}write the name as the ballot paper has it"))
+    };
+    if let Some(name) = stated.others.iter().find(|name| !options().any(|option| is_others(option, name.get_ref()))) {
+        return Err(unknown(name));
+    }
+    let mut taken = BTreeSet::new();
+    for (name, _) in &stated.thresholds {
+        let is_list = |option: &&BallotOption| {
+            option.role == Role::Contender && !stated.others.iter().any(|others| is_others(option, others.get_ref()))
+        };
+        let lists = options().filter(is_list).filter(|option| option.is_called(name.get_ref()));
+        let lists: BTreeSet<&str> = lists.map(BallotOption::list_key).collect();
+        if lists.is_empty() {
+            return Err(unknown(name));
+        }
+        if !lists.into_iter().all(|list| taken.insert(list)) {
+            return Err(file.complain(name.span(), say!("the list “{}” has two thresholds", name.get_ref())));
+        }
+    }
+    Ok(())
+}
+
+/// Gives the options for others the role of names that are not on the ballot paper, and returns settings with their
+/// final names. A ranked count needs only the role.
+fn mark_others(contest: &mut Contest, stated: &StatedLists) -> ListSettings {
+    let (has_lists, is_ranked) = (contest.may_have_lists(), contest.ranked_reading().is_some());
+    let mut settings = ListSettings::new();
+    for paper in &mut contest.constituencies {
+        let is_stated = |option: &&mut BallotOption| stated.others.iter().any(|name| is_others(option, name.get_ref()));
+        let others: Vec<&mut BallotOption> = paper.options.iter_mut().filter(is_stated).collect();
+        let is_only = others.len() == 1;
+        for option in others {
+            option.role = Role::WriteIn;
+            if has_lists && is_only {
+                (option.name, option.party) = (other_lists(), None);
+            }
+            if !is_ranked {
+                settings = settings.others(option.name.get(Language::English));
+            }
+        }
+    }
+    settings
+}

@@ -1,0 +1,131 @@
+//! The settings of a contest that [`Rule`](super::Rule) does not have.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::election::{BallotOption, Role};
+use crate::share::Bar;
+use crate::text::Language;
+
+/// Where the threshold of party lists is measured.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ThresholdIn {
+    /// In each constituency.
+    #[default]
+    Constituency,
+    /// In all constituencies together.
+    Nation,
+}
+
+impl ThresholdIn {
+    /// Returns the name used in files and on the command line.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Constituency => "constituency",
+            Self::Nation => "nation",
+        }
+    }
+}
+
+/// Votes for lists that are not named, thresholds of single lists, and where thresholds are measured.
+///
+/// A name matches the identifier of an option, or its name in any language. The thresholds apply to
+/// [`Rule::PartyList`](super::Rule::PartyList) only.
+///
+/// ```
+/// use saylau_tally::{ListSettings, Threshold, ThresholdIn};
+///
+/// let poland = ListSettings::new()
+///     .threshold_in(ThresholdIn::Nation)
+///     .list_threshold("United Left", Threshold::percent(8)?)
+///     .list_threshold("German Minority", Threshold::percent(0)?);
+/// assert_eq!(poland.list_thresholds().count(), 2);
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[must_use]
+pub struct ListSettings {
+    others: BTreeSet<String>,
+    threshold_in: ThresholdIn,
+    thresholds: BTreeMap<String, Bar>,
+}
+
+impl ListSettings {
+    /// Creates settings that change nothing.
+    pub const fn new() -> Self {
+        Self { others: BTreeSet::new(), threshold_in: ThresholdIn::Constituency, thresholds: BTreeMap::new() }
+    }
+
+    /// Treats the votes under `name` as valid votes for lists or candidates that are not named. They count in the base
+    /// and win nothing.
+    pub fn others(mut self, name: impl Into<String>) -> Self {
+        self.others.insert(name.into());
+        self
+    }
+
+    /// Sets where thresholds are measured.
+    pub fn threshold_in(self, threshold_in: ThresholdIn) -> Self {
+        Self { threshold_in, ..self }
+    }
+
+    /// Sets the threshold of one list. At least 0 % exempts it.
+    pub fn list_threshold(mut self, name: impl Into<String>, threshold: Bar) -> Self {
+        self.thresholds.insert(name.into(), threshold);
+        self
+    }
+
+    /// Returns the names given to [`others`](Self::others).
+    pub fn other_names(&self) -> impl Iterator<Item = &str> {
+        self.others.iter().map(String::as_str)
+    }
+
+    /// Returns `true` if thresholds are measured in all constituencies together.
+    pub fn is_national(&self) -> bool {
+        self.threshold_in == ThresholdIn::Nation
+    }
+
+    /// Returns each list that has a threshold of its own, with that threshold.
+    pub fn list_thresholds(&self) -> impl Iterator<Item = (&str, Bar)> {
+        self.thresholds.iter().map(|(name, threshold)| (name.as_str(), *threshold))
+    }
+
+    pub(crate) fn is_others(&self, option: &BallotOption) -> bool {
+        matches!(option.role, Role::Contender | Role::WriteIn) && self.other_names().any(|name| option.is_called(name))
+    }
+
+    pub(crate) fn own_threshold(&self, option: &BallotOption) -> Option<Bar> {
+        self.list_thresholds().find(|(name, _)| option.is_called(name)).map(|(_, threshold)| threshold)
+    }
+
+    /// The threshold that applies to a list where the others have the `common` one.
+    pub(crate) fn threshold_of(&self, option: &BallotOption, common: Option<Bar>) -> Option<Bar> {
+        self.own_threshold(option).map_or(common, |own| Some(own).filter(|own| !own.exempts()))
+    }
+}
+
+impl Bar {
+    /// Returns `true` for "at least 0 %".
+    #[doc(hidden)]
+    pub fn exempts(self) -> bool {
+        matches!(self, Self::NotLessThan(ratio) if ratio.numerator() == 0)
+    }
+}
+
+impl BallotOption {
+    /// Returns `true` if `name` is its identifier, or its name in any language.
+    #[doc(hidden)]
+    pub fn is_called(&self, name: &str) -> bool {
+        self.id.as_str() == name || Language::ALL.iter().any(|language| self.name.get(*language) == name)
+    }
+
+    /// What identifies a list in all constituencies: its party, or else its name. Identifiers may be positions on a
+    /// ballot paper.
+    #[doc(hidden)]
+    pub fn list_key(&self) -> &str {
+        self.party.as_ref().map_or_else(|| self.name.get(Language::English), |party| party.as_str())
+    }
+}

@@ -1,0 +1,192 @@
+//! Other lists, seats by constituency, national thresholds and thresholds of single lists, from one command.
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use super::Desk;
+use crate::program::fixtures;
+
+const LISTS: &str = "--rule party-list --method d-hondt --date 2024-06-09";
+
+/// Marsh has 2 % in the North, 19 % in the South and 10.5 % in the nation.
+const DISTRICTS: &str = "constituency,seats,party,votes\n\
+    North,5,River,500\nNorth,5,Hill,310\nNorth,5,Marsh,20\nNorth,5,Others,170\n\
+    South,3,River,200\nSouth,3,Hill,260\nSouth,3,Marsh,190\nSouth,3,Others,350\n";
+
+/// The seats of each list in all constituencies, such as `Hill 3, River 4`.
+fn seats(desk: &Desk, line: &str, more: &[&str]) -> String {
+    let mut all: BTreeMap<String, u64> = BTreeMap::new();
+    for (list, seats) in desk.certify(line, more).into_iter().flat_map(|(.., seats)| seats) {
+        *all.entry(list).or_default() += seats;
+    }
+    all.iter().map(|(list, seats)| format!("{list} {seats}")).collect::<Vec<_>>().join(", ")
+}
+
+fn with(text: &str) -> Desk {
+    let desk = Desk::new();
+    desk.save("votes.csv", text);
+    desk
+}
+
+fn seats_of(text: &str, options: &str) -> String {
+    seats(&with(text), &format!("votes.csv {LISTS} {options}"), &[])
+}
+
+#[test]
+fn real_parliaments_get_their_official_seats() {
+    let official = |name: &str, options: &str, more: &[&str]| {
+        let text = fs::read_to_string(fixtures().join("parliaments").join(name).join("votes.csv")).unwrap();
+        seats(&with(&text), &format!("votes.csv {LISTS} --threshold 5 --threshold-in nation {options}"), more)
+    };
+    assert_eq!(
+        official(
+            "poland-2015",
+            "",
+            &["--list-threshold=Zjednoczona Lewica=8", "--list-threshold=Mniejszość Niemiecka=0"]
+        ),
+        "Kukiz'15 42, Mniejszość Niemiecka 1, Nowoczesna Ryszarda Petru 28, Platforma Obywatelska RP 138, \
+         Polskie Stronnictwo Ludowe 16, Prawo i Sprawiedliwość 235"
+    );
+    assert_eq!(
+        official("czechia-2017", "", &[]),
+        "ANO 78, KDU-ČSL 10, KSČM 15, ODS 25, Piráti 22, SPD 22, STAN 6, TOP 09 7, ČSSD 15"
+    );
+    assert_eq!(
+        official("valencia-2011", "--base ballots", &[]),
+        "Bloc-Iniciativa-Verds: Coalició Compromís 6, Esquerra Unida del País Valencià 5, Partido Popular 55, \
+         Partido Socialista Obrero Español 33"
+    );
+}
+
+#[test]
+fn the_threshold_is_measured_where_it_is_stated() {
+    let (with_marsh, without) = ("Hill 3, Marsh 1, River 4", "Hill 4, River 4");
+    for (options, expected) in [
+        ("--threshold 19", with_marsh),
+        ("--threshold 19 --threshold-in constituency", with_marsh),
+        ("--threshold 19 --threshold-in nation", without),
+        ("--threshold 10.5 --threshold-in nation", with_marsh),
+        ("--threshold >10.5 --threshold-in nation", without),
+        ("--threshold 5 --threshold-in nation --list-threshold Marsh=10.51", without),
+        ("--threshold 20 --list-threshold marsh=0", with_marsh),
+        ("--list-threshold Marsh=>19", without),
+        ("--list-threshold Marsh=>=19", with_marsh),
+    ] {
+        assert_eq!(seats_of(DISTRICTS, &format!("--others Others {options}")), expected, "{options}");
+    }
+}
+
+#[test]
+fn seats_are_read_from_any_shape_of_table() {
+    let wide = "constituency,seats,River,Hill\nNorth,5,500,310\nSouth,3,200,260\nTotal,8,700,570\n";
+    let stations = "constituency,station,seats,party,votes\nNorth,1,5,River,400\nNorth,1,,Hill,10\n\
+                    North,2,5,River,100\nNorth,2,,Hill,300\nSouth,1,3,River,200\nSouth,1,3,Hill,260\n";
+    assert_eq!([wide, stations].map(|text| seats_of(text, "")), ["Hill 4, River 4"; 2]);
+    let renamed = wide.replace("constituency,seats", "district,mandates");
+    assert_eq!(seats_of(&renamed, "--column constituency=district --column seats=mandates"), "Hill 4, River 4");
+    // With `--seats` the constituencies are added up.
+    assert_eq!(seats_of(DISTRICTS, "--others Others --seats 2"), "Hill 1, River 1");
+}
+
+#[test]
+fn a_list_spelt_in_two_ways_is_one_in_the_nation() {
+    let text =
+        "constituency,seats,party,votes\nA,1,River,99\nA,1,NYT,1\nB,1,River,98\nB,1,NYT,2\nC,1,River,42\nC,1,Nyt,58\n";
+    assert_eq!(seats_of(text, "--threshold 20 --threshold-in nation"), "Nyt 1, River 2");
+}
+
+#[test]
+fn mistakes_are_named() {
+    let refused = |text: &str, options: &str| with(text).refused(&format!("votes.csv {LISTS} {options}"), 2);
+    for (text, options, expected) in [
+        (&*DISTRICTS.replace("North,5,Marsh", "North,4,Marsh"), "", "votes.csv:4"),
+        (&DISTRICTS.replace("South,3", "South,"), "--others Others", "no row states the seats of “South”"),
+        (DISTRICTS, "", "--others Others"),
+        (DISTRICTS, "--others Others --others Lake", "`--others Lake`: no candidate or list has this name"),
+        (DISTRICTS, "--others Others --list-threshold Mrsh=3", "did you mean `Marsh`?"),
+        (DISTRICTS, "--others Others --list-threshold Others=3", "no candidate or list has this name"),
+        (DISTRICTS, "--others Others --list-threshold Marsh", "takes a name and a share"),
+        (DISTRICTS, "--others Others --list-threshold Marsh=x", "Marsh=x"),
+        (DISTRICTS, "--others Others --seats 8 --column seats=2", "without --seats"),
+    ] {
+        let said = refused(text, options);
+        assert!(said.contains(expected), "{options}: {said}");
+    }
+    let by_law = with(DISTRICTS)
+        .refused("votes.csv --kind majilis-list --date 2021-01-10 --others Others --threshold-in nation", 2);
+    assert!(by_law.contains("it needs --rule party-list"), "{by_law}");
+}
+
+#[test]
+fn others_need_no_entry_on_the_ballot_paper() {
+    // Marsh has 6 % with the others and 7.5 % without them.
+    let totals = "party,votes\nRiver,50\nHill,24\nMarsh,6\nOthers,20\n";
+    let names = [("River", 50), ("Hill", 24), ("Marsh", 6), ("Others", 20)]
+        .into_iter()
+        .flat_map(|(name, votes)| vec![name; votes]);
+    let ballots = names.zip(1..).map(|(name, number)| format!("{number},{name}\n")).collect::<Vec<_>>().concat();
+    for text in [totals, &format!("ballot,choice\n{ballots}")] {
+        for paper in ["", "--candidates River,Hill,Marsh"] {
+            let desk = with(text);
+            let line = format!("votes.csv --kind majilis-list --date 2021-01-10 --others Others {paper}");
+            assert_eq!(seats(&desk, &line, &[]), "Hill 32, River 66", "{line}");
+            assert!(desk.read("out/report.html").contains("Other lists"));
+        }
+    }
+}
+
+#[test]
+fn write_ins_count_in_the_base_and_are_not_elected() {
+    for rule in ["--rule majority", "--kind president"] {
+        let desk = with("candidate,votes\nAsh,300\nElm,200\nOak,10\nWrite-in,350\n");
+        let said = desk.said(&format!("certify votes.csv {rule} --date 2024-06-09 --others Write-in --out out"));
+        assert!(
+            said.contains("Ash and Elm go to a runoff.") && said.contains("as many as a leading candidate"),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn a_national_threshold_has_no_margins_and_no_audit() {
+    let desk = with(DISTRICTS);
+    let said = desk.said(&format!(
+        "certify votes.csv {LISTS} --others Others --threshold 10 --threshold-in nation --steps --out out"
+    ));
+    assert!(said.contains("Marsh clears its threshold with 210 votes in the nation."), "{said}");
+    assert!(said.contains("No margins are given") && desk.read("out/report.html").contains("No margins are given"));
+    assert!(!desk.read("out/record.json").contains("\"margins\""));
+    let audit = desk.run("audit plan out", &[]);
+    assert!(audit.stderr.contains("has a national threshold"), "{}", audit.stderr);
+}
+
+#[test]
+fn invalid_ballots_in_any_constituency_can_move_a_national_threshold() {
+    let line = format!(
+        "certify votes.csv {LISTS} --others Others --threshold 10.5 --threshold-in nation --base ballots --out out"
+    );
+    let said = with(DISTRICTS).printed(&line);
+    assert!(said.contains("This outcome holds if no invalid ballots were left out; 1 would change it."), "{said}");
+}
+
+#[test]
+fn the_settings_reach_a_rehearsal_and_the_commission_above() {
+    let (desk, options) =
+        (with(DISTRICTS), "--others Others --threshold 19 --threshold-in nation --list-threshold Hill=30");
+    assert_eq!(seats(&desk, &format!("votes.csv {LISTS} {options}"), &[]), "River 8");
+    desk.said("generate out-election --out rehearsal");
+    assert!(desk.said("certify rehearsal --out rehearsed").contains("8 of the 8 seats"));
+
+    let seven = fixtures().join("oddities/a-commission-of-seven/keys");
+    let definition = fs::read_to_string(seven.with_file_name("election.toml")).unwrap();
+    let member =
+        format!("Aigul,chairperson,{}\n", definition.split('"').find(|text| text.starts_with("ssh-")).unwrap());
+    desk.save("key", fs::read(seven.join("aigul")).unwrap());
+    for part in ["North", "South"] {
+        desk.save(&format!("lower/{part}.csv"), format!("name,role,key\n{member}"));
+        let signed = format!("--part {part} --commission lower/{part}.csv --key key --out {part}");
+        desk.said(&format!("certify votes.csv --only constituency={part} {LISTS} {options} {signed}"));
+    }
+    let whole = desk.said("certify North South --lower-commissions lower --out whole");
+    assert!(whole.contains("River has a majority: 8 of the 8 seats") && whole.contains("Other lists"), "{whole}");
+}
