@@ -136,6 +136,17 @@ fn others_need_no_entry_on_the_ballot_paper() {
 }
 
 #[test]
+fn ballots_may_have_the_seats_of_their_constituency() {
+    let votes = [("North,4,River", 50), ("North,4,Hill", 26), ("South,2,River", 20), ("South,2,Hill", 61)];
+    let rows = votes.into_iter().flat_map(|(row, votes)| vec![row; votes]);
+    let rows = rows.zip(1..).map(|(row, number)| format!("{number},{row}\n")).collect::<Vec<_>>().concat();
+    let desk = with(&format!("ballot,constituency,seats,choice\n{rows}"));
+    assert_eq!(seats(&desk, &format!("votes.csv {LISTS}"), &[]), "Hill 3, River 3");
+    let run = desk.run(&format!("tally votes.csv {LISTS}"), &[]);
+    assert!(run.stderr.contains("157 ballots") && !run.stderr.contains("not used"), "{}", run.stderr);
+}
+
+#[test]
 fn write_ins_count_in_the_base_and_are_not_elected() {
     for rule in ["--rule majority", "--kind president"] {
         let desk = with("candidate,votes\nAsh,300\nElm,200\nOak,10\nWrite-in,350\n");

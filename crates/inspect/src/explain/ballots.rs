@@ -13,6 +13,7 @@ use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::propose::ballots::names::Meaning;
 use crate::propose::ballots::surveyed::Survey;
+use crate::request::choices::DraftChoices;
 use crate::words::wording::{EXAMPLES, joined, quoted_names, truncated};
 use crate::{Role, explain};
 
@@ -25,16 +26,21 @@ const UNUSED: usize = 3;
 /// Builds the explanation of how the files were read. It never shows a cell that identifies a voter.
 ///
 /// `within` has, for each ballot set, the columns within whose values the ballot numbers restart.
-pub(crate) fn reading(election: &Election, all: &[BallotSet], within: &[Vec<usize>]) -> Shown {
+pub(crate) fn reading(election: &Election, all: &[BallotSet], within: &[Vec<usize>], choices: &DraftChoices) -> Shown {
     let mut shown = Shown::default();
     for (at, read) in all.iter().enumerate() {
+        let seats = choices.seats_columns(&read.files.headers);
+        let roles_of = |column: usize| {
+            let mut roles = read.roles_of(column, at, election, &within[at]);
+            roles.extend(seats.contains(&column).then(|| (Role::Seats, explain::role(Role::Seats))));
+            roles
+        };
         shown.append(match &read.survey {
             Some(Survey { export, members: Some(members), .. }) => {
-                let used_as =
-                    |column: usize| read.roles_of(column, at, election, &within[at]).first().map(|(role, _)| *role);
+                let used_as = |column: usize| roles_of(column).first().map(|(role, _)| *role);
                 explain::export(export, members, &read.unused_columns(), &used_as)
             }
-            _ => read.columns(&|column| read.roles_of(column, at, election, &within[at])),
+            _ => read.columns(&roles_of),
         });
         shown.lines.extend(read.files.form.iter().flat_map(|guess| special_cells(&guess.form)));
     }

@@ -280,7 +280,7 @@ fn plan_grouped(
         counted::check_count(loaded, &draft, &all, &asking)?;
     }
 
-    let mut reading = crate::explain::ballots::reading(&election, &all, &within);
+    let mut reading = crate::explain::ballots::reading(&election, &all, &within, choices);
     reading.add_loose_ends(&ledger);
     let electorate = others.is_empty().then(|| electorate::find(&election, &all, request)).flatten();
     let plan = Plan {

@@ -102,7 +102,7 @@ fn columns<'t>(table: &'t Table, choices: &DraftChoices) -> Option<[&'t Column; 
         |is_meant: &dyn Fn(&str) -> bool| (0..headers.len()).find(|at| !taken.contains(at) && is_meant(&headers[*at]));
     let constituency = told(&|told| told.role == Role::Constituency).pop();
     let constituency = constituency.or_else(|| headed(&|header| documented(header) == Some(Role::Constituency)))?;
-    let seats = told(&|told| told.names_seats).pop().or_else(|| headed(&is_seats_header))?;
+    let seats = choices.seats_columns(&headers).pop().or_else(|| headed(&is_seats_header))?;
     Some([&table.columns[constituency], &table.columns[seats]])
 }
 

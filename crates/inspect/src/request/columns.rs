@@ -86,6 +86,12 @@ impl DraftChoices {
         self.told().any(|told| told.names_seats)
     }
 
+    /// Returns the indices of the headers that `--column seats` names.
+    pub(crate) fn seats_columns(&self, headers: &[String]) -> Vec<usize> {
+        let told = self.told().filter(|told| told.names_seats);
+        told.flat_map(|told| told.find(&plain_headers(headers))).flatten().collect()
+    }
+
     /// Whether a `--column` gives one of these roles.
     pub(crate) fn tells(&self, roles: &[Role]) -> bool {
         self.told().any(|told| roles.contains(&told.role))
