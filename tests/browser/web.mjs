@@ -522,6 +522,22 @@ test("a tie waits for the lot, which does not hold for other files", async () =>
   assert.ok(await page.has(".question") && await page.has(".notice"));
 });
 
+test("other lists, seats by district, a national threshold and a coalition's own", async () => {
+  // Of 2,000 votes, Bloc has 7 % and needs 8 %. Fir has 9 % in North, but 4.5 % in the nation.
+  const districts = { "North,12": { Ash: 450, Elm: 260, Bloc: 100, Fir: 90, "Other parties": 100 }, "South,3": { Ash: 290, Elm: 650, Bloc: 40, "Other parties": 20 } };
+  const rows = Object.entries(districts).flatMap(([district, lists]) => Object.entries(lists).map(list => `${district},${list}\n`));
+  await page.add(file("lists.csv", `constituency,seats,party,votes\n${rows.join("")}`));
+  await page.fill({ kind: "custom", rule: "party-list", method: "d-hondt", threshold: "5", "threshold-in": "nation", date: "2024-06-09" });
+  await answer("--others");
+  await page.set("#option-name", "list-threshold");
+  await page.set("#option-left", "Bloc");
+  await page.set("#option-value", "8");
+  await clickOn("#option-apply");
+  const { outcomes } = await sameAsTheCommand();
+  const won = outcomes.map(({ seats }) => seats.filter(list => list.seats > 0).map(list => `${list.option} ${list.seats}`).toSorted());
+  assert.deepEqual(won, [["Ash 8", "Elm 4"], ["Ash 1", "Elm 2"]]);
+});
+
 test("a rule of one's own, a spelling set right, a provisional count, and two names drawn at once", async () => {
   await page.add(file("board.csv", "candidate,votes\nAsh,47\nOak,3\nElm,47\nPine,5\nFir,47\n"));
   await page.fill({ kind: "custom", rule: "plurality", seats: "2", date: "2024-06-09" });
