@@ -8,6 +8,7 @@ use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use crate::outcome::Step;
 use crate::rules::ListSettings;
 use crate::rules::ranked::Path;
+use crate::share::Bar;
 use crate::text::Id;
 
 /// One constituency of a contest and its sums. Options are named by their place on the ballot paper.
@@ -73,6 +74,17 @@ impl<'a> Ballot<'a> {
     pub(super) fn others(&self) -> impl Iterator<Item = usize> {
         let options = self.constituency.options.iter().enumerate();
         options.filter(|(_, option)| self.settings.is_others(option)).map(|(place, _)| place)
+    }
+
+    /// Returns the threshold that is set for this list alone. Only a custom rule has such thresholds.
+    pub(super) fn own_threshold(&self, list: usize) -> Option<Bar> {
+        let ContestKind::Custom(_) = self.contest.kind else { return None };
+        self.settings.own_threshold(&self.constituency.options[list])
+    }
+
+    /// Returns the threshold that applies to a list: its own, none if it is exempt, or else the `common` one.
+    pub(super) fn threshold_of(&self, list: usize, common: Option<Bar>) -> Option<Bar> {
+        self.own_threshold(list).map_or(common, |own| Some(own).filter(|own| !own.exempts()))
     }
 
     pub(super) fn with_role(&self, role: Role) -> impl Iterator<Item = usize> {

@@ -168,7 +168,7 @@ fn lists(ballot: &Ballot, steps: &Steps, rule: &SeatRule, voters: u64) -> Option
     let lists = ballot.contenders();
     let mut admitted = BTreeMap::new();
     for &list in &lists {
-        let standing = match rule.bar_of(ballot, list) {
+        let standing = match ballot.threshold_of(list, rule.bar) {
             None => Standing::Certain,
             Some(bar) if surely(steps, list, bar, true, voters)? => Standing::Certain,
             Some(bar) if surely(steps, list, bar, false, voters)? => Standing::OutOfReach,
@@ -317,14 +317,6 @@ fn station_of(ballot: &Ballot, role: Option<Role>, on_list: u64) -> Count {
 }
 
 impl SeatRule {
-    /// The threshold of one list. Only a custom rule has thresholds of single lists.
-    fn bar_of(&self, ballot: &Ballot, list: usize) -> Option<Bar> {
-        match ballot.contest.kind {
-            ContestKind::Custom(_) => ballot.settings.threshold_of(&ballot.constituency.options[list], self.bar),
-            _ => self.bar,
-        }
-    }
-
     /// The rule by which a contest gives seats to lists; nothing where it gives none.
     fn of(
         contest: &crate::election::Contest,

@@ -1,7 +1,8 @@
 //! The one way from the count of an election to its outcomes.
 //!
 //! A first round is decided before the second that follows it, whatever their order in the election; each constituency is decided
-//! apart from all others, except for a national threshold. What the commission recorded is replayed where it answers a question asked, and refused where not.
+//! apart from all others, except for a national threshold. What the commission recorded is replayed where it answers a
+//! question asked, and refused where not.
 
 use serde::{Deserialize, Serialize};
 

@@ -5,11 +5,10 @@ use super::edition::{Provision, SingleList};
 use super::national::Nation;
 use super::replay::{Asked, Replay};
 use super::{Citation, Error};
-use crate::election::ContestKind;
 use crate::outcome::{ListSeats, Outcome, QuestionKind, Step, Value};
 use crate::rules::Method;
 use crate::rules::party_list::{
-    Divisors, LargestRemainders, RemainderTie, SeatTie, highest_averages, largest_remainders,
+    Divisors, LargestRemainders, RemainderTie, SeatTie, against_bar, highest_averages, largest_remainders,
 };
 use crate::rules::plurality::plurality;
 use crate::share::{Bar, Ratio};
@@ -85,30 +84,36 @@ impl Lists {
     /// Returns the lists that clear their threshold, in the order of the ballot paper. The steps of lists with a
     /// threshold of their own come last.
     fn admit(&self, ballot: &Ballot, base: u64, nation: Option<&Nation>, course: &mut Course) -> Vec<usize> {
-        let (options, common) = (&ballot.constituency.options, self.bar.as_ref().map(|bar| bar.value));
-        let is_custom = matches!(ballot.contest.kind, ContestKind::Custom(_));
-        let has_own = |list: usize| is_custom && ballot.settings.own_threshold(&options[list]).is_some();
+        let common = self.bar.as_ref().map(|bar| bar.value);
+        let national = nation.map(|nation| nation.votes_on(ballot));
+        let votes = national.as_deref().unwrap_or(ballot.votes());
+        let step =
+            |key, list, votes: u64| Step::new(self.admits(), key).with("list", ballot.id(list)).with("votes", votes);
         let mut lists = ballot.contenders();
-        lists.sort_by_key(|list| has_own(*list));
-        lists.retain(|&list| {
-            let step =
-                |key, votes: u64| Step::new(self.admits(), key).with("list", ballot.id(list)).with("votes", votes);
-            let Some(bar) = (if has_own(list) { ballot.settings.threshold_of(&options[list], common) } else { common })
-            else {
-                course.step(step("list-admitted-without-bar", ballot.votes_of(list)));
-                return true;
+        lists.sort_by_key(|list| ballot.own_threshold(*list).is_some());
+
+        let mut admitted = Vec::new();
+        for group in lists.chunk_by(|one, next| ballot.own_threshold(*one) == ballot.own_threshold(*next)) {
+            let Some(bar) = ballot.threshold_of(group[0], common) else {
+                for &list in group {
+                    course.step(step("list-admitted-without-bar", list, ballot.votes_of(list)));
+                }
+                admitted.extend(group);
+                continue;
             };
-            let (votes, [met, missed]) = match nation {
-                Some(nation) => (nation.votes_of(&options[list]), ["nation-bar-met", "nation-bar-missed"]),
-                None if has_own(list) => (ballot.votes_of(list), ["own-bar-met", "own-bar-missed"]),
-                None => (ballot.votes_of(list), ["list-admitted", "list-below-bar"]),
+            let [met, missed] = match (nation, ballot.own_threshold(group[0])) {
+                (Some(_), _) => ["nation-bar-met", "nation-bar-missed"],
+                (None, Some(_)) => ["own-bar-met", "own-bar-missed"],
+                (None, None) => ["list-admitted", "list-below-bar"],
             };
-            let is_met = bar.is_met(votes, base);
-            course.step(step(if is_met { met } else { missed }, votes).comparing(votes, base, bar));
-            is_met
-        });
-        lists.sort_unstable();
-        lists
+            for (list, comparison) in against_bar(votes, group, base, bar) {
+                let key = if comparison.met { met } else { missed };
+                course.step(step(key, list, comparison.part).comparing(comparison.part, base, bar));
+                admitted.extend(comparison.met.then_some(list));
+            }
+        }
+        admitted.sort_unstable();
+        admitted
     }
 
     /// The seats of the admitted lists.

@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use super::Error;
 use super::ballot::Ballot;
 use crate::count::{ContestSums, Count};
-use crate::election::{BallotOption, Contest};
+use crate::election::Contest;
 use crate::rules::ListSettings;
 
 /// The sums of a contest over all its constituencies.
 pub(super) struct Nation<'a> {
-    /// By [`BallotOption::list_key`].
+    /// By [`list_key`](crate::election::BallotOption::list_key).
     votes: BTreeMap<&'a str, u64>,
     /// The accounts, with all votes as one figure.
     count: Count,
@@ -32,8 +32,10 @@ impl<'a> Nation<'a> {
         Ok(nation)
     }
 
-    pub(super) fn votes_of(&self, list: &BallotOption) -> u64 {
-        self.votes.get(list.list_key()).copied().unwrap_or_default()
+    /// Returns the national votes of each option on a constituency's ballot paper.
+    pub(super) fn votes_on(&self, ballot: &Ballot) -> Vec<u64> {
+        let options = ballot.constituency.options.iter();
+        options.map(|list| self.votes.get(list.list_key()).copied().unwrap_or_default()).collect()
     }
 
     /// A ballot from which the national base can be taken. Its votes are not those of its options.

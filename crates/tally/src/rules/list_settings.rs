@@ -100,11 +100,6 @@ impl ListSettings {
     pub(crate) fn own_threshold(&self, option: &BallotOption) -> Option<Bar> {
         self.list_thresholds().find(|(name, _)| option.is_called(name)).map(|(_, threshold)| threshold)
     }
-
-    /// The threshold that applies to a list where the others have the `common` one.
-    pub(crate) fn threshold_of(&self, option: &BallotOption, common: Option<Bar>) -> Option<Bar> {
-        self.own_threshold(option).map_or(common, |own| Some(own).filter(|own| !own.exempts()))
-    }
 }
 
 impl Bar {
