@@ -109,8 +109,8 @@ impl Record {
         (missing || nothing_of || (self.provisional && counted == 0)).then_some(Progress { counted, stations })
     }
 
-    /// The same for one constituency. Where only the number of all stations is known, each constituency may lack some. Under a national
-    /// threshold, each waits for all.
+    /// The same for one constituency. Where only the number of all stations is known, each constituency may lack some.
+    /// Under a national threshold, each waits for all.
     pub fn progress_in(&self, contest: &Id, constituency: &Id) -> Option<Progress> {
         let whole = self.progress(contest)?;
         let is_one = |contest: &Contest| contest.constituencies.len() == 1 || self.has_national_threshold(contest);

@@ -1,6 +1,6 @@
 //! Applies `--others`, `--threshold-in`, `--list-threshold` and the seats of each constituency.
 
-use saylau_columns::words::{Word, key};
+use saylau_columns::words::key;
 use saylau_ingest::Loaded;
 use saylau_sheets::nearest::did_you_mean;
 use saylau_statement::compile::{threshold_toml, visible};
@@ -16,7 +16,7 @@ use super::candidates::name;
 use super::text::{ElectionText, inner, number};
 use crate::ask::Argument;
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::words::choices::role;
+use crate::words::choices::stands_for_others;
 
 impl Election<'_> {
     /// Gives each constituency the seats that the tables state for it.
@@ -106,9 +106,7 @@ fn find<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> {
 /// The option for write-ins, if `given` is one of the labels that a reader of ballots counts under it.
 fn write_ins<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> {
     let mut options = contest.constituencies.iter().flat_map(|paper| &paper.options);
-    options
-        .find(|option| option.role == Role::WriteIn)
-        .filter(|_| role(given) == Some("write-in") || Word::Rest.is(given))
+    options.find(|option| option.role == Role::WriteIn).filter(|_| stands_for_others(given))
 }
 
 fn unknown(argument: &Argument, given: &str, contests: &[Contest]) -> DraftError {

@@ -163,8 +163,8 @@ fn by_list(
                     found.insert((&one.name, &one.code));
                     meant.extend(paper.has_plain_names().then_some((*name, one.name.as_str())));
                 }
-                // Votes against all or for others need no list entry, and a candidate of another constituency has no votes in this
-                // one.
+                // Votes against all or for others need no list entry, and a candidate of another constituency has no
+                // votes in this one.
                 None if role(name) == Some("against-all") || request.hints.is_others(name) || paper.votes[at] == 0 => {}
                 None => {
                     let allowed: Vec<&str> = own.iter().map(|one| one.name.as_str()).collect();

@@ -58,6 +58,11 @@ const SENTENCE_WORDS: usize = 4;
 /// Shorter words with the ending of a verb are mostly names: `Khaled`, `Морено`.
 const VERB_LETTERS: usize = 7;
 
+/// Returns `true` for a name such as "Others" or "Write-in", which stands for lists or candidates that are not named.
+pub(crate) fn stands_for_others(name: &str) -> bool {
+    Word::Rest.is(name) || role(name) == Some("write-in")
+}
+
 /// The special role that an option's name implies: `write-in`, `against-all`, `yes` or `no`.
 pub(crate) fn role(name: &str) -> Option<&'static str> {
     // `Yes, I agree`, `No, thanks`, `Against the levy`.

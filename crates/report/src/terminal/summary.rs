@@ -170,15 +170,18 @@ fn parts(PartsTable { place, head, rows }: PartsTable) -> Vec<String> {
 
 /// The seats of the parties, where several ballot papers give them.
 fn seats(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> Option<Vec<String>> {
+    if !chamber.is_of_many || !chamber.is_by_parties || chamber.parties.is_empty() {
+        return None;
+    }
+    if let Some(totals) = list_totals::lines(record, all, words) {
+        return Some(totals);
+    }
     let row = |party: &PartySeats| {
         vec![format!("  {}", party.name), numbers::whole(party.seats, words.language()), party.from.clone()]
     };
     let rows: Vec<_> = chamber.rows().map(row).collect();
     let lines = table::lines(&rows, &[Align::Left, Align::Right, Align::Left]);
-    (chamber.is_of_many && chamber.is_by_parties && !chamber.parties.is_empty()).then(|| {
-        list_totals::lines(record, all, words)
-            .unwrap_or_else(|| [words.plain("column-seats")].into_iter().chain(lines).collect())
-    })
+    Some([words.plain("column-seats")].into_iter().chain(lines).collect())
 }
 
 /// A table for each contest. The runoff of a single ballot paper shares that of its first round.

@@ -9,7 +9,6 @@ mod short;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::words::Word;
 use saylau_statement::DraftRule;
 use saylau_tally::message::{Message, say};
 
@@ -17,7 +16,7 @@ use super::law::{Law, sum};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument};
 use crate::request::choices::{DraftChoices, DraftKind};
-use crate::words::choices::{AGAINST_ALL, is_account_name, role};
+use crate::words::choices::{AGAINST_ALL, is_account_name, role, stands_for_others};
 use crate::words::near::{is_short_for, meant_by};
 use crate::words::neighbours::near_names;
 use crate::words::wording::{joined, sanitized};
@@ -203,7 +202,7 @@ impl<'n> Names<'n> {
             if is_spelling { ways.len() } else { 0 },
             Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
         );
-        if !self.choices().answers() && (Word::Rest.is(name) || role(name) == Some("write-in")) {
+        if !self.choices().answers() && stands_for_others(name) {
             let meaning = say!("valid votes for lists or candidates that are not named; they win no seat");
             ways.insert(0, Answer::new([Argument::new("others", name)], meaning));
         }

@@ -27,8 +27,7 @@ use crate::open::roles::{Layout, Roles, Why};
 use crate::open::stations;
 use crate::request::hints::Hints;
 use crate::state::OpenTable;
-use crate::state::columns::seats_columns;
-use crate::state::columns::{self, role_of};
+use crate::state::columns::{self, role_of, seats_columns};
 use crate::words::choices::{account_named_by, column_of_names, has_yes, one_name_each, role};
 use crate::words::wording::{column_names, sanitized};
 use crate::words::{has_digit, header_role, heads_weight, is_all, whole_number};
@@ -218,11 +217,12 @@ impl<'t> TableReading<'t> {
             .filter(|_| self.reading.roles.contests.is_empty())
             .flat_map(|contest| self.accounts_of(contest));
         let accounts: Vec<_> = self.accounts.clone().into_iter().chain(side_by_side).collect();
+        let seats = seats_columns(&self.open.given);
         let role = |column: &Column| {
             let guessed = self.inferred_role(column, region, &accounts);
             let stated = self.open.statement.as_ref().and_then(|statement| statement.stated(column.at));
             let guessed = if stated == Some(guessed.0) { (guessed.0, Why::Header) } else { guessed };
-            if seats_columns(&self.open.given).contains(&column.at) {
+            if seats.contains(&column.at) {
                 return (Role::Seats, Why::Person);
             }
             role_of(&self.open.given, column.at)
