@@ -100,7 +100,8 @@ pub(crate) fn lines(failure: &Failure, language: Language) -> Vec<Value> {
         Some(error) => input_line(error, language),
         None => error_line(code(failure), failure.message().get(language)),
     };
-    if !failure.questions().is_empty() {
+    if let Some(first) = failure.questions().first() {
+        line["check"] = first.check().into();
         line["questions"] = questions_json(failure.questions(), language);
     }
     doubts(failure, language).1.into_iter().chain([line]).collect()

@@ -182,6 +182,7 @@ fn finding_line(message: &FindingMessage, row: Option<(u64, &str)>) -> Value {
     let place = finding.place.as_ref();
     json!({
         "code": finding.code,
+        "check": finding.check(),
         "severity": severity(finding.severity),
         "accepted": message.accepted,
         "file": place.map(|place| &place.file),

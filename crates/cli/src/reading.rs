@@ -106,7 +106,8 @@ pub(crate) fn reading_json(reading: &Reading, language: Language) -> Value {
             one.votes(language).into_iter().map(|(name, votes)| json!({ "name": name, "votes": votes })).collect();
         json!({ "contest": one.contest(), "constituency": one.constituency(), "options": options })
     };
-    let loose_end = |one: &Finding| json!({ "message": one.text(language), "warning": one.is_warning() });
+    let loose_end =
+        |one: &Finding| json!({ "check": one.check(), "message": one.text(language), "warning": one.is_warning() });
     json!({
         "columns": reading.columns().iter().map(column).collect::<Value>(),
         "ballot_papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
@@ -121,6 +122,6 @@ pub(crate) fn questions_json(questions: &[Question], language: Language) -> Valu
         let arguments: Value = one.options().map(|(name, value)| format!("--{name}={value}")).collect();
         json!({ "arguments": arguments, "meaning": one.meaning(language), "complete": one.is_complete() })
     };
-    let question = |one: &Question| json!({ "message": one.text(language), "choose": one.choose(), "answers": one.answers().iter().map(answer).collect::<Value>() });
+    let question = |one: &Question| json!({ "check": one.check(), "message": one.text(language), "choose": one.choose(), "answers": one.answers().iter().map(answer).collect::<Value>() });
     questions.iter().map(question).collect()
 }

@@ -23,6 +23,7 @@ use super::values::{Name, OneOrMany};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::opening::Encoding;
 use saylau_sheets::row_rules::Cells;
+use saylau_tally::text::Id;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -58,7 +59,7 @@ pub(crate) struct ElectionFormat {
     #[serde(default)]
     pub assumption: Vec<AssumptionFormat>,
     #[serde(default)]
-    pub warning: Vec<AssumptionFormat>,
+    pub warning: Vec<WarningFormat>,
     #[serde(default)]
     pub notice: Vec<AssumptionFormat>,
     #[serde(default)]
@@ -84,6 +85,13 @@ fn read_apart<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, D
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct AssumptionFormat {
+    pub text: Spanned<Name>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct WarningFormat {
+    pub check: Option<Id>,
     pub text: Spanned<Name>,
 }
 

@@ -174,7 +174,7 @@ pub enum Constituencies {
 /// The text of `election.toml`, to point into.
 pub struct ElectionFile {
     text: TomlText,
-    warnings: OnceLock<Vec<Text>>,
+    warnings: OnceLock<Vec<(Option<Id>, Text)>>,
     notices: OnceLock<Vec<Text>>,
     originals: OnceLock<Vec<Original>>,
     settles_totals: OnceLock<bool>,
@@ -209,9 +209,9 @@ impl ElectionFile {
         })
     }
 
-    /// What its `[[warning]]` tables say, once its settings have been read.
+    /// The check and the text of each `[[warning]]`, once the settings have been read.
     #[doc(hidden)]
-    pub fn warnings(&self) -> &[Text] {
+    pub fn warnings(&self) -> &[(Option<Id>, Text)] {
         self.warnings.get().map_or(&[], Vec::as_slice)
     }
 
@@ -281,7 +281,8 @@ impl ElectionFile {
         let decisions = decisions::decisions(self, &format.decision, &election, &contest_settings)?;
         let acceptances = decisions::acceptances(self, &format.acceptance, &election)?;
         let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
-        let warnings = format.warning.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
+        let warnings = format.warning.into_iter().map(|one| Ok((one.check, self.name(&one.text)?)));
+        let warnings = warnings.collect::<Result<_, Error>>()?;
         self.warnings.get_or_init(|| warnings);
         self.settles_totals.get_or_init(|| format.corrections.as_ref().is_some_and(|table| table.settle_totals));
         let notices = format.notice.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;

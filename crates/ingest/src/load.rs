@@ -281,7 +281,8 @@ fn run_pipeline(
     let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumed::findings(&scope, &election, &expected));
-    findings.extend(sources.iter().flat_map(|source| assumed::workbook_warnings(folder, source)));
+    findings
+        .extend(sources.iter().flat_map(|source| assumed::workbook_warnings(folder, source, file.premises().revision)));
     cells::add_columns(&scope, &inputs, &files, &mut findings);
     sort(&mut findings);
     // A malformed row is reported by every source that uses its file.

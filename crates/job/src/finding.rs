@@ -51,6 +51,11 @@ impl Finding {
         self.of_count().map_or("loose-end", |finding| &finding.code)
     }
 
+    /// Returns the code of the check that raised a warning about the reading of files, such as `near-names`.
+    pub fn check(&self) -> Option<&str> {
+        self.of_count()?.check()
+    }
+
     /// Whether it stands against a certified result, and the commission has not accepted it.
     pub fn is_blocking(&self) -> bool {
         matches!(&self.0, About::Count { finding, is_accepted: false, .. } if finding.severity == Severity::Blocking)

@@ -51,6 +51,7 @@ impl Question {
     /// A question that is answered by the value of one option.
     pub(crate) fn stated(text: Message, option: &str, placeholder: &str) -> Self {
         Self {
+            check: None,
             answers: vec![with_placeholder(&[(option, placeholder)], text.clone())],
             advice: Some((text.clone(), format!("--{option} {placeholder}"))),
             choose: 1,
@@ -75,6 +76,7 @@ impl Question {
             let (accepts, may_be_accepted) = (accepts.clone(), !finding.lacks_figures());
             let accepted = with_placeholder(&[("accept", &finding.code), ("reason", "TEXT")], accepts.clone());
             Self {
+                check: None,
                 text: Message::in_each_language(|language| worded.text(language)),
                 answers: may_be_accepted.then_some(accepted).into_iter().collect(),
                 choose: 1,
@@ -166,6 +168,7 @@ impl Unresolved<'_> {
         let advice = Message::in_each_language(|language| format!("{} {}", text.get(language), then.get(language)));
         let options = vec![format!("--{option} NAME"); choose].join(" ");
         Question {
+            check: None,
             text,
             answers: self.question.among.iter().map(named).collect(),
             choose,

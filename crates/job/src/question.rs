@@ -7,6 +7,7 @@ use saylau_tally::text::Language;
 /// Something that neither the files nor the law settle.
 #[derive(Clone, Debug)]
 pub struct Question {
+    pub(crate) check: Option<ask::Check>,
     pub(crate) text: Message,
     pub(crate) answers: Vec<Answer>,
     /// How many of the answers settle it together.
@@ -28,6 +29,11 @@ impl Question {
     /// The question.
     pub fn text(&self, language: Language) -> &str {
         self.text.get(language)
+    }
+
+    /// Returns the code of the check that asks about the files, such as `near-names`. A question of the law has none.
+    pub fn check(&self) -> Option<&str> {
+        self.check.map(ask::Check::code)
     }
 
     /// The answers, for [`Election::answer`](crate::Election::answer). There are none where only a corrected file settles it.
@@ -58,6 +64,7 @@ impl Question {
             .questions()
             .iter()
             .map(|one| Self {
+                check: Some(one.check),
                 advice: one.whole_answer(),
                 text: one.headline(),
                 answers: one.answers().map(answer).collect(),

@@ -94,6 +94,12 @@ impl Finding {
         self.text("en").filter(|_| self.code == Code::ReadingAssumed).unwrap_or_default()
     }
 
+    /// Returns the code of the check that raised this warning about the reading of files, such as `near-names`.
+    #[doc(hidden)]
+    pub fn check(&self) -> Option<&str> {
+        self.text("check").filter(|_| self.code == Code::ReadingAssumed)
+    }
+
     /// The value of this name, if it is a number.
     #[doc(hidden)]
     pub fn number(&self, name: &str) -> Option<u64> {

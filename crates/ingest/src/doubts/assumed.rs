@@ -9,7 +9,7 @@ use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Code, Finding, Severity, Source};
 use saylau_tally::message::Message;
 use saylau_tally::outcome::Value;
-use saylau_tally::text::{Language, Text};
+use saylau_tally::text::{Id, Language, Text};
 
 use crate::doubts::completeness::constituencies_by_law;
 use crate::scope::Scope;
@@ -17,8 +17,13 @@ use crate::scope::Scope;
 /// Returns a finding for each assumption and warning in `election.toml`, each second-round date and each unavailable
 /// law.
 pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]) -> Vec<Finding> {
-    let assumptions = scope.settings.assumptions.iter().map(|text| text_finding(text, Severity::Note));
-    let warnings = scope.file.warnings().iter().map(|text| text_finding(text, Severity::Warning));
+    let assumptions =
+        scope.settings.assumptions.iter().map(|text| message_finding(&in_each_language(text), Severity::Note));
+    let warnings = scope
+        .file
+        .warnings()
+        .iter()
+        .map(|(check, text)| warning(check.as_ref().map(Id::as_str), &in_each_language(text)));
     let mut findings: Vec<Finding> = assumptions.chain(warnings).collect();
     findings.extend(scope.file.notices().iter().map(|text| notice(&in_each_language(text))));
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
@@ -38,24 +43,30 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
 }
 
 /// Warns of workbook content that is read differently from how the sheet displays it.
-pub(crate) fn workbook_warnings(folder: &Folder, source: &Source) -> Vec<Finding> {
+pub(crate) fn workbook_warnings(folder: &Folder, source: &Source, revision: u64) -> Vec<Finding> {
     let is_workbook = is_workbook(source.read_as.as_ref());
     let Some(path) = is_workbook.then(|| folder.input(&source.path).ok()).flatten() else { return Vec::new() };
     let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default();
-    let warning = |remark: Message| {
-        let message_finding = |language| Value::Text(format!("{}, {sheet}: {}.", source.path, remark.get(language)));
-        let with = |finding: Finding, language: Language| finding.with(language.code(), message_finding(language));
-        Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, Severity::Warning), with)
+    // Stored results of the first revision have these findings without a check.
+    let check = (revision > 1).then_some("workbook-content");
+    let sentence = |remark: Message| {
+        Message::in_each_language(|language| format!("{}, {sheet}: {}.", source.path, remark.get(language)))
     };
-    Unseen::of(&path, &source.sha256, sheet).remarks().into_iter().map(warning).collect()
+    Unseen::of(&path, &source.sha256, sheet)
+        .remarks()
+        .into_iter()
+        .map(|remark| warning(check, &sentence(remark)))
+        .collect()
 }
 
 fn note(code: Code) -> Finding {
     Finding::new(code, Severity::Note)
 }
 
-fn text_finding(text: &Text, severity: Severity) -> Finding {
-    message_finding(&in_each_language(text), severity)
+fn warning(check: Option<&str>, sentence: &Message) -> Finding {
+    let mut finding = message_finding(sentence, Severity::Warning);
+    finding.values.extend(check.map(|check| ("check".to_owned(), Value::Text(check.to_owned()))));
+    finding
 }
 
 /// Converts a multilingual text from `election.toml` into a [`Message`] that can be embedded in a sentence.

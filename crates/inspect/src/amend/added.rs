@@ -15,6 +15,7 @@ use super::joined::rows_of_contest;
 use super::plan::Plan;
 use super::text::{ElectionText, inner, is_of_totals, tables, text_of};
 use super::{Election, has_gaps, is_blocked};
+use crate::ask::Check;
 use crate::ask::common::take_out_repeat;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
@@ -61,10 +62,10 @@ impl<'r> Election<'r> {
                 let why = say!(
                     "A voter stands in more than one of {names}, and --keep chooses only within each. Which ballot counts?"
                 );
-                return Err(DraftError::ask(files[0].name(), why, [take_out_repeat()]).into());
+                return Err(DraftError::ask(Check::RepeatedVoter, files[0].name(), why, [take_out_repeat()]).into());
             }
             let why = say!("{names} cannot be added up as they are; give them the same columns, headers and spellings");
-            return Err(DraftError::ask(files[0].name(), why, []).into());
+            return Err(DraftError::ask(Check::UnlikeFiles, files[0].name(), why, []).into());
         }
         Ok(election)
     }

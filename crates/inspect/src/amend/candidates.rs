@@ -12,8 +12,8 @@ use toml_edit::{Table, value};
 
 use super::text::tables;
 use super::{Election, is_second};
-use crate::ask::Answer;
 use crate::ask::error::{DraftError, TallyError};
+use crate::ask::{Answer, Check};
 use crate::open::lists::facts::{Facts, Withdrawal};
 use crate::open::lists::{Candidate, List};
 use crate::request::law::lacks_day;
@@ -75,7 +75,10 @@ impl Election<'_> {
         let is_whole =
             self.request.filters.is_empty() && self.request.choices.contest.is_none() && !self.request.hints.is_runoff;
         if self.plan.are_ballots() && is_whole && !found.is_empty() && !missing.is_empty() {
-            self.warn(say!("there are candidates and no ballots for {}", quoted_names(missing)));
+            self.warn(
+                Check::MissingCandidate,
+                say!("there are candidates and no ballots for {}", quoted_names(missing)),
+            );
         }
     }
 
@@ -173,7 +176,7 @@ fn ensure_lists(contest: &Contest, listed: &[Candidate], file: &str) -> Result<(
         say!("For constituencies, use --kind majilis-constituency under a law that has them, such as --law 1998."),
         say!("For party lists, take the constituencies out of the ballot paper."),
     ];
-    Err(DraftError::ask(file.to_owned(), question, answers.map(Answer::advice)))
+    Err(DraftError::ask(Check::WhichVote, file.to_owned(), question, answers.map(Answer::advice)))
 }
 
 pub(super) fn name(option: &BallotOption) -> &str {

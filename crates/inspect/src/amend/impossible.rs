@@ -17,7 +17,7 @@ use crate::Role;
 use crate::ask::common::is_on_the_paper;
 use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::request::Purpose;
 use crate::request::filters::RowFilter;
 use crate::words::suggested_role;
@@ -90,6 +90,7 @@ fn ask_about_excess_ballots(loaded: &Loaded, count: &ContestCount, file: &str, l
         Answer::new([Argument::column("none", column)], say!("the column does not count those who may vote"))
     });
     ledger.ask(
+        Check::TooManyBallots,
         file,
         excess_ballots_question(&above),
         [Answer::advice(say!("Correct the file.")), accepted].into_iter().chain(listed).chain(unused),
@@ -121,5 +122,5 @@ fn check_single_region(loaded: &Loaded, contest: &Contest, count: &ContestCount,
         .take(MAX_NAMED)
         .map(|region| Answer::new([RowFilter::only(header, region).option()], say!("count this one")));
     let all = Answer::new([Argument::column("constituency", header)], say!("yes, each elects its own"));
-    ledger.ask(file, question, each.chain([all]));
+    ledger.ask(Check::WhichVote, file, question, each.chain([all]));
 }

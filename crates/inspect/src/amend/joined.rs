@@ -10,6 +10,7 @@ use toml_edit::{InlineTable, Item, Table, Value, value};
 use super::plan::Plan;
 use super::text::{ElectionText, inner, is_of_totals, name, number, tables};
 use super::{Election, is_same_file};
+use crate::ask::Check;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::propose::ballots::contests::one_vote;
 use crate::request::choices::DraftKind;
@@ -143,7 +144,7 @@ fn ensure_all_stations(plan: &Plan, count: &Loaded) -> Result<(), DraftError> {
     {
         let file = plan.draft.files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
         let question = say!("this table says that not all stations are counted; give it once they are");
-        return Err(DraftError::ask(file, question, []));
+        return Err(DraftError::ask(Check::MissingFigure, file, question, []));
     }
     Ok(())
 }

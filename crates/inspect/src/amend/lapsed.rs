@@ -14,8 +14,10 @@ use toml_edit::Table;
 use super::Election;
 use super::plan::Plan;
 use super::text::{ElectionText, name, tables, text_of};
+use crate::ask::Check;
 use crate::ask::error::TallyError;
 use crate::request::Request;
+use saylau_statement::compile::Caveats;
 
 /// The `[[notice]]` of `election.toml` that takes the place of a decision whose question is no longer asked.
 pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {
@@ -36,17 +38,11 @@ pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {
             say!("The ruling of {day} for {chosen} no longer holds: the corrected figures do not raise its question.")
         }
     };
-    entry(
-        "notice",
-        &match paper.filter(|paper| paper.id != Id::nation()) {
-            Some(paper) => say!("Constituency {}. {ended}", paper.id),
-            None => ended,
-        },
-    )
-}
-
-fn entry(table: &str, text: &Message) -> String {
-    format!("\n[[{table}]]\ntext = {}\n", name(|language| text.get(language).to_owned()))
+    let text = match paper.filter(|paper| paper.id != Id::nation()) {
+        Some(paper) => say!("Constituency {}. {ended}", paper.id),
+        None => ended,
+    };
+    format!("\n[[notice]]\ntext = {}\n", name(|language| text.get(language).to_owned()))
 }
 
 impl Election<'_> {
@@ -95,20 +91,19 @@ impl Plan {
         let mut text = ElectionText::parse(&self.draft.toml).ok()?;
         let accepted = std::mem::take(tables(text.root(), "acceptance"));
         let findings = self.count_by(&text.to_string(), request).ok()?.findings;
-        let mut warnings = String::new();
+        let mut warnings = Vec::new();
         for acceptance in accepted {
             if findings.iter().any(|finding| covers(&acceptance, finding)) {
                 tables(text.root(), "acceptance").push(acceptance);
             } else {
                 let about = ["code", "station"].into_iter().filter_map(|key| text_of(&acceptance, key));
                 let about = about.collect::<Vec<_>>().join(", ");
-                warnings += &entry(
-                    "warning",
-                    &say!("The corrected figures no longer have a fault that the commission had accepted ({about})."),
-                );
+                let warning =
+                    say!("The corrected figures no longer have a fault that the commission had accepted ({about}).");
+                warnings.push((Check::LapsedAcceptance.code(), warning));
             }
         }
-        text.append(&warnings).ok().map(|()| text.to_string())
+        text.append(&Caveats { warnings, ..Caveats::default() }.toml()).ok().map(|()| text.to_string())
     }
 }
 

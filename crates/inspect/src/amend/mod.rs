@@ -42,9 +42,9 @@ use toml_edit::value;
 
 use self::plan::Plan;
 use self::text::ElectionText;
-use crate::ask::Remark;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Check, Remark};
 use crate::open::folder;
 use crate::request::Request;
 use crate::request::decisions::Decisions;
@@ -139,12 +139,12 @@ impl<'r> Election<'r> {
         Ok(())
     }
 
-    pub(crate) fn warn(&mut self, warning: Message) {
-        self.ledger.warn(warning);
+    pub(crate) fn warn(&mut self, check: Check, warning: Message) {
+        self.ledger.warn(check, warning);
     }
 
-    pub(crate) fn remark(&mut self, remark: Remark) {
-        self.ledger.remark(remark);
+    pub(crate) fn remark(&mut self, check: Check, remark: Remark) {
+        self.ledger.remark(check, remark);
     }
 
     /// Keeps a file whose copies are counted, with the digest that it had when they were made.

@@ -17,7 +17,7 @@ use super::text::{self, ElectionText, day, inner, is_of_totals, number, tables};
 use super::withdrawals::withdrawn_option;
 use super::{Election, has_gaps, is_second};
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::files;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::match_key;
@@ -91,7 +91,7 @@ impl Election<'_> {
                 let why = say!(
                     "these candidates stood together nowhere in the first round; name what is elected as its files do"
                 );
-                DraftError::ask(file.clone(), why, [])
+                DraftError::ask(Check::RunoffMismatch, file.clone(), why, [])
             })?;
             let id = numbered(&format!("{}-2", first.id), |id| contests.iter().all(|other| other.id.as_str() != id));
             let places = text.adopt_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
@@ -201,7 +201,7 @@ impl Election<'_> {
             let way = (!lacking.is_empty()).then(|| Answer::new(withdrawn, say!("the next by votes took the place")));
             let ways =
                 way.into_iter().chain([Answer::advice(say!("If nobody did, these are not the files of this runoff."))]);
-            return Err(DraftError::ask("`--second-round`".to_owned(), question, ways).into());
+            return Err(DraftError::ask(Check::RunoffMismatch, "`--second-round`".to_owned(), question, ways).into());
         };
         for paper in second.constituencies.iter_mut().filter(|paper| paper.id == *place) {
             paper.options.retain(|one| strangers.iter().all(|stranger| stranger.id != one.id));
@@ -311,7 +311,7 @@ impl ElectionText {
         file: &str,
         has_gaps: bool,
     ) -> Result<Vec<Id>, DraftError> {
-        let ask = |question, ways| DraftError::ask(file.to_owned(), question, ways);
+        let ask = |question, ways| DraftError::ask(Check::RunoffMismatch, file.to_owned(), question, ways);
         let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
         for paper in &mut renamed.constituencies {
             let earlier = first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
@@ -416,7 +416,7 @@ fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> Draft
     ];
     let question =
         say!("What is “{written}”? It did not stand in the first round, which has {}.", quoted_names(names()));
-    DraftError::ask(file.to_owned(), question, ways)
+    DraftError::ask(Check::UnlistedName, file.to_owned(), question, ways)
 }
 
 /// Rewrites the option ids in a `[[source]]` table. `ids` maps old ids to new ones.

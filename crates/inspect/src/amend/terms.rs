@@ -9,7 +9,7 @@ use super::Election;
 use super::text::{ElectionText, name};
 use crate::Role;
 use crate::ask::error::TallyError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::request::choices::DraftKind;
 use crate::words::has;
 
@@ -70,7 +70,7 @@ impl Election<'_> {
         };
         let seats =
             Answer::advice(say!("If they fill two seats, put them into one table whose column “term” says 6 or 3."));
-        self.ledger.ask(&request.paths[0].display().to_string(), question, [seats, apart]);
+        self.ledger.ask(Check::VotesAddedUp, &request.paths[0].display().to_string(), question, [seats, apart]);
         Ok(())
     }
 }

@@ -20,6 +20,7 @@ use super::plan::Plan;
 use super::text::{ElectionText, number};
 use super::{Election, is_second};
 use crate::Role;
+use crate::ask::Check;
 use crate::ask::common::copy_invalid;
 use crate::ask::error::{DraftError, TallyError, refused};
 use crate::check::law::Law;
@@ -203,7 +204,13 @@ impl Election<'_> {
         if lacks {
             let name = visible(&table.list.path.file_name().unwrap_or_default().to_string_lossy());
             let doubt = say!("“{name}” has {invalid} invalid {invalid|ballot|ballots}, and they are not counted");
-            self.ledger.doubt(&table.list.path.display().to_string(), doubt, decides, [copy_invalid()]);
+            self.ledger.doubt(
+                Check::InvalidNotCounted,
+                &table.list.path.display().to_string(),
+                doubt,
+                decides,
+                [copy_invalid()],
+            );
         }
     }
 
@@ -239,7 +246,7 @@ impl Election<'_> {
                     .zip(listed)
                     .filter(|(voters, listed)| ![0, u128::from(*voters), u128::from(cast)].contains(listed))
                 {
-                    self.ledger.warn(say!("--voters gives {voters}, and the voters in the files add up to {listed}; check that no station is missing"));
+                    self.ledger.warn(Check::TotalDiffers, say!("--voters gives {voters}, and the voters in the files add up to {listed}; check that no station is missing"));
                 }
                 all.push((contest, id, [("entitled", voters), ("present", present)]));
             }

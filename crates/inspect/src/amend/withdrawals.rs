@@ -11,7 +11,7 @@ use super::runoff::{has_dropped_out, has_name, kind_of_runoff, runoff_in};
 use super::text::{tables, text_of};
 use super::{Election, is_second};
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::lists::Candidate;
 use crate::words::match_key;
 use crate::words::wording::{quoted_names, shell_word};
@@ -128,7 +128,7 @@ impl Election<'_> {
                     "Several candidates are called “{}”. In which constituency did one withdraw?",
                     name(first.option)
                 );
-                Err(DraftError::ask(format!("`{option}`"), question, named.iter().map(way)))
+                Err(DraftError::ask(Check::Namesakes, format!("`{option}`"), question, named.iter().map(way)))
             }
         }
     }

@@ -5,10 +5,11 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, ToMessage, say};
 
 use crate::ask;
+use crate::ask::Check;
 
 /// The error for a command-line option that cannot be applied.
 pub(crate) fn refused(option: &str, why: Message) -> DraftError {
-    DraftError::ask(format!("`{option}`"), why, [])
+    DraftError::ask(Check::UnusableInput, format!("`{option}`"), why, [])
 }
 
 /// Why an `election.toml` cannot be drafted.

@@ -11,7 +11,7 @@ use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use super::error::DraftError;
-use super::{Answer, Argument, Question, Remark, common};
+use super::{Answer, Argument, Check, Question, Remark, common};
 use crate::Role;
 use crate::words::wording::range;
 
@@ -28,7 +28,7 @@ pub(crate) struct Ledger {
     full_names: BTreeMap<String, Option<String>>,
     /// The columns that got one role by a guess, with the header of the first.
     guessed_roles: Vec<(Vec<usize>, String)>,
-    warnings: Vec<Remark>,
+    warnings: Vec<(Check, Remark)>,
     lines: Vec<Remark>,
     /// The headers of the unused columns that have a line of their own.
     pub noted_columns: Vec<String>,
@@ -40,8 +40,8 @@ pub(crate) struct Ledger {
 
 impl Ledger {
     /// Records a question about `file`, with the possible answers.
-    pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Answer>) {
-        let question = Question::new(file.to_owned(), question, ways);
+    pub(crate) fn ask(&mut self, check: Check, file: &str, question: Message, ways: impl IntoIterator<Item = Answer>) {
+        let question = Question::new(check, file.to_owned(), question, ways);
         if !self.questions.contains(&question) {
             self.questions.push(question);
         }
@@ -50,13 +50,14 @@ impl Ledger {
     /// Records a question about a name that is not on the ballot paper. One answer holds wherever it stands.
     pub(crate) fn ask_about_name(
         &mut self,
+        check: Check,
         name: &str,
         file: String,
         question: Message,
         ways: impl IntoIterator<Item = Answer>,
     ) {
         if self.unlisted.iter().all(|(known, _)| known != name) {
-            self.unlisted.push((name.to_owned(), Question::new(file, question, ways)));
+            self.unlisted.push((name.to_owned(), Question::new(check, file, question, ways)));
         }
     }
 
@@ -86,29 +87,36 @@ impl Ledger {
     }
 
     /// Records a warning. It appears in the result, so it must not name a voter or a local folder.
-    pub(crate) fn warn(&mut self, warning: impl Into<Remark>) {
+    pub(crate) fn warn(&mut self, check: Check, warning: impl Into<Remark>) {
         let warning = warning.into();
         self.guess(Answer::advice(warning.text.clone()));
-        self.remark(warning);
+        self.remark(check, warning);
     }
 
     /// Records a warning about a coincidence in what is stated. It is no loose end, so `--strict` lets it pass.
-    pub(crate) fn remark(&mut self, remark: impl Into<Remark>) {
-        self.warnings.extend(Some(remark.into()).filter(|remark| !self.warnings.contains(remark)));
+    pub(crate) fn remark(&mut self, check: Check, remark: impl Into<Remark>) {
+        self.warnings.extend(Some((check, remark.into())).filter(|remark| !self.warnings.contains(remark)));
     }
 
     /// Records such a warning, with the option that its text names.
-    pub(crate) fn suggest(&mut self, text: &Message, option: Argument) {
-        self.remark(Remark::new(text, [option]));
+    pub(crate) fn suggest(&mut self, check: Check, text: &Message, option: Argument) {
+        self.remark(check, Remark::new(text, [option]));
     }
 
     /// Records a doubt about the number of ballots. It is a question if it `decides` an outcome, and else a warning.
-    pub(crate) fn doubt(&mut self, file: &str, doubt: Message, decides: bool, ways: impl IntoIterator<Item = Answer>) {
+    pub(crate) fn doubt(
+        &mut self,
+        check: Check,
+        file: &str,
+        doubt: Message,
+        decides: bool,
+        ways: impl IntoIterator<Item = Answer>,
+    ) {
         if decides {
             let question = say!("{doubt}. The outcome depends on it. Which is right?");
-            self.ask(file, question, ways.into_iter().chain([common::as_counted()]));
+            self.ask(check, file, question, ways.into_iter().chain([common::as_counted()]));
         } else {
-            self.remark(doubt);
+            self.remark(check, doubt);
         }
     }
 
@@ -175,7 +183,7 @@ impl Ledger {
 
     /// What the result says of the reading, with the warnings so far.
     pub(crate) fn caveats(&self, is_paper_given: Option<bool>) -> Caveats {
-        let warnings = self.warnings.iter().map(|warning| warning.text.clone()).collect();
+        let warnings = self.warnings.iter().map(|(check, warning)| (check.code(), warning.text.clone())).collect();
         Caveats {
             has_guessed_roles: Some(!self.guessed_roles.is_empty()),
             is_paper_given,
@@ -189,13 +197,13 @@ impl Ledger {
         self.lines.iter().map(|line| line.text.clone())
     }
 
-    pub(crate) fn into_warnings(self) -> Vec<Remark> {
+    pub(crate) fn into_warnings(self) -> Vec<(Check, Remark)> {
         self.warnings
     }
 
     /// The warnings and notes that name options.
     pub(crate) fn offers(&self) -> impl Iterator<Item = Remark> {
-        let all = self.warnings.iter().map(Remark::as_finding).chain(self.lines.iter().cloned());
+        let all = self.warnings.iter().map(|(_, warning)| warning.as_finding()).chain(self.lines.iter().cloned());
         all.filter(|remark| !remark.options.is_empty())
     }
 }

@@ -1,5 +1,6 @@
 //! Questions about files and their answers. They are values, and become text only when they are shown.
 
+mod checks;
 pub(crate) mod common;
 pub(crate) mod error;
 pub(crate) mod ledger;
@@ -10,6 +11,7 @@ use saylau_statement::Assumed;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::said_as_written;
 
+pub use self::checks::Check;
 use self::error::DraftError;
 use crate::words::wording::{joined, sanitized, shell_word};
 
@@ -129,6 +131,8 @@ impl From<Message> for Remark {
 /// Something that the files leave open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
+    /// The check that asks it.
+    pub check: Check,
     /// The file, line or option that it is about.
     about: String,
     pub(crate) text: Message,
@@ -140,10 +144,10 @@ pub struct Question {
 }
 
 impl Question {
-    pub(crate) fn new(about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
+    pub(crate) fn new(check: Check, about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
         let mut answers: Vec<Answer> = answers.into_iter().collect();
         answers.dedup();
-        Self { about, text, answers, details: Vec::new(), whole: None }
+        Self { check, about, text, answers, details: Vec::new(), whole: None }
     }
 
     pub(crate) fn with_details(self, details: Vec<Message>) -> Self {
@@ -186,7 +190,9 @@ impl Question {
 
 fn lines(questions: &[Question]) -> impl Iterator<Item = Message> {
     questions.iter().flat_map(|one| {
-        iter::once(one.headline()).chain(one.answers.iter().map(Answer::to_message)).chain(one.details.clone())
+        iter::once(say!("{} [{}]", one.headline(), one.check.code()))
+            .chain(one.answers.iter().map(Answer::to_message))
+            .chain(one.details.clone())
     })
 }
 
@@ -196,8 +202,8 @@ pub(crate) fn shown(questions: &[Question]) -> Message {
 }
 
 impl DraftError {
-    pub(crate) fn ask(about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
-        Self::Asked(vec![Question::new(about, text, answers)])
+    pub(crate) fn ask(check: Check, about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
+        Self::Asked(vec![Question::new(check, about, text, answers)])
     }
 
     /// The questions that it asks.
@@ -205,7 +211,9 @@ impl DraftError {
     pub fn questions(&self) -> Vec<Question> {
         match self {
             Self::Asked(questions) => questions.clone(),
-            Self::Unmet { option, why } => vec![Question::new(format!("`{option}`"), why.clone(), [])],
+            Self::Unmet { option, why } => {
+                vec![Question::new(Check::UnusableInput, format!("`{option}`"), why.clone(), [])]
+            }
             _ => Vec::new(),
         }
     }

@@ -9,7 +9,7 @@ use saylau_tally::message::say;
 
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
@@ -63,40 +63,45 @@ impl Ledger {
                 "Under “{header}”, {rows} of {all} {all|row|rows} {rows|has|have} {}. Do such rows count?",
                 value_counts(&void)
             );
-            self.ask(column.file, question, column.answers(&void));
+            self.ask(Check::RowStatus, column.file, question, column.answers(&void));
         } else if column.tells_maslikhats_apart(request.choices.kind) {
             let question = say!("“{header}” has {values}. Each maslikhat is elected by itself. Which is meant?");
-            self.ask(column.file, question, column.only_answers());
+            self.ask(Check::WhichVote, column.file, question, column.only_answers());
         } else if column.explains_empty_choices() {
             let empty = column.values_where(|value| column.without_choice.contains(&value));
             let question =
                 say!("No row with {} under “{header}” has a choice. Are these rows ballots?", value_counts(&empty));
-            self.ask(column.file, question, column.answers(&empty));
+            self.ask(Check::RowStatus, column.file, question, column.answers(&empty));
         } else if !other_days.is_empty() {
             let (days, date) = (value_counts(&other_days), request.day.unwrap_or_default());
             if other_days.len() < column.values.len() {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Do these rows count?");
-                self.ask(column.file, question, column.answers(&other_days));
+                self.ask(Check::OtherDay, column.file, question, column.answers(&other_days));
             } else if is_by_law {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Which is right?");
                 let day = other_days.iter().filter_map(|(value, _)| days_in(value).next()).max().unwrap_or(date);
                 let option = Argument::new(if request.hints.is_runoff { "second-date" } else { "date" }, day);
-                self.ask(column.file, question, [Answer::new([option], say!("the file")), column.keep_answer()]);
+                self.ask(
+                    Check::OtherDay,
+                    column.file,
+                    question,
+                    [Answer::new([option], say!("the file")), column.keep_answer()],
+                );
             } else {
-                self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
+                self.warn(Check::OtherDay, say!("the day of voting is given as {date}, and “{header}” has {days}"));
             }
         } else if !void.is_empty() && column.is_free() {
-            self.warn(say!("all rows are counted, although “{header}” has {values}"));
+            self.warn(Check::RowStatus, say!("all rows are counted, although “{header}” has {values}"));
         } else if is_status && deciding().is_some() {
             let question = say!("“{header}” has {values}, and the outcome depends on it. Which rows count?");
             let each = unknown.iter().map(|value| column.skip_answer(&[*value]));
-            self.ask(column.file, question, each.chain([column.keep_answer()]));
+            self.ask(Check::RowStatus, column.file, question, each.chain([column.keep_answer()]));
         } else if is_status {
-            self.warn(say!("all rows are counted, although “{header}” has {values}"));
+            self.warn(Check::RowStatus, say!("all rows are counted, although “{header}” has {values}"));
         } else if column.role.is_some() || (column.header().is_empty() && matches!(column.values[..], [("", _)])) {
             // Neither a column with a role nor a gap is a loose end.
         } else if let Some(warning) = column.warning_if(deciding) {
-            self.warn(warning);
+            self.warn(Check::DecidingColumn, warning);
         } else {
             self.unused(
                 &header,
@@ -110,7 +115,7 @@ impl Ledger {
     pub(crate) fn rounds(&mut self, column: &LooseColumn) {
         let (header, values) = (column.label(), value_counts(&column.values));
         let question = say!("“{header}” has {values}. Each round is counted by itself. Which is meant?");
-        self.ask(column.file, question, column.only_answers().chain([column.keep_answer()]));
+        self.ask(Check::SeveralRounds, column.file, question, column.only_answers().chain([column.keep_answer()]));
     }
 
     /// Warns if a timestamp column has dates other than polling day. `days` are its dates with their row counts. It is
@@ -132,7 +137,7 @@ impl Ledger {
         let are_mixed = (1..rows(&|day| !day.is_empty())).contains(&rows(&|day| is_other_day(day, request)));
         if !others.is_empty() && (request.choices.kind != DraftKind::Custom || are_mixed) {
             let (header, days) = (truncated(header), value_counts(&others));
-            self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
+            self.warn(Check::OtherDay, say!("the day of voting is given as {date}, and “{header}” has {days}"));
         }
     }
 }

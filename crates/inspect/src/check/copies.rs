@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 use saylau_tally::message::{Message, say};
 
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::words::wording::sanitized;
 
 /// The votes of a station, or of a whole file or sheet.
@@ -73,7 +73,7 @@ pub(crate) fn ask(file: &str, pairs: &[[impl Report; 2]], why: Suspicion, ledger
     } else {
         Answer::new(own, say!("no, each stands alone"))
     });
-    ledger.ask(file, question, answers);
+    ledger.ask(Check::CountedTwice, file, question, answers);
 }
 
 /// The warning about two reports that are alike.

@@ -13,7 +13,7 @@ use crate::ask::common::{
     add_constituencies, count_apart, count_only, each_file_elects, each_sheet_alone, is_the_runoff, leave_out,
 };
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::copies::both_counted;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
@@ -147,11 +147,11 @@ impl<'n> Apart<'n> {
             Sign::SameVoters => say!("{names} have the same number of voters. Are they places of one vote?"),
             Sign::OwnBallots => say!("{names} each have their own names and ballots. Are they places of one vote?"),
             Sign::Faint => {
-                ledger.remark(added_up(self.votes.iter().map(|vote| vote.label)));
+                ledger.remark(Check::VotesAddedUp, added_up(self.votes.iter().map(|vote| vote.label)));
                 return false;
             }
         };
-        ledger.ask(file, question, ways);
+        ledger.ask(Check::VotesAddedUp, file, question, ways);
         true
     }
 }
@@ -235,7 +235,10 @@ impl<'n> Added<'n> {
             if self.is_one
                 && ((choices.kind == DraftKind::Senate && !self.has_stations) || self.are_other_elections(request))
             {
-                ledger.remark(added_up(self.parts.iter().map(|part| part.sheet.unwrap_or(part.file()))));
+                ledger.remark(
+                    Check::VotesAddedUp,
+                    added_up(self.parts.iter().map(|part| part.sheet.unwrap_or(part.file()))),
+                );
             }
             return false;
         };
@@ -262,7 +265,7 @@ impl<'n> Added<'n> {
                 let part = &self.parts[parts[0]];
                 let runoff = is_the_runoff(part.folders().find(|folder| folder == label).unwrap_or(part.file()));
                 let question = say!("Is “{}” the second round?", visible(label));
-                ledger.ask(file, question, [runoff, together(say!("no, add them up"))]);
+                ledger.ask(Check::PossibleRunoff, file, question, [runoff, together(say!("no, add them up"))]);
                 return true;
             }
             (By::Constituency, _) => {
@@ -292,7 +295,8 @@ impl<'n> Added<'n> {
                     && without_stage(rest).1.is_none()
                     && round_named(rest).is_none()
             };
-            cuts.filter(is_version).for_each(|(first, _)| ledger.remark(both_counted(first, name)));
+            cuts.filter(is_version)
+                .for_each(|(first, _)| ledger.remark(Check::CountedTwice, both_counted(first, name)));
         }
     }
 
@@ -335,7 +339,12 @@ impl<'n> Added<'n> {
         let Some((first, last)) = counts.into_values().find_map(pair) else { return false };
         let skips = [first, last].map(|name| leave_out(if are_sheets { "sheet" } else { "file" }, name));
         let question = say!("Are “{}” and “{}” two counts of the same ballots?", visible(first), visible(last));
-        ledger.ask(file, question, skips.into_iter().chain([self.together(are_sheets, say!("no, add them up"))]));
+        ledger.ask(
+            Check::CountedTwice,
+            file,
+            question,
+            skips.into_iter().chain([self.together(are_sheets, say!("no, add them up"))]),
+        );
         true
     }
 }

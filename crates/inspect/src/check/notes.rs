@@ -6,6 +6,7 @@ use std::cell::{Cell, OnceCell};
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::open::lists::List;
 use crate::request::Request;
@@ -121,7 +122,7 @@ impl<'n> Notes<'n> {
 
     pub(super) fn warn(&self, warning: Message, ledger: &mut Ledger) {
         self.warnings.set(self.warnings.get() + 1);
-        ledger.remark(warning);
+        ledger.remark(Check::NoteNotApplied, warning);
     }
 
     fn stands(&self, name: &str) -> bool {

@@ -4,8 +4,8 @@ use saylau_sheets::alike::fold;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use crate::ask::Argument;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Argument, Check};
 use crate::request::filters::RowFilter;
 use crate::request::hints::Hints;
 
@@ -20,9 +20,12 @@ pub(super) fn check_chains(hints: &Hints, has_votes: impl Fn(&str) -> bool, ledg
         };
         if has_votes(name) {
             let (option, name) = (Argument::same(written, name), visible(name));
-            ledger.remark(say!(
-                "{option} gives votes to “{name}”, and no other option applies to those; you may have meant {other}"
-            ));
+            ledger.remark(
+                Check::OptionEffect,
+                say!(
+                    "{option} gives votes to “{name}”, and no other option applies to those; you may have meant {other}"
+                ),
+            );
         }
     }
 }
@@ -36,6 +39,6 @@ pub(super) fn check_left_out(filters: &[&RowFilter], cell: &str, ledger: &mut Le
         also.value = visible(cell);
         let option = also.option();
         let text = say!("the rows with “{}” are left out; to count them too, add {option}", also.value);
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::OptionEffect, &text, option);
     }
 }

@@ -7,8 +7,8 @@ use saylau_tally::message::say;
 
 use super::named_votes::name_different_votes;
 use super::totals::sheets::kept_apart;
-use crate::ask::Remark;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Check, Remark};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_CATEGORIES;
 use crate::words::forms::is_transliterated;
@@ -42,7 +42,7 @@ pub(super) fn check(contests: &[Counted], choices: &DraftChoices, ledger: &mut L
     });
     let labels: BTreeSet<&str> = doubted.flatten().map(|contest| contest.label.as_str()).collect();
     if !labels.is_empty() {
-        ledger.remark(not_added(labels, choices));
+        ledger.remark(Check::VoteSplit, not_added(labels, choices));
     }
 }
 

@@ -15,7 +15,7 @@ use super::ballots::LooseEnds;
 use super::named_votes::names_vote;
 use super::totals::papers::Paper;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::open::heads::Head;
 use crate::open::strays::{Division, Kind, Stated, Stray};
 use crate::propose::ballots::BallotSet;
@@ -58,7 +58,7 @@ impl LooseEnds<'_> {
         };
         let is_numbered = files.serial.number.is_some() || files.hints.contains(&Some(Role::RowNumber));
         if let Some(header) = files.headers.iter().find(heads_itself).filter(|_| !is_numbered) {
-            ledger.remark(taken_for_heading(header));
+            ledger.remark(Check::HeaderOrData, taken_for_heading(header));
         }
         let Some(first) = files.rows.first().filter(|_| files.headers.iter().all(String::is_empty)) else { return };
         let are_sides = |at: &usize| {
@@ -67,7 +67,7 @@ impl LooseEnds<'_> {
                 && !files.rows.iter().any(says_yes_twice)
         };
         if let Some(at) = (1..first.len()).find(are_sides) {
-            ledger.remark(say!(
+            ledger.remark(Check::YesAndNo, say!(
                 "the first row is counted as a ballot on several motions; if “{}” and “{}” head the answers to one, mark each ballot with x below one of them",
                 visible(&first[at - 1]), visible(&first[at])
             ));
@@ -95,12 +95,12 @@ impl LooseEnds<'_> {
             let doubt = taken_for_heading(top);
             let decides = || self.depends_on_rows(&files.headers, &[std::slice::from_ref(top)], u64::saturating_add);
             if is_listed || (is_personal_name(top) && !heads_vote(top) && has_people()) {
-                ledger.doubt(&files.display_name, doubt, is_listed && decides(), []);
+                ledger.doubt(Check::HeaderOrData, &files.display_name, doubt, is_listed && decides(), []);
             } else if is_surname(top)
                 && (!files.headers.contains(top) || decides())
                 && files.rows.iter().flatten().any(|cell| is_surname(cell) && !is_answer(cell))
             {
-                ledger.remark(doubt);
+                ledger.remark(Check::HeaderOrData, doubt);
             } else if !files.headers.contains(top) {
                 ledger.tell(doubt);
             }
@@ -122,7 +122,7 @@ impl LooseEnds<'_> {
         let silent =
             files.rows.iter().filter(|row| votes.iter().all(|at| row.get(*at).is_some_and(String::is_empty))).count();
         if silent > 0 && self.request.is_unreconciled() {
-            ledger.remark(say!(
+            ledger.remark(Check::BlankBallots, say!(
                 "voters with an empty row ({silent}) count towards the quorum; if they were absent, delete their rows"
             ));
         }
@@ -138,7 +138,7 @@ impl LooseEnds<'_> {
             let gaps = vec![&[][..]; files.paths.len()];
             let decides = self.depends_on_rows(headers, &gaps, u64::saturating_sub);
             let delete = Answer::advice(say!("Delete any row that is no ballot."));
-            ledger.doubt(file, say!("empty rows are counted as blank ballots"), decides, [delete]);
+            ledger.doubt(Check::BlankBallots, file, say!("empty rows are counted as blank ballots"), decides, [delete]);
         }
         if !files.side.is_empty() {
             ledger.guess(Answer::new([Argument::column("none", range(&files.side))], say!("no votes of its own")));
@@ -228,7 +228,7 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
             "the empty lines of {name} are not counted ({empty}); if they are blank ballots, write “blank” in each"
         );
         let matters = |paper: &Paper| paper.changes_outcome(&paper.votes, paper.invalid().saturating_add(empty as u64));
-        ledger.doubt(&open.called(), doubt, Paper::of_table(papers, taken).any(matters), []);
+        ledger.doubt(Check::BlankBallots, &open.called(), doubt, Paper::of_table(papers, taken).any(matters), []);
     }
     let files = open.files.iter().filter(|_| reading.facts.ballots).map(|file| (&file.path, &file.wanted));
     for head in searched(files.collect(), request) {
@@ -236,7 +236,7 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
     }
     let has_people = || reading.options().any(|(_, name, _)| is_personal_name(name));
     if let Some(name) = last_of_people(&open.headers).filter(|_| reading.facts.ballots && has_people()) {
-        ledger.remark(taken_for_heading(name));
+        ledger.remark(Check::HeaderOrData, taken_for_heading(name));
     }
     let strays = counted_strays(taken, request);
     ask_about_heading(strays.iter(), &open.called(), &open.headers, request, ledger);
@@ -259,7 +259,7 @@ pub(crate) fn counted_strays(taken: &TableReading, request: &Request) -> Vec<Str
 fn doubt_header(head: &Head, is_header: impl Fn(&str) -> bool, ledger: &mut Ledger) {
     let first = head.first_ballot.and_then(|at| head.first_rows(at + 1).ok()?.pop()).unwrap_or_default();
     if let Some(cell) = first.iter().rfind(|cell| !cell.is_empty() && is_header(cell)) {
-        ledger.remark(taken_for_heading(cell));
+        ledger.remark(Check::HeaderOrData, taken_for_heading(cell));
     }
 }
 
@@ -312,7 +312,12 @@ fn ask_about_heading<'s>(
         )),
         Answer::new(skips(&[heading], headers), say!("no, add them up")),
     ];
-    ledger.ask(file, say!("Are the ballots below “{}” those of another vote?", visible(&heading.label)), ways);
+    ledger.ask(
+        Check::VotesAddedUp,
+        file,
+        say!("Are the ballots below “{}” those of another vote?", visible(&heading.label)),
+        ways,
+    );
 }
 
 /// Leaving out what could be a ballot is a guess, which `--strict` does not allow.
@@ -325,7 +330,7 @@ fn doubt_left_out(strays: &[&Stray], file: &str, headers: &[String], decides: De
     let options: Vec<_> = labels.iter().map(|label| Argument::same(label, label)).collect();
     let ways = [skips.clone(), Answer::new(options.clone(), say!("count all rows"))];
     let doubt = say!("some rows are taken for remarks ({}), and are not counted", strays.len());
-    ledger.doubt(file, doubt, decides(strays), ways);
+    ledger.doubt(Check::StrayRows, file, doubt, decides(strays), ways);
     ledger.guess(skips);
     let all = Argument::typed(&options);
     ledger.tell(Remark::new(&say!("If a row that is taken for a remark is a ballot, add its option: {all}"), options));
@@ -350,7 +355,13 @@ fn doubt_counted<'s>(
     let (options, count) = (skips(&strays, headers), strays.len());
     let doubt =
         say!("some rows look like headings, remarks, signatures or unused lines ({count}), and are counted as ballots");
-    ledger.doubt(file, doubt, decides(&strays), [Answer::new(options.clone(), say!("leave these rows out"))]);
+    ledger.doubt(
+        Check::StrayRows,
+        file,
+        doubt,
+        decides(&strays),
+        [Answer::new(options.clone(), say!("leave these rows out"))],
+    );
     let all = Argument::typed(&options);
     ledger.tell(Remark::new(&say!("To leave out the rows that look like no ballots, add {all}"), options));
 }

@@ -6,7 +6,7 @@ use saylau_tally::message::say;
 
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Argument, Remark};
+use crate::ask::{Argument, Check, Remark};
 use crate::propose::ballots::BallotSet;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -71,6 +71,6 @@ fn check(headers: &[String], at: usize, choices: &[usize], request: &Request, le
         let options = [Argument::column("choice", at + 1), Argument::column("votes", range(votes))];
         let (name, all) = (visible(&headers[choices[0]]), Argument::typed(&options));
         let text = say!("headers such as “{name}” are taken for the choices; if each row is a candidate, add {all}");
-        ledger.remark(Remark::new(&text, options));
+        ledger.remark(Check::Transposed, Remark::new(&text, options));
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use saylau_tally::message::{Message, say};
 
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::request::Request;
 use crate::words::choices::{has_yes, is_personal_name, role};
 use crate::words::near::may_be_same_name;
@@ -79,9 +79,12 @@ pub(super) fn check(
                 });
             } else if is_likely || is_same || are_motions || own.is_office() || theirs.is_office() {
                 let [one, other] = pair;
-                ledger.remark(sanitized(&say!(
-                    "“{one}” and “{other}” each have a result; if they are one vote, give it one title everywhere"
-                )));
+                ledger.remark(
+                    Check::NearTitles,
+                    sanitized(&say!(
+                        "“{one}” and “{other}” each have a result; if they are one vote, give it one title everywhere"
+                    )),
+                );
             }
         }
     }
@@ -101,7 +104,7 @@ pub(super) fn ask(mut twins: Vec<[&str; 2]>, file: &str, ledger: &mut Ledger) {
         Answer::new(twins.iter().map(|[one, other]| Argument::same(other, one)), say!("yes, add them up")),
         Answer::new(twins.iter().map(|[_, other]| Argument::same(other, other)), say!("no, each stands alone")),
     ];
-    ledger.ask(file, question(one, other), ways);
+    ledger.ask(Check::NearTitles, file, question(one, other), ways);
 }
 
 pub(super) fn question(one: &str, other: &str) -> Message {

@@ -9,9 +9,9 @@ use saylau_statement::says_total;
 use saylau_tally::message::say;
 
 use super::law::{Law, sum};
-use crate::ask::Answer;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Check};
 use crate::propose::totals::sheets::is_summary;
 use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{counts_invalid, is_personal_name};
@@ -108,7 +108,10 @@ impl<'h> Uncounted<'h> {
             let is_blank =
                 (place.is_some() || !label.contains(char::is_alphabetic)) && !is_counted(label) && is_form(&choices);
             if ((self.lacks_header || self.sheet.is_none()) && is_part && names_place(label)) || is_blank {
-                ledger.remark(say!("“{}” is named like a part of this vote, and is not counted", visible(name)));
+                ledger.remark(
+                    Check::UncountedTable,
+                    say!("“{}” is named like a part of this vote, and is not counted", visible(name)),
+                );
             }
             return;
         };
@@ -125,11 +128,11 @@ impl<'h> Uncounted<'h> {
                 "“{name}” has votes that would change the outcome, and cannot be added to the others. Does it count?"
             );
             let advice = Answer::advice(say!("If so, put its votes into the table that is counted."));
-            ledger.ask(&self.called, question, [advice, skip]);
+            ledger.ask(Check::UncountedTable, &self.called, question, [advice, skip]);
         } else if let Some(header) = first.header.map(visible) {
-            ledger.remark(say!("“{name}” is not counted, though it has choices under “{header}”; if these are votes, put them into the table that is counted"));
+            ledger.remark(Check::UncountedTable, say!("“{name}” is not counted, though it has choices under “{header}”; if these are votes, put them into the table that is counted"));
         } else {
-            ledger.remark(say!("“{name}” has figures, and is not counted"));
+            ledger.remark(Check::UncountedTable, say!("“{name}” has figures, and is not counted"));
         }
     }
 

@@ -10,8 +10,8 @@ use saylau_statement::compile::{Caveats, visible};
 use saylau_tally::finding::{Code, SetAside};
 use saylau_tally::message::say;
 
-use crate::ask::Answer;
 use crate::ask::error::DraftError;
+use crate::ask::{Answer, Check};
 use crate::compile::originals::Originals;
 use crate::compile::{Draft, Stated};
 use crate::request::Request;
@@ -75,6 +75,7 @@ impl Attempt {
             "Give it a cell for each column and whole numbers for its figures, or take it out if it is only a note."
         );
         Err(DraftError::ask(
+            Check::MistypedFigure,
             format!("{}:{}", place.file, place.line),
             say!("The row “{}” cannot be counted [{code}].", visible(row)),
             [Answer::advice(advice)],

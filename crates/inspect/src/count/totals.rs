@@ -12,6 +12,7 @@ use saylau_statement::compile::Caveats;
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
 
+use crate::ask::Check;
 use crate::ask::error::{DraftError, TallyError};
 use crate::compile::copy::from_copy;
 use crate::compile::figures::Figures;
@@ -128,7 +129,7 @@ pub(crate) fn count_copy(
         let question = say!(
             "the table is too long to be held in memory, and no description fits its beginning; describe it as docs/guides/describing.md shows"
         );
-        return Err(DraftError::ask(long.open.called(), question, []).into());
+        return Err(DraftError::ask(Check::TooLong, long.open.called(), question, []).into());
     }
     let mut figures = Figures::from_tables(results, &request.choices);
     if are_places(results, &request.choices) {
@@ -145,7 +146,11 @@ pub(crate) fn count_copy(
     // The engine warns of what a workbook hides only if it reads the workbook itself.
     let mut caveats = caveats.clone();
     for file in results.iter().flat_map(|taken| &taken.open.files) {
-        let hidden = file.unseen().remarks().into_iter().map(|remark| in_sheet(&file.public_name(), remark));
+        let hidden = file
+            .unseen()
+            .remarks()
+            .into_iter()
+            .map(|remark| (Check::WorkbookContent.code(), in_sheet(&file.public_name(), remark)));
         caveats.warnings.extend(hidden.filter(|warning| !caveats.warnings.contains(warning)).collect::<Vec<_>>());
     }
     let mut attempt = Attempt::run(

@@ -34,8 +34,8 @@ pub(super) fn plan(sorted: &ClassifiedTables, request: &Request) -> Result<Optio
     let Some(mut plan) = ballots::plan(&stated, false)? else { return Ok(None) };
     plan.reading.unsettled.push(relation);
     let mut election = Election::new(plan, request)?;
-    for warning in ledger.into_warnings() {
-        election.remark(warning);
+    for (check, warning) in ledger.into_warnings() {
+        election.remark(check, warning);
     }
     election.finished().map(Some)
 }

@@ -8,9 +8,9 @@ use saylau_tally::message::{Message, say};
 
 use super::members;
 use super::reading::{self, choose_reading};
-use crate::ask::Remark;
 use crate::ask::common::leave_out;
 use crate::ask::error::{DraftError, TallyError};
+use crate::ask::{Check, Remark};
 use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
 use crate::count::totals::expected_votes;
@@ -301,7 +301,7 @@ pub(super) fn not_counted(label: &str, why: &Message) -> Message {
 /// Converts result tables into sources that are used only to check the count of ballots.
 pub(super) fn check_sources(results: &[TableReading], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
     let source = |taken: &TableReading| {
-        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::ask(taken.open.called(), say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""), []))?;
+        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::ask(Check::UnlikeFiles, taken.open.called(), say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""), []))?;
         Ok(Source::of_table(taken.open, Remarks::default(), Contents::Results(described.listed().into())))
     };
     results.iter().map(source).collect()

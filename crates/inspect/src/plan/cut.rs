@@ -8,7 +8,7 @@ use super::classify::{ClassifiedTables, classify_sheets};
 use super::reading::choose_reading;
 use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone};
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Argument, Remark};
+use crate::ask::{Argument, Check, Remark};
 use crate::check::named_votes::name_different_votes;
 use crate::check::totals::sheets::{are_explained, kept_apart, ways_to_count};
 use crate::count::totals::expected_votes;
@@ -128,6 +128,7 @@ pub(super) fn assumption(
         let last = &tables[tables.len() - 1];
         let line = last.table.head_line.filter(|_| !last.table.turned).map(|line| format!(":{line}"));
         return Err(DraftError::ask(
+            Check::SeveralTables,
             last.open.called() + &line.unwrap_or_default(),
             question,
             ways_to_count(tables, choices),

@@ -17,7 +17,7 @@ use super::members;
 use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::ballots::register;
 use crate::compile::source::Source;
 use crate::open::heads::Head;
@@ -106,9 +106,10 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
     }
     for file in empty {
         let name = visible(&file.file_name().unwrap_or_default().to_string_lossy());
-        ledger.warn(say!(
-            "{name} has a header and no rows; if it should have ballots, they are missing from this result"
-        ));
+        ledger.warn(
+            Check::EmptyFile,
+            say!("{name} has a header and no rows; if it should have ballots, they are missing from this result"),
+        );
     }
     if choices.kind == DraftKind::Custom && choices.decides() {
         for list in described.lists.iter().chain(&described.unread) {
@@ -287,9 +288,12 @@ impl DescribedFiles {
                         members::warn(&heads, &header, ledger);
                     }
                     for name in heads.iter().filter(|head| head.is_cut_off).map(|head| visible(&head.name())) {
-                        ledger.remark(say!(
-                            "the last row of {name} ends after its first cell; check that the file is not cut off"
-                        ));
+                        ledger.remark(
+                            Check::CutOffFile,
+                            say!(
+                                "the last row of {name} ends after its first cell; check that the file is not cut off"
+                            ),
+                        );
                     }
                     let vote = vote_of(&heads[0], request);
                     self.ballots.push((FileSet { is_second, vote, ..files }, heads));
@@ -314,6 +318,7 @@ impl DescribedFiles {
             let path = paths.iter().find(|path| file.starts_with(&*path.to_string_lossy())).unwrap_or(&paths[0]);
             let skip = leave_out("file", &path.file_name().unwrap_or_default().to_string_lossy());
             return Err(BallotContext { file, ..asking.clone() }.unclear(
+                Check::UncountedTable,
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
                 [
                     Answer::new([Argument::new("voters", "FILE").with_placeholder()], say!("how many may vote")),

@@ -11,7 +11,7 @@ use super::classify::not_counted;
 use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Remark};
+use crate::ask::{Answer, Check, Remark};
 use crate::check::ballots::register::has_numbers;
 use crate::open;
 use crate::open::heads::Head;
@@ -67,7 +67,7 @@ pub(super) fn warn(heads: &[Head], header: &str, ledger: &mut Ledger) {
         let (name, header, options) = (visible(&head.name()), visible(header), skip(head).arguments);
         let text =
             say!("“{header}” in “{name}” is counted as a vote; if that is only a list of members, add {}", options[0]);
-        ledger.remark(Remark::new(&text, options));
+        ledger.remark(Check::NotAVote, Remark::new(&text, options));
     }
 }
 

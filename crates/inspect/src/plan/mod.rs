@@ -38,7 +38,7 @@ use crate::amend::plan::Plan;
 use crate::amend::{Election, below};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::compile::Draft;
 use crate::count::is_countable;
 use crate::request::choices::DraftKind;
@@ -187,6 +187,7 @@ fn recognised(paths: &[InputPath], options: &Options) -> Result<Option<(Profile,
     let ways =
         all.iter().map(|(profile, _)| Answer::new([Argument::new("profile", profile.name())], Message::default()));
     Err(DraftError::ask(
+        Check::SeveralReadings,
         paths[0].display().to_string(),
         say!("It has the columns of several profiles. Which one describes it?"),
         ways,

@@ -11,6 +11,7 @@ use saylau_tally::message::{Message, say};
 
 use super::alternatives;
 use crate::Role;
+use crate::ask::Check;
 use crate::ask::common::{each_sheet_alone, is_the_runoff};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{self, Answer, Argument};
@@ -310,7 +311,7 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         }
     }
     DraftError::Asked(vec![
-        ask::Question::new(file, sanitized(&say!("{} [{check}]", question.text)), answers).with_details(lines),
+        ask::Question::new(registered(check), file, sanitized(&question.text), answers).with_details(lines),
     ])
 }
 
@@ -319,4 +320,18 @@ fn is_plausible(open: &OpenTable, reading: &Reading) -> bool {
     let aside = reading.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(_))).count();
     let mut options = reading.options();
     options.any(|(.., votes)| *votes > 0) && aside <= (open.table.rows() / ROWS_PER_SET_ASIDE).max(2)
+}
+
+/// Returns the code under which an objection of the reader of tables is reported.
+fn registered(objection: &str) -> Check {
+    match objection {
+        "no-reading" | "no-header" | "lost-letters" | "mostly-empty" | "many-set-aside" => Check::NoReading,
+        SEVERAL_READINGS => Check::SeveralReadings,
+        "fractions" | "no-whole-numbers" | "percentages" | "too-large" | "same-for-all" | "flags" | "ranks"
+        | "ages" => Check::NotVotes,
+        "no-rival" | "no-total" | "counts-voters" => Check::CandidateMayBeTotal,
+        SUMS_OF_PLACES => Check::CountedTotal,
+        IN_SEVERAL_FILES | "repeated" | "held-twice" => Check::CountedTwice,
+        _ => Check::UnconfirmedReading,
+    }
 }

@@ -13,7 +13,7 @@ use crate::amend::plan::Plan;
 use crate::ask::common::{add_up, are_parts, count_apart, leave_out, may_be_summary, save_sheets};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Question, Remark};
+use crate::ask::{Answer, Argument, Check, Question, Remark};
 use crate::open::heads::Head;
 use crate::open::{files, wanted};
 use crate::propose::totals::sheets::is_summary;
@@ -84,8 +84,13 @@ fn about_sheets(error: &Error, request: &Request) -> Option<TallyError> {
     };
     let ways = unlike::all_sheets(request).into_iter().chain([save_sheets(), count_apart()]);
     Some(
-        DraftError::ask(error.file().to_owned(), are_parts(&quoted_names(names.iter().map(String::as_str))), ways)
-            .into(),
+        DraftError::ask(
+            Check::SeveralTables,
+            error.file().to_owned(),
+            are_parts(&quoted_names(names.iter().map(String::as_str))),
+            ways,
+        )
+        .into(),
     )
 }
 
@@ -94,6 +99,7 @@ fn about_layouts(request: &Request) -> Option<TallyError> {
     let ways = unlike::answers(request).filter(|ways| !ways.is_empty())?;
     Some(
         DraftError::ask(
+            Check::UnlikeFiles,
             request.paths[0].display().to_string(),
             say!("The files have different layouts. Are they parts of one vote?"),
             ways,

@@ -8,6 +8,7 @@ use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
+use crate::ask::Check;
 use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::check::names::Rows;
@@ -182,10 +183,10 @@ fn by_list(
                 || listed.iter().all(|other| other.constituency.is_some() == one.constituency.is_some()))
     };
     for one in listed.iter().filter(|one| is_missed(one) && !found.contains(&(&one.name, &one.code))) {
-        ledger.warn(sanitized(&say!(
-            "“{}” is in the list of candidates, and no table has a figure for this name",
-            one.name
-        )));
+        ledger.warn(
+            Check::MissingCandidate,
+            sanitized(&say!("“{}” is in the list of candidates, and no table has a figure for this name", one.name)),
+        );
     }
     let mut spellings = BTreeMap::new();
     for (written, name) in meant.into_iter().filter(|(written, name)| written != name) {

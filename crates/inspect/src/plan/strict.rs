@@ -12,7 +12,7 @@ use super::planned;
 use crate::amend::plan::Plan;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Question};
+use crate::ask::{Answer, Argument, Check, Question};
 use crate::compile::in_memory_input;
 use crate::open::lists::List;
 use crate::request::Request;
@@ -31,6 +31,7 @@ pub(super) fn check(plan: &Plan, request: &Request) -> Result<(), DraftError> {
     let is_whole =
         open.iter().all(|answer| !answer.arguments.is_empty()) && gives_the_same(&all, plan, request) == Some(true);
     let question = Question::new(
+        Check::Strict,
         request.paths[0].display().to_string(),
         say!("--strict allows no guess and no loose end. Settle each of these:"),
         open,

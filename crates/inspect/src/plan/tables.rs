@@ -25,7 +25,7 @@ use crate::amend::plan::Plan;
 use crate::ask::common::{add_up, are_parts, count_only, each_sheet_alone};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Remark};
+use crate::ask::{Answer, Check, Remark};
 use crate::check;
 use crate::check::law::Law;
 use crate::check::layout::Layout;
@@ -228,6 +228,7 @@ fn remove_exports(tables: &mut Vec<OpenTable>, exports: &[Export]) -> Result<(),
         return Ok(());
     };
     Err(DraftError::ask(
+        Check::UncountedTable,
         lost.path.display().to_string(),
         say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
         [Answer::advice(say!("If it has ballots, copy them below the others. If not, count without it."))],
@@ -332,7 +333,7 @@ fn unread_sheets<'o>(
     }
     let apart = (!is_one_contest(&request.choices)).then(each_sheet_alone);
     let answers = [add_up()].into_iter().chain(apart).chain([count_only("sheet", names[0])]);
-    Err(DraftError::ask(first.called(), are_parts(&quoted_names(names)), answers))
+    Err(DraftError::ask(Check::SeveralTables, first.called(), are_parts(&quoted_names(names)), answers))
 }
 
 /// Plans a table whose rows turned out to be ballots by the column of their choice. As a table, they would lose the
@@ -443,16 +444,21 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
         check::totals::sheets::check_files(&sorted.results, &request.choices, &mut ledger);
     }
     if let Some(warning) = sorted.warning.take() {
-        ledger.remark(warning);
+        ledger.remark(Check::SeveralTables, warning);
     }
     if let Some(warning) = other_sheets_warning(first.open, request).filter(|_| sorted.results.len() == 1) {
-        ledger.warn(warning);
+        ledger.warn(Check::UncountedTable, warning);
     }
     for left_out in &sorted.left_out {
         ledger.guess(Answer::advice(left_out.clone()));
     }
     sorted.left_out.extract_if(.., |note| request.choices.decides() && sorted.doubtful.contains(note)).for_each(
-        |note| ledger.remark(say!("{note}; if these are two stations, give each table a column with its number")),
+        |note| {
+            ledger.remark(
+                Check::TakenForRepeat,
+                say!("{note}; if these are two stations, give each table a column with its number"),
+            )
+        },
     );
     ledger.ensure_settled()?;
     sorted
@@ -561,14 +567,16 @@ fn count_classified(
         attempt.ensure_objection_shows()?;
     }
     // The header may mean something else, or the votes of a candidate may be missing from every row.
-    let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
+    let unchecked = results.iter().filter_map(|taken| Some((Check::TotalDiffers.code(), taken.unchecked_warning()?)));
     let copied = results.iter().filter(|_| attempt.originals.is_some() && is_one_contest(choices));
-    let empty = copied.filter_map(gaps::lost_in_copy).filter(|warning| !caveats.warnings.contains(warning));
-    let apart = (is_apart && !are_sheets && may_be_parts(&results)).then(|| not_added(&results, choices));
-    let warnings: Vec<Message> = unchecked.chain(empty).chain(apart).collect();
+    let empty = copied.filter_map(|taken| Some((Check::MissingFigure.code(), gaps::lost_in_copy(taken)?)));
+    let apart = (is_apart && !are_sheets && may_be_parts(&results))
+        .then(|| (Check::VoteSplit.code(), not_added(&results, choices)));
+    let warnings: Vec<_> =
+        unchecked.chain(empty.filter(|warning| !caveats.warnings.contains(warning))).chain(apart).collect();
     let mut reading = Shown::default();
     if !warnings.is_empty() && choices.decides() {
-        reading.unsettled.extend(warnings.iter().cloned().map(Answer::advice));
+        reading.unsettled.extend(warnings.iter().map(|(_, warning)| Answer::advice(warning.clone())));
         let others = caveats.warnings.iter().filter(|other| !warnings.contains(other));
         (attempt, _) =
             attempted(&Caveats { warnings: warnings.iter().chain(others).cloned().collect(), ..caveats.clone() })?;

@@ -13,8 +13,8 @@ use saylau_statement::{DraftRule, Paper};
 use saylau_tally::law::Edition;
 use saylau_tally::message::Message;
 
-use crate::ask::Answer;
 use crate::ask::error::{DraftError, TallyError};
+use crate::ask::{Answer, Check};
 use crate::open::strays::Stated;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
@@ -57,19 +57,19 @@ impl BallotContext<'_> {
     }
 
     /// Builds the error that asks the user `question` about the current file, with the `ways` to answer it.
-    pub(crate) fn ask(&self, question: Message, ways: impl IntoIterator<Item = Answer>) -> Stop {
-        DraftError::ask(self.file.clone(), question, ways).into()
+    pub(crate) fn ask(&self, check: Check, question: Message, ways: impl IntoIterator<Item = Answer>) -> Stop {
+        DraftError::ask(check, self.file.clone(), question, ways).into()
     }
 
     /// Asks `question` if the user's options imply ballots; otherwise returns [`Stop::NoBallots`], so that another
     /// reader can try.
-    pub(crate) fn unclear(&self, question: Message, ways: impl IntoIterator<Item = Answer>) -> Stop {
-        if self.insists { self.ask(question, ways) } else { Stop::NoBallots }
+    pub(crate) fn unclear(&self, check: Check, question: Message, ways: impl IntoIterator<Item = Answer>) -> Stop {
+        if self.insists { self.ask(check, question, ways) } else { Stop::NoBallots }
     }
 
     /// Builds the error that rejects the user's options or files, with the reason `why` and no answers to choose from.
     pub(crate) fn refuse(&self, why: Message) -> Stop {
-        self.ask(why, [])
+        self.ask(Check::UnusableInput, why, [])
     }
 
     /// Whether a voter may have a ballot for a list and one for a candidate.

@@ -12,6 +12,7 @@ use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::Code;
 
+use crate::ask::Check;
 use crate::ask::common::how_many_votes;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
@@ -203,5 +204,5 @@ pub(crate) fn votes_each_question(file: &str, loaded: &Loaded, choices: &DraftCh
     let contests = loaded.election.contests.iter().zip(&loaded.counts);
     let (several, all, most) = contests.filter(|(contest, _)| is_assumed(contest)).find_map(too_many)?;
     let (question, ways) = how_many_votes(several, all, choices.likely_votes(most));
-    Some(DraftError::ask(file.to_owned(), question, ways))
+    Some(DraftError::ask(Check::VotesEach, file.to_owned(), question, ways))
 }

@@ -6,6 +6,7 @@ use saylau_tally::message::Message;
 
 use super::choices::DraftChoices;
 use crate::Role;
+use crate::ask::Check;
 use crate::ask::error::DraftError;
 
 /// What `--column` calls the headers of a table, where they name its motions.
@@ -56,7 +57,7 @@ impl<'t> ColumnOption<'t> {
 
     /// The error for when this option cannot be applied.
     pub(crate) fn refused(&self, why: Message) -> DraftError {
-        DraftError::ask(format!("`--column {}`", self.text), why, [])
+        DraftError::ask(Check::UnusableInput, format!("`--column {}`", self.text), why, [])
     }
 
     /// Resolves the option's columns to zero-based indices. `names` has each column's name and full header.

@@ -13,6 +13,7 @@ use saylau_tally::message::{Message, say};
 use super::OpenTable;
 use super::headers::{holds_remarks, roles_from_headers};
 use crate::Role;
+use crate::ask::Check;
 use crate::ask::error::DraftError;
 use crate::request::choices::DraftChoices;
 use crate::request::columns::ColumnOption;
@@ -36,7 +37,7 @@ impl AssignedRole {
     }
 
     pub(crate) fn refused(&self, why: Message) -> DraftError {
-        DraftError::ask(format!("`--column {}`", self.text), why, [])
+        DraftError::ask(Check::UnusableInput, format!("`--column {}`", self.text), why, [])
     }
 }
 

@@ -228,7 +228,8 @@ fn say_by_code<'f>(
         let place = finding.place.as_ref().map(|place| format!("{}: ", findings_csv::place(place))).unwrap_or_default();
         let severity =
             words.plain(if finding.severity == Severity::Blocking { "severity-error" } else { "severity-warning" });
-        let _ = writeln!(text, "{severity}[{}]: {place}{}", finding.code, message.with_station(words.language()));
+        let code = finding.check().unwrap_or(&finding.code);
+        let _ = writeln!(text, "{severity}[{code}]: {place}{}", message.with_station(words.language()));
         if first_of_code && !message.help.is_empty() {
             let _ = writeln!(text, "  → {}", message.help);
         }

@@ -56,7 +56,8 @@ pub struct Caveats {
     /// Whether the ballot paper was given; `None` if the contests say so.
     pub is_paper_given: Option<bool>,
     pub assumed: Vec<Assumed>,
-    pub warnings: Vec<Message>,
+    /// Each with the code of its check.
+    pub warnings: Vec<(&'static str, Message)>,
 }
 
 impl Caveats {
@@ -70,8 +71,9 @@ impl Caveats {
                 .iter()
                 .for_each(|is| toml.key("ballot_paper", &text(if *is { "given" } else { "as-found" })));
         }
-        for warning in &self.warnings {
+        for (check, warning) in &self.warnings {
             toml.line("\n[[warning]]  # The result repeats it. Take it out once you have checked it.");
+            toml.key("check", &text(check));
             toml.key("text", &Assumed::from(warning.clone()).text());
         }
         toml.text

@@ -12,7 +12,7 @@ use saylau_tally::message::say;
 
 use super::whole::respelt;
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::folder;
 use crate::open::results::{entries, is_result, results_in};
 use crate::request::Request;
@@ -44,7 +44,7 @@ pub(super) fn all<'c>(
                 let why = say!(
                     "this is no result; name the folders that the lower commissions signed, each with its record.json and results.csv"
                 );
-                return Err(DraftError::ask(path.display().to_string(), why, []).into());
+                return Err(DraftError::ask(Check::LowerResults, path.display().to_string(), why, []).into());
             }
             found.extend(results.into_iter().map(|result| (result, is_runoff)));
         }
@@ -104,7 +104,7 @@ impl<'c> Arrived<'c> {
         let about = path.display().to_string();
         let Some(part) = received.part() else {
             let why = say!("this is the result of a whole election; its commission has to certify it with --part NAME");
-            return Err(DraftError::ask(about, why, []).into());
+            return Err(DraftError::ask(Check::LowerResults, about, why, []).into());
         };
         let name = respelt(part, same);
         let exact = commissions.iter().find(|one| one.part.as_str() == name);
@@ -117,6 +117,7 @@ impl<'c> Arrived<'c> {
                 Answer::advice(say!("If it is none of them, leave this result out.")),
             ];
             return Err(DraftError::ask(
+                Check::LowerResults,
                 about,
                 say!("Which lower commission is “{part}”? There are {known}."),
                 answers,
@@ -155,7 +156,7 @@ fn ensure_latest(all: &[Arrived]) -> Result<(), DraftError> {
                     commission.part,
                     later.display()
                 );
-                return Err(DraftError::ask(earlier.display().to_string(), why, []));
+                return Err(DraftError::ask(Check::LowerResults, earlier.display().to_string(), why, []));
             }
         }
     }

@@ -28,7 +28,7 @@ use super::plan::Plan;
 use super::text::{ElectionText, day, tables, text_of};
 use super::{Election, is_second};
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::compile::Draft;
 use crate::open::results::is_result;
 use crate::request::Request;
@@ -45,6 +45,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         let meaning = say!("the members as published before the vote: part, name, role and key");
         let answer = Answer::new([Argument::new("lower-commissions", "FILE").with_placeholder()], meaning);
         return Err(DraftError::ask(
+            Check::LowerResults,
             about,
             say!("`saylau certify` adds up signed results. Who has to sign them?"),
             [answer],
@@ -68,6 +69,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         .collect();
     let nothing = || {
         DraftError::ask(
+            Check::LowerResults,
             about,
             say!("no result is of this election; check --kind and --date, and the results with `saylau verify`"),
             [],
@@ -267,7 +269,7 @@ impl Election<'_> {
     fn warn_of(&mut self, mut whole: Whole) {
         whole.warnings.dedup();
         for warning in whole.warnings {
-            self.warn(warning);
+            self.warn(Check::LowerResults, warning);
         }
     }
 }

@@ -9,7 +9,7 @@ use saylau_tally::text::Language;
 use crate::amend::candidates::name;
 use crate::amend::is_second;
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::lists::List;
 use crate::request::choices::DraftKind;
 use crate::request::{ByProfile, Request};
@@ -77,7 +77,7 @@ pub(super) fn ensure_listed(contests: &[Contest], request: &Request) -> Result<(
             let answer =
                 Answer::new([Argument::same(name, "NAME").with_placeholder()], say!("another spelling of NAME"));
             let question = say!("Who is “{name}”? A result has this name, and the table does not.");
-            return Err(DraftError::ask(path.display().to_string(), question, [answer]).into());
+            return Err(DraftError::ask(Check::LowerResults, path.display().to_string(), question, [answer]).into());
         }
     }
     Ok(())

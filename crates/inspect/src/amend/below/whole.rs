@@ -16,7 +16,7 @@ use crate::amend::is_second;
 use crate::amend::runoff::numbered;
 use crate::amend::terms::TERM;
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::request::hints::Hints;
 use crate::words::choices::can_be_id;
 use crate::words::match_key;
@@ -338,7 +338,12 @@ impl<'r> Whole<'r> {
             );
             let answer =
                 Answer::new([Argument::new("candidates", "FILE").with_placeholder()], say!("what this table says"));
-            return Err(DraftError::ask(received.part().unwrap_or_default().to_owned(), question, [answer]));
+            return Err(DraftError::ask(
+                Check::LowerResults,
+                received.part().unwrap_or_default().to_owned(),
+                question,
+                [answer],
+            ));
         }
         Ok(())
     }

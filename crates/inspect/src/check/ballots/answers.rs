@@ -5,7 +5,7 @@ use saylau_tally::message::say;
 
 use super::LooseEnds;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::ballots::BallotSet;
 use crate::words::{Spoilt, answer, is_all};
 
@@ -27,7 +27,7 @@ impl LooseEnds<'_> {
             let advice =
                 say!("If so, mark each ballot with x in one of them. If not, head each column with its motion.");
             let question = say!("Are the columns “{yes}” and “{no}” the answers to one motion?");
-            ledger.ask(&files.display_name, question, [Answer::advice(advice)]);
+            ledger.ask(Check::YesAndNo, &files.display_name, question, [Answer::advice(advice)]);
         }
     }
 
@@ -51,7 +51,12 @@ impl LooseEnds<'_> {
                     Answer::new([Argument::same(cell, "No")], say!("another word for this answer")),
                     Answer::new([Argument::invalid(cell)], say!("a spoilt ballot")),
                 ];
-                return ledger.ask(&files.display_name, say!("Is “{}” a vote against?", visible(cell)), ways);
+                return ledger.ask(
+                    Check::YesAndNo,
+                    &files.display_name,
+                    say!("Is “{}” a vote against?", visible(cell)),
+                    ways,
+                );
             }
         }
     }

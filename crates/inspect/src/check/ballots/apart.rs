@@ -10,9 +10,9 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::Answer;
 use crate::ask::common::{add_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Check};
 use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
 use crate::check::totals::sheets::kept_apart;
 use crate::check::uncounted::{Tally, Uncounted};
@@ -116,9 +116,9 @@ fn check_untitled(election: &Election, all: &[BallotSet], asking: &BallotContext
             labels.iter().any(|label| is_way_of_voting(label))
         };
         if !are_ways || !pair.iter().copied().all(is_untitled) {
-            ledger.remark(kept_apart(&names));
+            ledger.remark(Check::VoteSplit, kept_apart(&names));
         } else {
-            ledger.ask(&asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
+            ledger.ask(Check::VoteSplit, &asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
             break;
         }
     }
@@ -134,7 +134,7 @@ fn check_headless(election: &Election, all: &[BallotSet], ledger: &mut Ledger) {
         let skip = read.files.without(0).and_then(|mut answer| answer.arguments.pop());
         if let Some(skip) = skip.filter(|_| !read.files.is_second && election.contests.iter().any(is_own)) {
             let text = say!("a table without a header is counted as a vote of its own; {skip} leaves it out");
-            ledger.suggest(&text, skip);
+            ledger.suggest(Check::NotAVote, &text, skip);
         }
     }
 }
@@ -171,7 +171,7 @@ pub(crate) fn check_unread(
             );
             let ways =
                 [Answer::advice(say!("If so, give all sheets the same columns.")), leave_out("sheet", &head.name())];
-            ledger.ask(&head.path.display().to_string(), question, ways);
+            ledger.ask(Check::UncountedTable, &head.path.display().to_string(), question, ways);
             continue;
         }
         let file = head.path.file_name().unwrap_or_default().to_string_lossy();

@@ -11,6 +11,7 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use super::weights::ask_about_weights;
 use crate::Role;
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::check::column::LooseColumn;
 use crate::propose::ballots::BallotSet;
@@ -145,7 +146,7 @@ impl LooseEnds<'_> {
         {
             let values: Vec<_> = column.values.iter().map(String::as_str).zip(column.ballots.iter().copied()).collect();
             let (header, values) = (column.display_name(), value_counts(&values));
-            ledger.remark(say!("all rows are counted, although “{header}” has {values}"));
+            ledger.remark(Check::SeveralRounds, say!("all rows are counted, although “{header}” has {values}"));
         }
     }
 

@@ -10,7 +10,7 @@ use saylau_tally::message::{Message, say};
 use crate::Role;
 use crate::ask::common::{add_constituencies, add_up, count_only, each_file_elects, each_sheet_alone};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::rivals;
 use crate::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use crate::propose::ballots::names::Meaning;
@@ -31,6 +31,7 @@ pub(crate) fn check(
     for contest in &election.contests {
         if let Some(paper) = contest.papers.iter().find(|paper| paper.options.is_empty()) {
             return Err(asking.unclear(
+                Check::MissingCandidate,
                 say!(
                     "nobody is chosen on the ballots of “{}”; list who stands there with --candidates FILE",
                     visible(&paper.constituency)
@@ -80,7 +81,11 @@ fn check_constituencies(
     if let Some((sets, same)) =
         disjoint_name_sets(contest, all, false).filter(|_| !contest.is_closed || contest.in_constituencies)
     {
-        return Err(asking.ask(rivals::question(&sets, contest.in_constituencies), same.into_iter().chain(offered())));
+        return Err(asking.ask(
+            Check::DifferentBallotPapers,
+            rivals::question(&sets, contest.in_constituencies),
+            same.into_iter().chain(offered()),
+        ));
     }
     let files = || contest.parts.iter().map(|part| &all[part.table].table).map(|table| &table.columns[table.file()]);
     let is_open = contest.in_constituencies
@@ -88,9 +93,13 @@ fn check_constituencies(
         && !files().any(|files| files.is_told);
     if let Some((sets, _)) = is_open.then(|| disjoint_name_sets(contest, all, true)).flatten() {
         if roles.stations.is_none() && !files().flat_map(|files| &files.values).any(|name| rivals::may_be_part(name)) {
-            return Err(asking.ask(rivals::are_places(&sets), [each_file_elects(), add_up()]));
+            return Err(asking.ask(
+                Check::DifferentBallotPapers,
+                rivals::are_places(&sets),
+                [each_file_elects(), add_up()],
+            ));
         }
-        ledger.remark(rivals::warning(&sets));
+        ledger.remark(Check::DifferentBallotPapers, rivals::warning(&sets));
     }
     let is_lists = |part: &&Part| {
         let read = &all[part.table];
@@ -108,6 +117,7 @@ fn check_constituencies(
         Some(Part { table, area: Some(area), .. }) => {
             let column = &all[*table].table.columns[*area];
             Err(asking.ask(
+                Check::VoteSplit,
                 say!(
                     "“{}” is headed as the constituency, but the same names stand in all of them. Is it one?",
                     column.display_name()
@@ -151,14 +161,14 @@ fn check_society(
         return Ok(());
     };
     if has_stations {
-        ledger.remark(rivals::warning(names));
+        ledger.remark(Check::DifferentBallotPapers, rivals::warning(names));
         return Ok(());
     }
     let sheets = sets().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
     // Marks under different names cannot be added up.
     let together = same.clone().or_else(|| (!contest.is_closed).then(add_up));
     let ways = together.into_iter().chain([each_sheet_alone()]).chain(sheets.map(|sheet| count_only("sheet", sheet)));
-    Err(asking.ask(rivals::are_places(names), ways))
+    Err(asking.ask(Check::DifferentBallotPapers, rivals::are_places(names), ways))
 }
 
 /// Fails if the user named a constituency column although every contest is counted nationwide.

@@ -7,7 +7,7 @@ use saylau_statement::compile::visible;
 
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::copies::{self, Report, Suspicion};
 use crate::propose::ballots::BallotSet;
 use crate::propose::sample::FileSet;
@@ -77,7 +77,7 @@ impl BallotSet {
         {
             let [first, again] = pair
                 .map(|([.., station], input)| format!("“{}” ({})", stations.values[*station], file(*input).called()));
-            ledger.warn(copies::both_counted(&first, &again));
+            ledger.warn(Check::CountedTwice, copies::both_counted(&first, &again));
         }
     }
 }

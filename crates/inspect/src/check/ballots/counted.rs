@@ -10,7 +10,7 @@ use saylau_tally::rules::ranked::{End, Path};
 
 use crate::Role;
 use crate::ask::common::each_sheet_alone;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::compile::Draft;
 use crate::propose::ballots::BallotSet;
 use crate::propose::{BallotContext, Stop, typed_lists};
@@ -112,7 +112,7 @@ fn check_spoilt_rankings(loaded: &Loaded, all: &[BallotSet], asking: &BallotCont
         if reversed.len() > 1 && asking.hints.same.is_empty() {
             ways.insert(0, Answer::new(reversed, say!("no, the highest number is the best")));
         }
-        return Err(asking.ask(question, ways));
+        return Err(asking.ask(Check::Ranks, question, ways));
     }
     Ok(())
 }
@@ -153,5 +153,9 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
         matches!(files.voters.columns[..], [only] if files.hints[only.0] == Some(Role::RowNumber))
     };
     let anew = all.iter().filter(is_numbered).find_map(|read| read.restart_option(all));
-    Err(BallotContext { file, ..asking.clone() }.ask(question, anew.into_iter().chain(ways).chain(joined).chain(apart)))
+    Err(BallotContext { file, ..asking.clone() }.ask(
+        Check::RepeatedVoter,
+        question,
+        anew.into_iter().chain(ways).chain(joined).chain(apart),
+    ))
 }

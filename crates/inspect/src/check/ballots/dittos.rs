@@ -8,7 +8,7 @@ use saylau_tally::message::say;
 use crate::ask::common::lack_contest;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
@@ -51,9 +51,9 @@ pub(crate) fn check(
             ];
             let question =
                 say!("Some ballots have no value of their own under “{header}”. Does the one above hold for them?");
-            return Err(DraftError::ask(files.display_name.clone(), sanitized(&question), ways));
+            return Err(DraftError::ask(Check::MissingLabel, files.display_name.clone(), sanitized(&question), ways));
         } else if has_gaps && election.areas[set] != Some(at) && !asking.has_two_votes() {
-            ledger.remark(lack_contest(header));
+            ledger.remark(Check::MissingLabel, lack_contest(header));
         }
     }
     Ok(())

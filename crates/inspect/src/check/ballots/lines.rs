@@ -6,8 +6,8 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::LooseEnds;
-use crate::ask::Answer;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Check};
 use crate::check::law::sum;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Contest;
@@ -49,7 +49,13 @@ impl LooseEnds<'_> {
         };
         let doubt = say!("“{}” ({figure}) stands apart from the ballots, and is not counted", visible(label));
         let decides = self.request.is_unreconciled() && self.election.contests.iter().any(decides);
-        ledger.doubt(&files.display_name, doubt, decides, [Answer::advice(say!("Give each of these ballots a row."))]);
+        ledger.doubt(
+            Check::InvalidNotCounted,
+            &files.display_name,
+            doubt,
+            decides,
+            [Answer::advice(say!("Give each of these ballots a row."))],
+        );
     }
 }
 
@@ -59,10 +65,13 @@ fn check_counted_lines(BallotSet { table, roles, .. }: &BallotSet, ledger: &mut 
         let spoilt = (0..column.values.len()).filter(|at| column.spoilt[*at].is_some() && column.ballots[*at] == 1);
         for cell in spoilt.map(|at| &column.values[at]) {
             if labelled(std::slice::from_ref(cell)).is_some_and(|(_, figure)| figure != 1) {
-                ledger.remark(say!(
-                    "“{}” counts as one spoilt ballot; if it gives their number, write a row for each in its place",
-                    visible(cell)
-                ));
+                ledger.remark(
+                    Check::OddName,
+                    say!(
+                        "“{}” counts as one spoilt ballot; if it gives their number, write a row for each in its place",
+                        visible(cell)
+                    ),
+                );
             }
         }
     }

@@ -27,7 +27,7 @@ use saylau_tally::message::say;
 use crate::Role;
 use crate::ask::common::{heads_several, may_be_runoff};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign};
 use crate::check::twins::{self, Titled};
 use crate::open::cut::MAX_BYTES;
@@ -86,7 +86,7 @@ impl LooseEnds<'_> {
             self.check_repeated_headers(read, ledger);
             self.check_skipped_questions(read, ledger);
             if let (empty @ 1.., true) = (read.empty_rows(), self.asking.choices.decides()) {
-                ledger.remark(rows::empty_lines(&read.files.paths, empty));
+                ledger.remark(Check::BlankBallots, rows::empty_lines(&read.files.paths, empty));
             }
             rulings::check_unknown(read, ledger);
             self.check_strays(read, ledger);
@@ -96,7 +96,7 @@ impl LooseEnds<'_> {
             read.check_total_rows(self.request, ledger);
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
-                part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
+                part.doubts.iter().for_each(|doubt| ledger.warn(Check::ExportData, say!("in {name}, {doubt}")));
             }
         }
         self.check_named_votes(ledger);
@@ -126,10 +126,13 @@ impl LooseEnds<'_> {
         if columns.len() > 1 {
             let names = quoted_names(columns.iter().map(|at| files.headers[*at].as_str()));
             let option = Argument::column("option", range(&columns));
-            ledger.remark(Remark::new(
-                &say!("{names} are each counted as a vote of yes and no; if they are rivals, add {option}"),
-                [option],
-            ));
+            ledger.remark(
+                Check::YesAndNo,
+                Remark::new(
+                    &say!("{names} are each counted as a vote of yes and no; if they are rivals, add {option}"),
+                    [option],
+                ),
+            );
         }
     }
 
@@ -145,7 +148,7 @@ impl LooseEnds<'_> {
             for header in
                 repeated(open.map(|(header, _)| header.as_str())).into_iter().filter(|header| names_the_choice(header))
             {
-                ledger.remark(heads_several(header));
+                ledger.remark(Check::FurtherTable, heads_several(header));
             }
         }
     }
@@ -183,7 +186,7 @@ impl LooseEnds<'_> {
         let option = Argument::invalid("");
         let text = say!("A voter who left a question empty has no ballot in it; to count a blank one, add {option}");
         if self.request.counts_blank_ballots() {
-            ledger.suggest(&text, option);
+            ledger.suggest(Check::BlankBallots, &text, option);
         } else {
             ledger.tell(Remark::new(&text, [option]));
         }
@@ -207,12 +210,13 @@ impl LooseEnds<'_> {
         if has(&contest.name, "at-most") && first_number(&contest.name) == Some(seats) {
             let ways = [(seats, say!("these ballots are invalid")), (marks, say!("count all rows"))];
             ledger.ask(
+                Check::VotesEach,
                 &self.asking.file,
                 say!("The header allows {seats}, and some ballots have more marks. Do they count?"),
                 ways.map(|(votes, meaning)| Answer::new([Argument::new("votes-each", votes)], meaning)),
             );
         } else {
-            ledger.warn(say!("ballots with up to {marks} marks count, although there {seats|is|are} only {seats} {seats|seat|seats}; --votes-each {seats} makes them invalid"));
+            ledger.warn(Check::VotesEach, say!("ballots with up to {marks} marks count, although there {seats|is|are} only {seats} {seats|seat|seats}; --votes-each {seats} makes them invalid"));
         }
     }
 
@@ -252,7 +256,7 @@ impl LooseEnds<'_> {
         let (names, is_open) = (&table.columns[table.file()], |at: &usize| !table.columns[*at].is_told);
         let are_added = is_one && !files.are_sheets && is_open(&table.file());
         if let Some(at) = are_added.then(|| roles.runoff_file(table)).flatten() {
-            ledger.remark(say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));
+            ledger.remark(Check::PossibleRunoff, say!("“{}” has two names only, and is added to the other file; if it is the runoff, name it with --second-round", visible(&names.values[at])));
         }
         let runoff = |at: usize| Some(visible(&table.columns[at].values[roles.evident_runoff(table, at)?]));
         let is_long = table.ballots.iter().sum::<u64>() > MAX_TYPED_BALLOTS
@@ -260,7 +264,10 @@ impl LooseEnds<'_> {
         let columns = (0..files.headers.len()).chain(files.are_sheets.then(|| table.file()));
         if let Some(name) = columns.filter(|at| is_long && is_open(at) && !roles.choices.contains(at)).find_map(runoff)
         {
-            ledger.remark(may_be_runoff(&name, Argument::new("second-date", "DAY").with_placeholder()));
+            ledger.remark(
+                Check::PossibleRunoff,
+                may_be_runoff(&name, Argument::new("second-date", "DAY").with_placeholder()),
+            );
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::ask::common::counted_as_blank;
 use crate::ask::common::is_not_counted;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::law::Law;
 use crate::check::names::{Figures, Names, Origin, Rows};
 use crate::check::strays::taken_for_heading;
@@ -75,7 +75,7 @@ impl ContestBallots<'_> {
                 Answer::new([option], say!("no, leave it out")),
                 Answer::advice(say!("If so, add its candidates to the list.")),
             ];
-            ledger.ask_about_name(header, asking.file.clone(), sanitized(&question), ways);
+            ledger.ask_about_name(Check::UnlistedName, header, asking.file.clone(), sanitized(&question), ways);
             return Ok(());
         }
         names.are_typed = contest.parts.iter().any(|part| !self.all[part.table].is_from_system());
@@ -141,7 +141,10 @@ impl ContestBallots<'_> {
                 let (names, votes): (Vec<_>, Vec<_>) =
                     rivals.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
                 if law.advances(&names, (&votes, invalid.saturating_sub(*own)), (word, *own)) {
-                    ledger.warn(is_not_counted(word, Some(&names[..]).filter(|_| contest.papers.len() == 1)));
+                    ledger.warn(
+                        Check::NameNotCounted,
+                        is_not_counted(word, Some(&names[..]).filter(|_| contest.papers.len() == 1)),
+                    );
                 }
             }
         }
@@ -162,7 +165,7 @@ impl ContestBallots<'_> {
                 && !is_all(header, "person")
                 && names.depends_on_vote_for(header)
             {
-                ledger.remark(taken_for_heading(header));
+                ledger.remark(Check::HeaderOrData, taken_for_heading(header));
             }
         }
     }
@@ -176,7 +179,7 @@ impl ContestBallots<'_> {
             for (cell, _) in contest.meanings.iter().filter(|(_, meaning)| matches!(meaning, Meaning::Spoilt(_))) {
                 if is_all(cell, "absent") && !asking.hints.invalid.contains(cell) && choice.values.contains(cell) {
                     let option = filter_option(headers, at, cell, RowFilter::skip);
-                    ledger.remark(counted_as_blank(cell, option));
+                    ledger.remark(Check::BlankBallots, counted_as_blank(cell, option));
                 }
             }
         }
@@ -206,7 +209,13 @@ impl ContestBallots<'_> {
             count = cell.lines().count()
         );
         let way = Answer::advice(say!("If so, remove it from the file. Otherwise put the name on one line."));
-        Err(DraftError::ask(self.location(name).unwrap_or_else(|| self.asking.file.clone()), question, [way]).into())
+        Err(DraftError::ask(
+            Check::StrayQuote,
+            self.location(name).unwrap_or_else(|| self.asking.file.clone()),
+            question,
+            [way],
+        )
+        .into())
     }
 
     /// The names that are the first preference on at least one ballot.

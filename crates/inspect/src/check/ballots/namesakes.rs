@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::ballots::table::Column;
 use crate::words::choices::{is_full_name, role};
 use crate::words::near::is_sure_spelling;
@@ -64,7 +64,7 @@ impl LooseEnds<'_> {
                 )
             };
             let one = Answer::new([Argument::column("none", at)], say!("no, it is one"));
-            ledger.ask(&read.files.display_name, question, [apart, one]);
+            ledger.ask(Check::Namesakes, &read.files.display_name, question, [apart, one]);
         }
     }
 
@@ -103,7 +103,7 @@ impl LooseEnds<'_> {
                 Answer::advice(say!("If not, write their choice there.")),
                 Answer::new([Argument::column("choice", choice.option())], say!("yes")),
             ];
-            ledger.ask(&read.files.display_name, question, by_party.into_iter().chain(ways));
+            ledger.ask(Check::BlankBallots, &read.files.display_name, question, by_party.into_iter().chain(ways));
         }
     }
 
@@ -115,7 +115,7 @@ impl LooseEnds<'_> {
             if is_guess && match_key(name) == match_key(usual) && !is_sure_spelling(name, usual) {
                 let option = Argument::same(name, name);
                 let text = say!("“{name}” counts as “{usual}”; if it is another candidate, add {option}");
-                ledger.suggest(&text, option);
+                ledger.suggest(Check::NearNames, &text, option);
             }
         }
     }
@@ -140,11 +140,14 @@ impl LooseEnds<'_> {
             // If most names have several parties, the column holds the voter's party.
             let several = || ballots.iter().filter(|(_, found)| found.len() > 1);
             for ((name, _), found) in several().filter(|_| 2 * several().count() <= ballots.len()) {
-                ledger.warn(say!(
-                    "“{}” is counted as one candidate, and has several parties: {}",
-                    visible(&choice.values[*name]),
-                    quoted_names(found.keys().map(|party| parties.values[*party].as_str()))
-                ));
+                ledger.warn(
+                    Check::Namesakes,
+                    say!(
+                        "“{}” is counted as one candidate, and has several parties: {}",
+                        visible(&choice.values[*name]),
+                        quoted_names(found.keys().map(|party| parties.values[*party].as_str()))
+                    ),
+                );
             }
         }
     }

@@ -6,7 +6,7 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::options::{check_chains, check_left_out};
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::names::Meaning;
@@ -31,19 +31,20 @@ impl LooseEnds<'_> {
             if meant.is_none() && self.counts_as_mark(word) {
                 let question = say!("“{}” is a mark, and counts as a vote. Are these ballots invalid?", visible(word));
                 let advice = say!("If so, write “invalid” in place of their choices.");
-                ledger.ask(&self.asking.file, question, [Answer::advice(advice)]);
+                ledger.ask(Check::Marks, &self.asking.file, question, [Answer::advice(advice)]);
             } else if let Some(name) = self.other_spelling(word) {
                 let (name, option) = (visible(name), option(name));
                 let text =
                     say!("“{name}” is counted as a choice of its own; if it means “{}”, add {option}", visible(word));
-                ledger.suggest(&text, option);
+                ledger.suggest(Check::NearNames, &text, option);
             }
             if !self.is_found(word.trim()) {
                 let option = option(word);
                 match self.header_with(word.trim()) {
-                    Some(header) => ledger.warn(say!(
-                        "{option} changes nothing: this value is under “{header}”, and is not a ballot's choice"
-                    )),
+                    Some(header) => ledger.warn(
+                        Check::OptionEffect,
+                        say!("{option} changes nothing: this value is under “{header}”, and is not a ballot's choice"),
+                    ),
                     None => ledger.note(say!("{option} changes nothing: no ballot has this value.")),
                 }
             }
@@ -62,7 +63,7 @@ impl LooseEnds<'_> {
                 if let Some(name) = repeated(names).pop_first() {
                     let question = say!("“{}” has several columns of marks. Is it one candidate?", visible(name));
                     let advice = say!("If so, move the votes under one heading, and delete the other columns.");
-                    return ledger.ask(&self.asking.file, question, [Answer::advice(advice)]);
+                    return ledger.ask(Check::Marks, &self.asking.file, question, [Answer::advice(advice)]);
                 }
             }
         }

@@ -4,7 +4,7 @@ use saylau_sheets::form::{Holds, Position};
 use saylau_tally::message::say;
 
 use crate::ask::ledger::Ledger;
-use crate::ask::{Argument, Remark};
+use crate::ask::{Argument, Check, Remark};
 use crate::propose::ballots::BallotSet;
 use crate::words::whole_number;
 use crate::words::wording::range;
@@ -24,7 +24,7 @@ impl BallotSet {
             let text = say!(
                 "the numbered columns are taken for the choices; if they are stations, and each row is a candidate, add {all}"
             );
-            ledger.remark(Remark::new(&text, options));
+            ledger.remark(Check::Transposed, Remark::new(&text, options));
         }
     }
 }

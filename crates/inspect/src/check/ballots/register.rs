@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::open::heads::Head;
 use crate::propose::sample::FileSet;
@@ -21,7 +22,7 @@ pub(crate) fn check_weights(list: &Head, ballots: &FileSet, ledger: &mut Ledger)
     let Some(names) = (0..list.headers.len()).find(has_voters) else { return };
     let rows: Vec<&Vec<String>> = rows.iter().filter(|row| is_voter(row, names)).collect();
     if let Some(header) = weights(list, &rows, names + 1) {
-        ledger.remark(say!(
+        ledger.remark(Check::Weights, say!(
             "“{}” has numbers beside the voters under “{}”; if they weigh the ballots, copy them beside those under the header “weight”",
             visible(&list.name()),
             visible(header)

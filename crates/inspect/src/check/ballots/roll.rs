@@ -8,7 +8,7 @@ use saylau_sheets::sheet::text;
 use saylau_tally::message::say;
 
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::lists::List;
 use crate::open::roll;
 use crate::propose::ballots::BallotSet;
@@ -69,6 +69,7 @@ pub(crate) fn check_voters(
                 voters.len()
             );
             ledger.ask(
+                Check::NotOnRoll,
                 &files.display_name,
                 question,
                 [

@@ -12,6 +12,7 @@ use saylau_sheets::sheet::text;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
+use crate::ask::Check;
 use crate::ask::error::stray_quote;
 use crate::ask::ledger::Ledger;
 use crate::open;
@@ -185,7 +186,7 @@ impl BallotSet {
             );
         })?;
         if is_plain && self.files.headers.len() == 1 && empty > 0 {
-            ledger.warn(empty_lines(std::slice::from_ref(path), empty));
+            ledger.warn(Check::BlankBallots, empty_lines(std::slice::from_ref(path), empty));
         }
         swallowing.map_or(Ok(()), |line| Err(stray_quote(path, line)))
     }
@@ -204,7 +205,10 @@ impl BallotSet {
         }
         if let Some(number) = twice.map(|number| visible(text(number))) {
             let header = self.table.columns[at].display_name();
-            ledger.warn(say!("“{header}” has both {number} and {number}.0; each of these rows is counted"));
+            ledger.warn(
+                Check::RepeatedVoter,
+                say!("“{header}” has both {number} and {number}.0; each of these rows is counted"),
+            );
         }
         Ok(())
     }

@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::ask::common::counted_in_favour;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::notes::{Notes, not_applied};
 use crate::open::strays::Stray;
 use crate::propose::ballots::BallotSet;
@@ -93,6 +93,7 @@ impl LooseEnds<'_> {
                 Answer::new(skips, say!("leave these rows out")),
             ];
             ledger.ask(
+                Check::RowStatus,
                 &read.files.display_name,
                 say!("“{header}” cannot change how these ballots count. Are those that it marks invalid?"),
                 ways,
@@ -102,6 +103,7 @@ impl LooseEnds<'_> {
         {
             let question = say!("“{header}” calls ballots with a choice invalid ({rows}). Are they?");
             ledger.ask(
+                Check::RowStatus,
                 &read.files.display_name,
                 question,
                 [
@@ -113,7 +115,7 @@ impl LooseEnds<'_> {
             let text = say!(
                 "ballots that “{header}” calls invalid ({rows}) are counted as votes; --column status={at} makes them invalid"
             );
-            ledger.warn(Remark::new(&text, [Argument::column("status", at)]));
+            ledger.warn(Check::RowStatus, Remark::new(&text, [Argument::column("status", at)]));
         }
     }
 
@@ -127,7 +129,7 @@ impl LooseEnds<'_> {
         }
         // A vote may have slipped into the next column.
         if column.values.iter().take(MAX_TYPED_ROWS).any(|note| read.is_chosen(note)) {
-            return ledger.remark(not_applied(&file_names(&read.files.paths)));
+            return ledger.remark(Check::NoteNotApplied, not_applied(&file_names(&read.files.paths)));
         }
         let open: Vec<bool> = column.values.iter().map(|note| !is_trivial(note)).collect();
         let has_note = |group: usize| open[column.code(group)] && read.has_vote(group);
@@ -140,7 +142,7 @@ impl LooseEnds<'_> {
             let text = say!(
                 "ballots with a note under “{header}” are counted, and the outcome depends on them; if no note makes a ballot invalid, add {option}"
             );
-            ledger.suggest(&text, option);
+            ledger.suggest(Check::NoteNotApplied, &text, option);
         } else {
             let is_ruling = |note: &String| {
                 words::has(note, "defect")
@@ -148,7 +150,7 @@ impl LooseEnds<'_> {
             };
             let rulings: Vec<bool> = column.values.iter().map(is_ruling).collect();
             if read.table.groups().any(|group| rulings[column.code(group)] && read.has_vote(group)) {
-                ledger.remark(not_applied(&file_names(&read.files.paths)));
+                ledger.remark(Check::NoteNotApplied, not_applied(&file_names(&read.files.paths)));
             }
         }
     }
@@ -186,7 +188,7 @@ pub(super) fn check_piles(
         for (code, value) in column.values.iter().enumerate().filter(|(_, value)| rules_out(value)).take(MAX_CATEGORIES)
         {
             if table.groups().any(|group| column.code(group) == code && read.has_vote(group)) {
-                ledger.remark(say!("the ballots of “{}” count for the choices on them; if they must not, write “invalid” in place of those", visible(value)));
+                ledger.remark(Check::RowStatus, say!("the ballots of “{}” count for the choices on them; if they must not, write “invalid” in place of those", visible(value)));
             }
         }
     }
@@ -198,7 +200,7 @@ pub(super) fn check_legends(read @ BallotSet { files, table, .. }: &BallotSet, l
         words::has(title, "struck") && title.split([' ', '=']).next().and_then(words::is_marked) == Some(true)
     };
     if let Some(title) = files.titles.iter().flatten().find(explains_mark) {
-        ledger.remark(counted_in_favour(&visible(title)));
+        ledger.remark(Check::VotesAgainst, counted_in_favour(&visible(title)));
     }
     let is_ruling = |cell: &String| {
         is_sentence(cell) && words::has(cell, "spoilt") && cell.contains(|sign| ('1'..='9').contains(&sign))
@@ -212,7 +214,7 @@ pub(super) fn check_legends(read @ BallotSet { files, table, .. }: &BallotSet, l
         .any(is_ruling)
         && table.groups().all(|group| read.has_vote(group))
     {
-        ledger.remark(say!(
+        ledger.remark(Check::NoteNotApplied, say!(
             "a note speaks of invalid ballots, and all are counted as valid; write “invalid” in place of their choices"
         ));
     }
@@ -255,6 +257,6 @@ pub(super) fn check_unknown(BallotSet { table, roles, .. }: &BallotSet, ledger: 
             column.display_name(),
             Argument::typed(&options)
         );
-        ledger.remark(Remark::new(&text, options));
+        ledger.remark(Check::RowStatus, Remark::new(&text, options));
     }
 }

@@ -3,9 +3,9 @@
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use crate::ask::Answer;
 use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Check};
 use crate::propose::ballots::BallotSet;
 use crate::request::Request;
 
@@ -37,12 +37,13 @@ impl BallotSet {
                 let question =
                     say!("The total is {total}, and the file has {ballots} {ballots|ballot|ballots}. Which is right?");
                 let ways = [Answer::advice(say!("Correct the file.")), as_counted()];
-                ledger.ask(&path.display().to_string(), question, ways);
+                ledger.ask(Check::TotalDiffers, &path.display().to_string(), question, ways);
             } else {
                 let name = visible(&path.file_name().unwrap_or_default().to_string_lossy());
-                ledger.remark(say!(
-                    "the total in {name} is {total}, and the file has {ballots} {ballots|ballot|ballots}"
-                ));
+                ledger.remark(
+                    Check::TotalDiffers,
+                    say!("the total in {name} is {total}, and the file has {ballots} {ballots|ballot|ballots}"),
+                );
             }
         }
     }

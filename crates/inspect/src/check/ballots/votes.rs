@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 
 use crate::ask::common::{counted_as_vote, parts_ballots};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::law::sum;
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
@@ -134,6 +134,7 @@ impl<'v> Vote<'v> {
         let (title, columns) = (visible(self.header), range(&self.columns));
         let answer = |role, meaning| Answer::new([Argument::column(role, &columns)], meaning);
         ledger.ask(
+            Check::NotAVote,
             file,
             say!("Is “{title}” voted on? It may only describe the voter or the ballot."),
             [answer("none", say!("no, leave it out")), answer("choice", say!("count this one"))],
@@ -141,7 +142,7 @@ impl<'v> Vote<'v> {
     }
 
     fn warn(&self, ledger: &mut Ledger) {
-        ledger.remark(counted_as_vote(self.header, &range(&self.columns)));
+        ledger.remark(Check::NotAVote, counted_as_vote(self.header, &range(&self.columns)));
     }
 
     /// Whether there is a sign that this is no vote like the `evident` ones: one of those is headed as the only choice,
@@ -228,7 +229,7 @@ pub(super) fn check_uncontested(
         let all: Vec<usize> = (0..table.file()).filter(|own| *own == at || roles.choices.contains(own)).collect();
         let (title, option) = (column.display_name(), Argument::column("choice", range(&all)));
         let text = say!("“{title}” has one name on all ballots, and is not counted; if it is a vote, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::UncountedColumn, &text, option);
     }
 }
 
@@ -242,6 +243,6 @@ pub(super) fn check_parted(BallotSet { files, table, .. }: &BallotSet, at: usize
     let titles = cells(&[at]);
     let vote_once = || !voter.is_empty() && files.is_whole && cells(&voter).len() == files.rows.len();
     if titles.len() > 1 && (titles.iter().all(|title| is_marked(title[0]).is_some()) || vote_once()) {
-        ledger.remark(parts_ballots(&table.columns[at].display_name(), at));
+        ledger.remark(Check::VoteSplit, parts_ballots(&table.columns[at].display_name(), at));
     }
 }

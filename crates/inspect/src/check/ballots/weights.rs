@@ -6,7 +6,7 @@ use super::LooseEnds;
 use crate::Role;
 use crate::ask::common::{are_weights, may_be_weights};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::ballots::BallotSet;
 use crate::propose::sample::grids::may_have_thousands_separator;
 use crate::words;
@@ -25,9 +25,9 @@ impl LooseEnds<'_> {
         let read = &self.all[table];
         let column = &read.table.columns[at];
         if column.hint.is_none() && !read.is_export() && read.looks_weighted(at, values) {
-            ledger.warn(may_be_weights(&column.display_name(), at + 1));
+            ledger.warn(Check::Weights, may_be_weights(&column.display_name(), at + 1));
         } else if is_unused && words::is_all(&column.header, "bundle-size") {
-            ledger.remark(may_be_weights(&column.display_name(), at + 1));
+            ledger.remark(Check::Weights, may_be_weights(&column.display_name(), at + 1));
         }
     }
 
@@ -47,7 +47,7 @@ impl LooseEnds<'_> {
             let text = say!(
                 "the ballots are weighted by “{name}”, and the outcome depends on it; if each ballot is one vote, add {unused}"
             );
-            ledger.suggest(&text, unused);
+            ledger.suggest(Check::Weights, &text, unused);
         }
     }
 }
@@ -90,8 +90,10 @@ impl BallotSet {
         let cells = || self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
         let is_bare = |cell: &&str| !cell.ends_with('%') && weight_in(cell) > Some(0);
         if let Some((bare, share)) = cells().find(is_bare).zip(cells().find(|cell| cell.ends_with('%'))) {
-            ledger
-                .remark(say!("the weight {bare} stands beside {share}, and is read as {bare}%; write all in one way"));
+            ledger.remark(
+                Check::WeightFormat,
+                say!("the weight {bare} stands beside {share}, and is read as {bare}%; write all in one way"),
+            );
         }
         let is_ambiguous = |cell: &&str, sign: char| cell.contains(sign) && may_have_thousands_separator(cell);
         let (pointed, whole): (Vec<&str>, Vec<&str>) = cells().partition(|cell| cell.contains(point));
@@ -103,7 +105,10 @@ impl BallotSet {
             && (has_hundreds || (all_ambiguous && (!whole.is_empty() || is_unusual_point)))
         {
             let plain = cell.replace(['.', ','], "");
-            ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));
+            ledger.warn(
+                Check::WeightFormat,
+                say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"),
+            );
         } else if let Some(cell) = cells().find(|cell| is_ambiguous(cell, thousands)).filter(|_| pointed.is_empty()) {
             let plain = cell.replace(['.', ','], "");
             ledger.guess(Answer::advice(say!("Write the weight {cell} as {plain}, unless it is a decimal number.")));
@@ -113,5 +118,5 @@ impl BallotSet {
 
 pub(super) fn ask_about_weights(read: &BallotSet, at: usize, ledger: &mut Ledger) {
     let (question, ways) = are_weights(&read.table.columns[at].display_name(), at + 1);
-    ledger.ask(&read.files.display_name, question, ways);
+    ledger.ask(Check::Weights, &read.files.display_name, question, ways);
 }

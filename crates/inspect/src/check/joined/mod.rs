@@ -17,7 +17,7 @@ use super::same_choices::pairs;
 use super::twins;
 use crate::ask::common::count_apart;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::joined::{FileCount, JoinedContest, are_forms, name, options, title};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
@@ -84,7 +84,7 @@ impl Parts<'_> {
                 && !other.is_empty()
                 && 2 * one.intersection(&other).count() <= one.len().min(other.len());
             if are_unrelated || self.are_of_one_room(both) || name_several_votes(&labels, &self.request.choices) {
-                return ledger.remark(added_up(both.iter().map(|file| file.label.as_str())));
+                return ledger.remark(Check::VotesAddedUp, added_up(both.iter().map(|file| file.label.as_str())));
             }
         }
     }
@@ -129,10 +129,13 @@ impl Parts<'_> {
                 let question =
                     say!("It is not clear which vote of the other files {own} belongs to. Is it a part of one?");
                 if twins.is_empty() {
-                    return ledger.ask(file, question, ways);
+                    return ledger.ask(Check::NearTitles, file, question, ways);
                 }
             }
-            ledger.remark(say!("“{}” has the votes of only some files: {own}", visible(&contest.title)));
+            ledger.remark(
+                Check::NearTitles,
+                say!("“{}” has the votes of only some files: {own}", visible(&contest.title)),
+            );
         }
     }
 
@@ -163,15 +166,23 @@ impl Parts<'_> {
                     let same = |full, meaning| Answer::new([Argument::same(short, full)], meaning);
                     let ways = several.iter().map(|full| same(full, say!("another spelling of this name")));
                     let own = same(short, say!("a candidate or list of this name"));
-                    ledger.ask(file, say!("Who is “{}”?", visible(short)), ways.chain([own]));
+                    ledger.ask(Check::NearNames, file, say!("Who is “{}”?", visible(short)), ways.chain([own]));
                 }
             }
         }
         if !sure.is_empty() {
-            ledger.ask(file, say!("Are these the same people: {}?", list_pairs(&sure)), same_or_apart(&sure));
+            ledger.ask(
+                Check::NearNames,
+                file,
+                say!("Are these the same people: {}?", list_pairs(&sure)),
+                same_or_apart(&sure),
+            );
         } else if !strangers.is_empty() {
             let names = quoted_names(strangers);
-            ledger.remark(say!("{names} stand in different files; if two are one candidate, say so with --same"));
+            ledger.remark(
+                Check::NearNames,
+                say!("{names} stand in different files; if two are one candidate, say so with --same"),
+            );
         }
     }
 
@@ -195,14 +206,17 @@ impl Parts<'_> {
                     say!("{} differ in seats, votes for each voter, ranks or weights. Which is right?", names(both));
                 let advice =
                     say!("State --seats and --votes-each, and give ranks or weights in the same form in every file.");
-                return ledger.ask(&both[0].name(), question, [Answer::advice(advice)]);
+                return ledger.ask(Check::UnlikeFiles, &both[0].name(), question, [Answer::advice(advice)]);
             }
             let [one, other] = parts.map(|part| {
                 let stations = &self.files[part.file].loaded.counts[part.contest].stations;
                 sum(stations.iter().filter_map(|station| station.count.account(Account::OnList)))
             });
             if one == other && one > 0 {
-                ledger.remark(say!("{} have the same number of voters, and these are added up too", names(both)));
+                ledger.remark(
+                    Check::EligibleVoters,
+                    say!("{} have the same number of voters, and these are added up too", names(both)),
+                );
             }
         }
     }

@@ -11,7 +11,7 @@ use saylau_tally::message::{Message, say};
 use super::{Parts, names};
 use crate::ask::common::{leave_out, may_be_summary, name_as_place, take_out_repeat};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::ballots::copies::are_the_same_bytes;
 use crate::check::law::sum;
 use crate::propose::ballots::groups::DUPLICATE_BYTES;
@@ -225,6 +225,7 @@ impl Parts<'_> {
             {
                 let name = visible(&other.name());
                 ledger.ask(
+                    Check::CountedTwice,
                     &one.name(),
                     say!("Does “{name}” repeat the votes of other files?"),
                     [skip(other)].into_iter().chain(is_converted.then(name_as_place)),
@@ -232,18 +233,17 @@ impl Parts<'_> {
             } else if let Some(station) = shared.as_deref().map(visible) {
                 // The ballots of one station may be typed in two files.
                 if !(one.are_totals || other.are_totals || is_recount) {
-                    ledger.remark(say!(
-                        "{} both have ballots of station {}, and all are counted",
-                        names(both),
-                        station
-                    ));
+                    ledger.remark(
+                        Check::CountedTwice,
+                        say!("{} both have ballots of station {}, and all are counted", names(both), station),
+                    );
                     continue;
                 }
                 let question = say!("{} both have station {}. Which counts?", names(both), station);
                 let advice =
                     say!("If both have other stations too, take it out of one. If these are two stations, rename one.");
                 let skips = both.into_iter().filter(|_| one.name() != other.name()).map(skip);
-                ledger.ask(&one.name(), question, skips.chain([Answer::advice(advice)]));
+                ledger.ask(Check::CountedTwice, &one.name(), question, skips.chain([Answer::advice(advice)]));
                 asked = true;
             }
         }
@@ -253,10 +253,15 @@ impl Parts<'_> {
         for file in self.doubtful_totals() {
             let (name, options) = (visible(&file.name()), skip(file).arguments);
             let option = Argument::typed(&options);
-            ledger.remark(Remark::new(
-                &say!("the totals of “{name}” are added to the ballots; if they are a count of these, add {option}"),
-                options,
-            ));
+            ledger.remark(
+                Check::CountedTwice,
+                Remark::new(
+                    &say!(
+                        "the totals of “{name}” are added to the ballots; if they are a count of these, add {option}"
+                    ),
+                    options,
+                ),
+            );
         }
     }
 
@@ -288,16 +293,18 @@ impl Parts<'_> {
         let (name, is_open) = (visible(&file.name()), is_sum || !file.is_named_as_place());
         if is_open && (may_sum_up || is_listed) {
             ledger.ask(
+                Check::CountedTwice,
                 &file.name(),
                 say!("Does “{name}” repeat the votes of other files?"),
                 [skip(file), name_as_place()],
             );
         } else if is_equal || is_listed {
-            ledger.remark(say!("“{name}” has the same votes as other files, and is added to them"));
+            ledger
+                .remark(Check::CountedTwice, say!("“{name}” has the same votes as other files, and is added to them"));
         } else if is_near
             || (file.are_totals && is_open && !has_numbers && self.files.len() > 2 && from_all < votes / 2)
         {
-            ledger.remark(may_be_summary(&file.name()));
+            ledger.remark(Check::CountedTotal, may_be_summary(&file.name()));
         }
     }
 
@@ -308,10 +315,10 @@ impl Parts<'_> {
             if !twice.is_empty() {
                 let voters = quoted_names(twice);
                 let question = say!("{} both have a ballot of {voters}. Which counts?", names(both));
-                ledger.ask(&one.name(), question, [take_out_repeat()]);
+                ledger.ask(Check::RepeatedVoter, &one.name(), question, [take_out_repeat()]);
             }
         }
-        self.repeated_voters().for_each(|warning| ledger.remark(warning));
+        self.repeated_voters().for_each(|warning| ledger.remark(Check::RepeatedVoter, warning));
     }
 
     /// The warnings about files that share voters or numbers. They go into the result, so they name nobody.

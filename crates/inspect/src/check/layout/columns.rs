@@ -13,7 +13,7 @@ use crate::Role;
 use crate::ask::common::{counted_as_vote, counted_in_favour, may_be_weights};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::propose::sample::cells::{is_answer, takes_no_side};
 use crate::propose::sample::questions::heads_vote;
 use crate::request::choices::{DraftChoices, DraftKind};
@@ -58,7 +58,7 @@ impl Layout<'_> {
             (quoted_names(columns.iter().map(|at| self.headers[*at].as_str())), quoted_names(own.iter().copied()));
         // Several polls may have the options `A` and `B`.
         if own.len() > 1 && own.iter().filter(|cell| is_marked(cell) == Some(true)).count() != 1 {
-            ledger.remark(say!("{signs} are counted as choices; if {names} are the candidates, mark each vote with x and leave the other cells empty"));
+            ledger.remark(Check::Marks, say!("{signs} are counted as choices; if {names} are the candidates, mark each vote with x and leave the other cells empty"));
             return Ok(());
         }
         let all: BTreeSet<usize> = self.single_votes().chain(columns).collect();
@@ -66,7 +66,7 @@ impl Layout<'_> {
             Answer::advice(say!("If so, mark each vote with x and leave the other cells empty.")),
             Answer::new(all.iter().map(|at| Argument::column("choice", at + 1)), say!("no, each stands alone")),
         ];
-        Err(DraftError::ask(self.file.clone(), say!("Are {names} the candidates of one vote?"), ways))
+        Err(DraftError::ask(Check::Marks, self.file.clone(), say!("Are {names} the candidates of one vote?"), ways))
     }
 
     /// Doubts a vote that is headed by what its voters reject. A society may well vote on whom to drop, and gets a warning.
@@ -79,14 +79,14 @@ impl Layout<'_> {
         let Some(at) = self.single_votes().find(is_open).filter(|_| self.votes.len() == 1) else { return };
         let header = visible(&self.headers[at]);
         if choices.kind == DraftKind::Custom {
-            ledger.remark(counted_in_favour(&header));
+            ledger.remark(Check::VotesAgainst, counted_in_favour(&header));
         } else {
             let advice = say!("If so, write what each voter chose in its place, under the header “choice”.");
             let ways = [
                 Answer::advice(advice),
                 Answer::new([Argument::column("choice", at + 1)], say!("no, it is their choice")),
             ];
-            ledger.ask(&self.file, say!("Does “{header}” say what the voters rejected?"), ways);
+            ledger.ask(Check::VotesAgainst, &self.file, say!("Does “{header}” say what the voters rejected?"), ways);
         }
     }
 
@@ -113,7 +113,7 @@ impl Layout<'_> {
         for at in further.into_iter().filter(|at| self.votes.iter().any(|own| !own.contains(at))) {
             let describes_voter = ["admits", "proxy", "signs"].iter().any(|meaning| is_all(&self.headers[at], meaning));
             if has_bare || is_unexplained(&self.headers[at]) || describes_voter {
-                ledger.remark(counted_as_vote(&self.headers[at], &range(&[at])));
+                ledger.remark(Check::NotAVote, counted_as_vote(&self.headers[at], &range(&[at])));
             }
         }
     }
@@ -127,7 +127,7 @@ impl Layout<'_> {
                 || are_most(|cell| is_all(cell, "manner"))
                 || (heads_units(header) && !are_most(is_answer));
             if describes && !(heads_vote(header) || has(header, "opinion")) {
-                ledger.remark(counted_as_vote(header, &range(&[at])));
+                ledger.remark(Check::NotAVote, counted_as_vote(header, &range(&[at])));
             }
         }
     }
@@ -151,7 +151,7 @@ impl Layout<'_> {
             let (title, option) = (visible(&self.headers[at]), Argument::column("choice", at + 1));
             let text =
                 say!("“{title}” names the candidates too, and is not counted; to count it instead, add {option}");
-            ledger.suggest(&text, option);
+            ledger.suggest(Check::UncountedColumn, &text, option);
         }
     }
 
@@ -166,7 +166,7 @@ impl Layout<'_> {
                 && lengths.is_some_and(|lengths| lengths.len() > 1)
                 && !self.cells(at).map(whole_number).is_sorted()
             {
-                ledger.remark(may_be_weights(&visible(&self.headers[at]), at + 1));
+                ledger.remark(Check::Weights, may_be_weights(&visible(&self.headers[at]), at + 1));
             }
         }
     }
@@ -193,7 +193,7 @@ impl Layout<'_> {
             let (name, option) = (visible(&self.headers[at]), Argument::column("option", range(&all)));
             let text =
                 say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
-            ledger.suggest(&text, option);
+            ledger.suggest(Check::UncountedColumn, &text, option);
         }
     }
 
@@ -262,9 +262,10 @@ impl Layout<'_> {
             let (title, option) = (visible(&self.headers[at]), Argument::typed(&options));
             // The option would leave out a vote that has several columns.
             if self.votes.iter().any(|own| own.len() > 1) {
-                ledger.remark(say!(
-                    "the answers under “{title}” are not counted; if it is a vote, word its header as a question"
-                ));
+                ledger.remark(
+                    Check::UncountedColumn,
+                    say!("the answers under “{title}” are not counted; if it is a vote, word its header as a question"),
+                );
             } else {
                 let text = say!("the answers under “{title}” are not counted; if it is a vote, add {option}");
                 let (header, remark) = (&self.headers[at], Remark::new(&text, options));
@@ -276,7 +277,7 @@ impl Layout<'_> {
                     && !has_people(at)
                     && documented(header).is_none()
                     && (is_beside(header) || !header.contains(' '));
-                if may_describe { ledger.tell(remark) } else { ledger.remark(remark) }
+                if may_describe { ledger.tell(remark) } else { ledger.remark(Check::UncountedColumn, remark) }
             }
         }
     }

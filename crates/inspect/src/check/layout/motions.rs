@@ -7,6 +7,7 @@ use crate::check::law::Law;
 use crate::request::Request;
 use crate::words::{answer, has};
 
+use crate::ask::Check;
 use saylau_columns::words::Word;
 
 impl Layout<'_> {
@@ -46,7 +47,7 @@ impl Layout<'_> {
                 without_choice: Vec::new(),
             };
             if let Some(warning) = column.warning_if(|| rarer.filter(decides)) {
-                ledger.remark(warning);
+                ledger.remark(Check::DecidingColumn, warning);
             }
         }
     }

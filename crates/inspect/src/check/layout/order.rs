@@ -8,9 +8,9 @@ use saylau_tally::message::say;
 
 use super::Layout;
 use crate::Role;
-use crate::ask::Answer;
 use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Check};
 use crate::check::law::Law;
 use crate::propose::runoff::Runoff;
 use crate::request::Request;
@@ -48,9 +48,17 @@ impl Layout<'_> {
                 } else {
                     Answer::advice(say!("If so, take such rows out."))
                 };
-                ledger.ask(&self.file, say!("Is the ballot “{cell}” a test?"), [skip, as_counted()]);
+                ledger.ask(
+                    Check::TestBallots,
+                    &self.file,
+                    say!("Is the ballot “{cell}” a test?"),
+                    [skip, as_counted()],
+                );
             } else {
-                ledger.remark(say!("the ballot “{}” is counted; if it is a test, take such rows out", cell));
+                ledger.remark(
+                    Check::TestBallots,
+                    say!("the ballot “{}” is counted; if it is a test, take such rows out", cell),
+                );
             }
         }
     }
@@ -87,7 +95,7 @@ impl Layout<'_> {
             });
             if let Some((pair, ballots)) = pair {
                 let [one, other] = pair.map(|own| order.name(own));
-                ledger.remark(say!(
+                ledger.remark(Check::PossibleRunoff, say!(
                     "{ballots} ballots in a row are only for “{}” and “{}”; if they are the runoff, move them to a file of their own and name it with --second-round",
                     one,
                     other

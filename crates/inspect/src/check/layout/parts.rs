@@ -9,7 +9,7 @@ use saylau_tally::message::say;
 use super::{Layout, MAX_ROWS};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::named_votes::name_different_votes;
 use crate::propose::sample::cells::{is_answer, is_one_name};
 use crate::propose::sample::header::titled_names;
@@ -89,7 +89,7 @@ impl Layout<'_> {
         let titles: Vec<String> = parts.iter().map(|part| part.title.clone()).collect();
         let names = quoted_names(titles.iter().map(String::as_str));
         if !are_parts_of_vote(&titles) || parts.iter().any(|part| part.names.len() < 2) {
-            ledger.remark(say!(
+            ledger.remark(Check::VoteSplit, say!(
                 "{names} have the same choices from different voters, and are not added up; if they are one vote, move the votes under one heading"
             ));
             return Ok(());
@@ -106,7 +106,12 @@ impl Layout<'_> {
                 Answer::advice(say!("If so, move the votes under one heading, and delete the other columns."))
             };
         let apart = Answer::advice(say!("If not, head each with its motion or office."));
-        Err(DraftError::ask(self.file.clone(), say!("Are {names} parts of one vote?"), [together, apart]))
+        Err(DraftError::ask(
+            Check::VoteSplit,
+            self.file.clone(),
+            say!("Are {names} parts of one vote?"),
+            [together, apart],
+        ))
     }
 
     /// Doubts columns that would each fill all seats, although a voter's names differ. Numbered ones that have different
@@ -148,7 +153,7 @@ impl Layout<'_> {
         if may_be_apart {
             let text =
                 say!("{names} are not added up; if they are parts of one vote, add {}", Argument::typed(&together));
-            ledger.remark(Remark::new(&text, together));
+            ledger.remark(Check::VoteSplit, Remark::new(&text, together));
             return Ok(());
         }
         let ways = [
@@ -156,6 +161,6 @@ impl Layout<'_> {
             Answer::new(columns.iter().map(|at| Argument::column("choice", at + 1)), say!("no, each stands alone")),
         ];
 
-        Err(DraftError::ask(self.file.clone(), say!("Are {names} parts of one vote?"), ways))
+        Err(DraftError::ask(Check::VoteSplit, self.file.clone(), say!("Are {names} parts of one vote?"), ways))
     }
 }

@@ -11,7 +11,7 @@ use crate::Role;
 use crate::ask::common::{may_name_votes, parts_ballots};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::column::is_harmless;
 use crate::propose::sample::cells::{is_answer, may_be_title};
 use crate::request::Request;
@@ -47,7 +47,7 @@ impl Layout<'_> {
                     Answer::new([Argument::column("none", at + 1)], say!("nothing to count by")),
                 ];
                 let question = say!("Does “{}” say which question a ballot answers?", visible(header));
-                return Err(DraftError::ask(self.file.clone(), question, ways));
+                return Err(DraftError::ask(Check::VotesAddedUp, self.file.clone(), question, ways));
             }
             let has_titles = parts.keys().all(|value| may_name_vote(value));
             let is_unknown = (suggested_role(header).is_none_or(|role| role == Role::Contest)
@@ -61,7 +61,7 @@ impl Layout<'_> {
                 && has_ballots
                 && (has_titles || are_as_many(&parts) || (votes.len() == 1 && are_apart(&parts)))
             {
-                ledger.remark(may_name_votes(header, at, Role::Contest));
+                ledger.remark(Check::VotesAddedUp, may_name_votes(header, at, Role::Contest));
             }
         }
         Ok(())
@@ -76,7 +76,7 @@ impl Layout<'_> {
         let are_parted = self.contests > BTreeSet::from_iter(&self.votes).len();
         for at in (0..self.headers.len()).filter(|_| are_parted).filter(is_open) {
             if self.parts(at, at).values().any(|rows| rows.len() == 1) {
-                ledger.remark(parts_ballots(&visible(&self.headers[at]), at));
+                ledger.remark(Check::VoteSplit, parts_ballots(&visible(&self.headers[at]), at));
             }
         }
     }

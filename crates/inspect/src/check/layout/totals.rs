@@ -12,7 +12,7 @@ use super::{Layout, MAX_ROWS};
 use crate::Role;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::request::choices::DraftChoices;
 use crate::words::choices::{is_one_name, is_personal_name, is_position};
 use crate::words::figures::opening_figure;
@@ -72,13 +72,13 @@ impl Layout<'_> {
             let options = options(&[first]);
             let all = Argument::typed(&options);
             let text = say!("each row is counted as one ballot; if “{header}” holds the votes, add {all}");
-            ledger.remark(Remark::new(&text, options));
+            ledger.remark(Check::BallotsOrTotals, Remark::new(&text, options));
             return Ok(());
         }
         let only = |at: &usize| Answer::new(options(&[*at]), say!("only “{}” counts", visible(&self.headers[*at])));
         let all = (after.len() > 1).then(|| Answer::new(options(&after), say!("all of them")));
         let ways = after.iter().map(only).chain(all).chain([as_ballots(names, figures)]);
-        Err(DraftError::ask(self.file.clone(), say!("Which column holds the votes?"), ways))
+        Err(DraftError::ask(Check::BallotsOrTotals, self.file.clone(), say!("Which column holds the votes?"), ways))
     }
 
     /// Whether the first column has each answer once, and one of them passes for its header.
@@ -118,7 +118,12 @@ impl Layout<'_> {
     fn ask_for_numbers(&self, names: usize, figures: &[usize]) -> DraftError {
         let header = self.called(figures.first().map_or(names, |at| *at));
         let advice = Answer::advice(say!("If “{header}” holds the votes, leave only the numbers in it."));
-        DraftError::ask(self.file.clone(), say!("Which column holds the votes?"), [advice, as_ballots(names, figures)])
+        DraftError::ask(
+            Check::MistypedFigure,
+            self.file.clone(),
+            say!("Which column holds the votes?"),
+            [advice, as_ballots(names, figures)],
+        )
     }
 
     /// Whether the cells of a column begin with figures that do not count the rows. Where it `follows` the names, the

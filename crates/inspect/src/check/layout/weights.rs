@@ -9,7 +9,7 @@ use super::Layout;
 use crate::Role;
 use crate::ask::common::may_be_weights;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Argument, Remark};
+use crate::ask::{Argument, Check, Remark};
 use crate::check::law::{Law, sum};
 use crate::propose::sample::cells::takes_no_side;
 use crate::request::Request;
@@ -53,7 +53,7 @@ impl Layout<'_> {
             };
             // An amount may be what is voted on, but not as an area or a share beside another vote.
             if bare.is_some() && is_headed(header) && self.votes.iter().any(|own| !own.contains(&at)) {
-                ledger.remark(with_unit());
+                ledger.remark(Check::Weights, with_unit());
                 continue;
             }
             // Where the voters have names, they need no numbers.
@@ -70,7 +70,10 @@ impl Layout<'_> {
                 || ((is_spare || !are_labels(&once))
                     && self.depends_on(&law, &contests, &weights, &vec![1; weights.len()]))
             {
-                ledger.remark(if bare.is_some() { with_unit() } else { may_be_weights(&visible(header), at + 1) });
+                ledger.remark(
+                    Check::Weights,
+                    if bare.is_some() { with_unit() } else { may_be_weights(&visible(header), at + 1) },
+                );
             }
         }
     }
@@ -88,7 +91,7 @@ impl Layout<'_> {
                 if cell.is_empty() || seen.insert((contest(row), cell, weight)) { *weight } else { 0 }
             });
             if self.depends_on(&law, &contests, &weights, &once.collect::<Vec<_>>()) {
-                ledger.remark(say!(
+                ledger.remark(Check::Weights, say!(
                     "some ballots have the same “{}” and the same weight, and the outcome depends on it; if that is the weight of the whole, give each owner only their part",
                     visible(&self.headers[at])
                 ));
@@ -123,7 +126,7 @@ impl Layout<'_> {
             let text = say!(
                 "the ballots are weighted by “{name}” alone, and not by “{other}”; confirm that with {option}, or name the column that has each voter's whole weight"
             );
-            ledger.suggest(&text, option);
+            ledger.suggest(Check::Weights, &text, option);
         }
     }
 

@@ -7,6 +7,7 @@ use saylau_sheets::nearest::distance;
 use saylau_tally::message::say;
 
 use super::{Doubt, Names, Origin, ask_if_same, counted_apart, list_pairs};
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::words::choices::role;
 use crate::words::near::{
@@ -138,10 +139,13 @@ impl Names<'_> {
         if self.are_cells && self.choices().decides() && self.depends_on_joining(&pairs) {
             ask_if_same(&self.file, &pairs, ledger);
         } else if !pairs.is_empty() {
-            ledger.warn(say!(
-                "these names are counted apart, though they are alike and no place has both: {names}",
-                names = list_pairs(&pairs)
-            ));
+            ledger.warn(
+                Check::NearNames,
+                say!(
+                    "these names are counted apart, though they are alike and no place has both: {names}",
+                    names = list_pairs(&pairs)
+                ),
+            );
         }
     }
 
@@ -183,14 +187,17 @@ impl Names<'_> {
                 if let Some(meant) = near[name].iter().filter(is_slip).find(decides) {
                     let why = say!("it is nearly “{meant}”");
                     if self.may_ask_if_typo(name, meant) && !self.is_confirmed(name) {
-                        self.ask(name, &why, &[meant], true, ledger);
+                        self.ask(Check::NearNames, name, &why, &[meant], true, ledger);
                     } else {
-                        ledger.warn(counted_apart(name, &why));
+                        ledger.warn(Check::NearNames, counted_apart(name, &why));
                     }
                 } else if votes(name) == 1 && role(name).is_none() && *one_decides.get_or_insert_with(tips_the_scale) {
-                    ledger.warn(counted_apart(name, &say!("it is on a single ballot, which could change the outcome")));
+                    ledger.warn(
+                        Check::OddName,
+                        counted_apart(name, &say!("it is on a single ballot, which could change the outcome")),
+                    );
                 } else if let Some(meant) = near[name].iter().filter(is_slip).find(is_likely) {
-                    ledger.remark(counted_apart(name, &say!("it is nearly “{meant}”")));
+                    ledger.remark(Check::NearNames, counted_apart(name, &say!("it is nearly “{meant}”")));
                 }
             }
         }

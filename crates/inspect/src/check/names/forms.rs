@@ -7,8 +7,8 @@ use saylau_tally::message::say;
 
 use super::short::name_in;
 use super::{MAX_REPORTED, Names, Origin};
-use crate::ask::Argument;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Argument, Check};
 use crate::words::choices::is_personal_name;
 use crate::words::forms::{are_initials_of, have_same_initials, is_declined, is_transliterated, share_surname};
 
@@ -42,7 +42,7 @@ impl Names<'_> {
             for usual in meant {
                 let option = Argument::same(name, usual);
                 let text = say!("“{name}” is counted as a choice of its own; if it means “{}”, add {option}", usual);
-                ledger.suggest(&text, option);
+                ledger.suggest(Check::NearNames, &text, option);
             }
         }
     }

@@ -14,7 +14,7 @@ use saylau_tally::message::{Message, say};
 
 use super::law::{Law, sum};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{AGAINST_ALL, is_account_name, role, stands_for_others};
 use crate::words::near::{is_short_for, meant_by};
@@ -89,6 +89,12 @@ struct Doubt<'d> {
     is_slight: bool,
 }
 
+impl Doubt<'_> {
+    fn check(&self) -> Check {
+        if self.meant.is_some() { Check::NearNames } else { Check::OddName }
+    }
+}
+
 impl<'n> Names<'n> {
     pub(crate) fn new(
         file: String,
@@ -145,11 +151,14 @@ impl<'n> Names<'n> {
             return;
         }
         slight.sort_by_key(|doubt| doubt.meant.is_none());
-        slight.iter().take(MAX_REPORTED).for_each(|doubt| ledger.warn(counted_apart(doubt.name, &doubt.why)));
+        slight
+            .iter()
+            .take(MAX_REPORTED)
+            .for_each(|doubt| ledger.warn(doubt.check(), counted_apart(doubt.name, &doubt.why)));
         grave
             .iter()
             .take(MAX_REPORTED)
-            .for_each(|doubt| self.ask(doubt.name, &doubt.why, doubt.meant.as_slice(), true, ledger));
+            .for_each(|doubt| self.ask(doubt.check(), doubt.name, &doubt.why, doubt.meant.as_slice(), true, ledger));
         if grave.is_empty() {
             self.check_spellings_of_places(&near, ledger);
             self.check_slips(&near, ledger);
@@ -164,10 +173,10 @@ impl<'n> Names<'n> {
         let meant = meant_by(name, allowed);
         let is_short = matches!(meant[..], [full] if is_short_for(name, full)) && !self.choices().answers();
         ledger.propose_full_name(name, is_short.then(|| meant[0]));
-        self.ask(name, why, &meant, false, ledger);
+        self.ask(Check::UnlistedName, name, why, &meant, false, ledger);
     }
 
-    fn ask(&self, name: &str, why: &Message, meant: &[&str], may_stand: bool, ledger: &mut Ledger) {
+    fn ask(&self, check: Check, name: &str, why: &Message, meant: &[&str], may_stand: bool, ledger: &mut Ledger) {
         let same = |meant: &str, meaning| Answer::new([Argument::same(name, meant)], meaning);
         let unnamed = |meaning| Answer::new([Argument::same(name, "NAME").with_placeholder()], meaning);
         let opposite =
@@ -228,7 +237,7 @@ impl<'n> Names<'n> {
         };
         // Finding a line takes another pass through the ballots.
         let line = (!ledger.has_unknown_names()).then(|| self.rows.location(name)).flatten();
-        ledger.ask_about_name(name, line.unwrap_or_else(|| self.file.clone()), sanitized(&question), ways);
+        ledger.ask_about_name(check, name, line.unwrap_or_else(|| self.file.clone()), sanitized(&question), ways);
     }
 
     fn choices(&self) -> &DraftChoices {
@@ -293,6 +302,7 @@ impl<'n> Names<'n> {
 pub(crate) fn ask_if_same(file: &str, pairs: &[(&str, &str)], ledger: &mut Ledger) {
     let names = list_pairs(pairs);
     ledger.ask(
+        Check::NearNames,
         file,
         say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?"),
         same_or_apart(pairs),

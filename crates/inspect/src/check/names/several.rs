@@ -7,7 +7,7 @@ use saylau_tally::message::say;
 
 use super::{Names, Origin, same_or_apart};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::law::sum;
 use crate::request::choices::DraftKind;
 use crate::words::choices::{bare_name, is_personal_name};
@@ -39,7 +39,13 @@ impl Names<'_> {
             Answer::advice(say!("If so, put | between them in the file.")),
             Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),
         ];
-        ledger.ask_about_name(first, self.file.clone(), sanitized(&say!("Is “{}” several names?", first)), ways);
+        ledger.ask_about_name(
+            Check::SeveralNames,
+            first,
+            self.file.clone(),
+            sanitized(&say!("Is “{}” several names?", first)),
+            ways,
+        );
         true
     }
 
@@ -54,6 +60,7 @@ impl Names<'_> {
             return false;
         };
         ledger.ask(
+            Check::NearNames,
             &self.file,
             sanitized(&say!("“{name}” has several numbers. Is it one name?")),
             same_or_apart(&pairs),
@@ -123,7 +130,7 @@ impl Names<'_> {
         };
         let mut suspects = sharing.iter().filter(|(part, names)| **part != leader && could_lead(names));
         if let Some(name) = suspects.find_map(|(_, names)| names.iter().find(|name| parts(name).len() > 1)) {
-            ledger.warn(say!(
+            ledger.warn(Check::SeveralNames, say!(
                 "“{name}” is counted as one name, and the outcome may depend on it; if it is several, put | between them in the file"
             ));
         }

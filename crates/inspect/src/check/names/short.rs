@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_tally::message::say;
 
 use super::{Doubt, MAX_REPORTED, Names, Origin, counted_apart, list_pairs, same_or_apart};
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::words::choices::{bare_name, is_personal_name, role};
 use crate::words::near::{differ_by_initials, folded_words, is_short_for};
@@ -37,7 +38,7 @@ impl Names<'_> {
                 || (self.choices().decides() && (have_initials() || self.depends_on_joining(pairs))));
         if asks {
             let question = say!("Are these the same people: {}?", list_pairs(pairs));
-            ledger.ask(&self.file, question, same_or_apart(pairs));
+            ledger.ask(Check::NearNames, &self.file, question, same_or_apart(pairs));
         }
         asks
     }
@@ -57,7 +58,7 @@ impl Names<'_> {
                     && self.stand_together(cell, name)
             };
             if let Some(meant) = open().find(is_meant) {
-                ledger.remark(counted_apart(cell, &say!("it is nearly “{meant}”")));
+                ledger.remark(Check::NearNames, counted_apart(cell, &say!("it is nearly “{meant}”")));
             }
         }
     }
@@ -66,7 +67,7 @@ impl Names<'_> {
     pub(super) fn warn_of_short_names(&self, pairs: &[(&str, &str)], ledger: &mut Ledger) {
         for (short, meant) in pairs.iter().take(MAX_REPORTED) {
             if !differ_by_initials(short, meant) && !self.rows.never_meet(short, meant) {
-                ledger.remark(counted_apart(short, &say!("it is nearly “{meant}”")));
+                ledger.remark(Check::NearNames, counted_apart(short, &say!("it is nearly “{meant}”")));
             }
         }
     }

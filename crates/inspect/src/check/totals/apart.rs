@@ -11,7 +11,7 @@ use super::papers::{Figure, Paper, PlaceResult};
 use crate::Role;
 use crate::ask::common::{add_constituencies, count_apart};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::column::is_other_day;
 use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
 use crate::check::{rivals, twins};
@@ -53,15 +53,20 @@ pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger
     match choices.kind {
         DraftKind::Custom if column.is_some_and(|(_, values)| values <= sets.len()) && !taken.is_chosen => {
             let apart = answer("contest", alone).filter(|_| choices.splits()).unwrap_or_else(count_apart);
-            ledger.ask(&paper.file(), question, [apart].into_iter().chain(together));
+            ledger.ask(Check::DifferentBallotPapers, &paper.file(), question, [apart].into_iter().chain(together));
         }
-        DraftKind::Custom => ledger.remark(rivals::warning(quoted)),
-        _ if !is_sure => ledger.remark(rivals::warning(quoted)),
+        DraftKind::Custom => ledger.remark(Check::DifferentBallotPapers, rivals::warning(quoted)),
+        _ if !is_sure => ledger.remark(Check::DifferentBallotPapers, rivals::warning(quoted)),
         _ if in_constituencies => {
             let apart = answer("constituency", alone).unwrap_or_else(add_constituencies);
-            ledger.ask(&paper.file(), question, [apart].into_iter().chain(together));
+            ledger.ask(Check::DifferentBallotPapers, &paper.file(), question, [apart].into_iter().chain(together));
         }
-        _ => ledger.ask(&paper.file(), rivals::question(quoted, false), rivals::other_kinds()),
+        _ => ledger.ask(
+            Check::DifferentBallotPapers,
+            &paper.file(),
+            rivals::question(quoted, false),
+            rivals::other_kinds(),
+        ),
     }
 }
 
@@ -120,11 +125,11 @@ pub(super) fn check_stations(taken: &TableReading, column: &Column, ledger: &mut
                 say!("no, each stands alone"),
             ),
         ];
-        return ledger.ask(&taken.open.called(), twins::question(one, other), ways);
+        return ledger.ask(Check::VoteSplit, &taken.open.called(), twins::question(one, other), ways);
     }
     let option = option("station");
     let text = say!("each station has a result of its own; if they vote together, add {option}");
-    ledger.suggest(&text, option);
+    ledger.suggest(Check::VoteSplit, &text, option);
 }
 
 /// Warns if the days of one vote each have a result.
@@ -138,7 +143,7 @@ pub(super) fn check_days(taken: &TableReading, column: &Column, request: &Reques
     if column.time && divides() && column.texts[1..].iter().all(|cell| is_voting_day(cell)) {
         let option = Argument::column("place", column_word(taken.open, column.at));
         let text = say!("each day has a result of its own; if one vote took several days, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::VoteSplit, &text, option);
     }
 }
 

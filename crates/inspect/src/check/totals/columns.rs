@@ -14,7 +14,7 @@ use super::{apart, dropped, slips, titles};
 use crate::Role;
 use crate::ask::common::counted_in_favour;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::column::LooseColumn;
 use crate::check::law::sum;
 use crate::check::options::check_left_out;
@@ -85,7 +85,7 @@ fn check_rulings(column: &Column, request: &Request, ledger: &mut Ledger) {
     left.retain(|(value, _)| is_all(value, "spoilt") || request.hints.invalid.iter().any(|word| word == value));
     if !left.is_empty() {
         let (header, values) = (visible(&column.name), value_counts(&left));
-        ledger.remark(say!("all rows are counted, although “{header}” has {values}"));
+        ledger.remark(Check::RowStatus, say!("all rows are counted, although “{header}” has {values}"));
     }
 }
 
@@ -99,7 +99,7 @@ fn check_ticks(column: &Column, ledger: &mut Ledger) {
         && all.iter().any(|(value, _)| is_marked(value) == Some(false))
     {
         let (header, values) = (visible(&column.name), value_counts(all));
-        ledger.remark(say!("all rows are counted, although “{header}” has {values}"));
+        ledger.remark(Check::RowStatus, say!("all rows are counted, although “{header}” has {values}"));
     }
 }
 
@@ -118,6 +118,7 @@ fn check_role(
         let unused = Answer::new([Argument::column("none", column_word(open, column.at))], say!("no votes of its own"));
         let (_, line) = table.place(table.head_line.unwrap_or(1));
         ledger.ask(
+            Check::UncountedColumn,
             &format!("{}:{line}", open.files[0].path.display()),
             question,
             [Answer::advice(say!("Correct the file.")), unused],
@@ -141,13 +142,16 @@ fn check_role(
     if role == Role::Votes {
         slips::check_header(taken, column, ledger);
         if taken.reading.roles.votes.len() == 1 && heads_rejection(&column.name) {
-            ledger.remark(counted_in_favour(&visible(&column.name)));
+            ledger.remark(Check::VotesAgainst, counted_in_favour(&visible(&column.name)));
         }
         if has(&column.name, "thousands") {
-            ledger.remark(say!(
-                "the figures under “{}” are counted as single votes; if they are thousands, give the exact votes",
-                visible(&column.name)
-            ));
+            ledger.remark(
+                Check::NotVotes,
+                say!(
+                    "the figures under “{}” are counted as single votes; if they are thousands, give the exact votes",
+                    visible(&column.name)
+                ),
+            );
         }
         if stated.is_none() && !taken.is_chosen {
             check_votes(taken, column, ledger);
@@ -179,20 +183,23 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     if role == Role::Option && may_name_rows {
         let option = Argument::column("station", column_word(taken.open, column.at));
         let text = say!("“{name}” is counted as votes; if it has the numbers of the places, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::CodesAsVotes, &text, option);
     } else if role == Role::Option && is_code {
         let option = Argument::column("none", column_word(taken.open, column.at));
         let text = say!("“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::CodesAsVotes, &text, option);
     } else if has_statement
         && role.is_place()
         && taken.is_wide()
         && column.kind == Kind::Figure
         && (choices[0] < column.at || (taken.table.rows() == 1 && heads_units(name) && is_unknown_name(name)))
     {
-        ledger.remark(sanitized(&say!(
-            "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
-        )));
+        ledger.remark(
+            Check::NameNotCounted,
+            sanitized(&say!(
+                "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
+            )),
+        );
     }
 }
 
@@ -236,6 +243,7 @@ fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
             Answer::new(options, say!("only “{}” counts", column.name))
         };
         ledger.ask(
+            Check::VotesColumn,
             &taken.open.called(),
             say!("Which column holds the votes?"),
             [(other, votes), (votes, other)].map(only),
@@ -265,6 +273,7 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
     let fewest = if request.choices.kind == DraftKind::Custom { request.choices.seats } else { Some(2) };
     if !are_titles && taken.contests().any(|contest| Some(contest.options.len() as u64) < fewest) {
         ledger.ask(
+            Check::VoteSplit,
             &taken.open.called(),
             sanitized(&say!("Does “{name}” say what each candidate stands for?")),
             [Answer::new([unused], say!("no, all of them stand in one vote")), Answer::new([used], say!("yes"))],
@@ -272,7 +281,7 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
     } else {
         let text =
             say!("each “{name}” has a result of its own; if this column only describes the candidates, add {unused}");
-        ledger.suggest(&text, unused);
+        ledger.suggest(Check::VoteSplit, &text, unused);
     }
 }
 
@@ -335,8 +344,10 @@ fn ask_about_namesakes(taken: &TableReading, ids: &Column, rows: &[usize], paper
     };
     if !papers.iter().any(|paper| paper.depends_on(is_namesake)) {
         let name = taken.table.columns[taken.reading.roles.choices[0]].name_of(rows[0]);
-        return ledger
-            .warn(sanitized(&say!("“{name}” has two numbers under “{}”, and their votes are added up", ids.name)));
+        return ledger.warn(
+            Check::Namesakes,
+            sanitized(&say!("“{name}” has two numbers under “{}”, and their votes are added up", ids.name)),
+        );
     }
     let word = |at: &usize| column_word(taken.open, *at);
     let both: Vec<String> = taken.reading.roles.choices.iter().chain([&ids.at]).map(word).collect();
@@ -349,7 +360,7 @@ fn ask_about_namesakes(taken: &TableReading, ids: &Column, rows: &[usize], paper
         Answer::new([Argument::column("none", word(&ids.at))], say!("no, add them up")),
     ];
     let question = say!("One name has two numbers under “{}”. Are they two of one name?", ids.name);
-    ledger.ask(&taken.open.called(), sanitized(&question), ways);
+    ledger.ask(Check::Namesakes, &taken.open.called(), sanitized(&question), ways);
 }
 
 /// Passes a column to the ledger if it may say which rows count, such as a status, date or remark.

@@ -11,9 +11,9 @@ use saylau_reading::words::is_name;
 use saylau_statement::{Role, Statement, says_total};
 use saylau_tally::message::say;
 
-use crate::ask::Argument;
 use crate::ask::common::is_not_counted;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Argument, Check};
 use crate::propose::totals::columns::has_long_codes;
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::Request;
@@ -41,7 +41,7 @@ pub(super) fn check_column(taken: &TableReading, column: &Column, request: &Requ
         let all: Vec<usize> = (0..table.columns.len()).filter(|at| counted.contains(at) || is_fellow(at)).collect();
         let (name, option) = (&column.name, Argument::column(role, range(&all)));
         let text = say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::UncountedColumn, &text, option);
     }
 }
 
@@ -54,7 +54,7 @@ pub(super) fn check_names(taken: &TableReading, request: &Request, ledger: &mut 
     let is_open =
         |name: &&str| is_unknown_name(name) && !request.hints.explains(name) && !taken.account_rows.contains_key(*name);
     if let Some(name) = without_votes(taken).into_iter().find(is_open) {
-        ledger.remark(is_not_counted(name, None));
+        ledger.remark(Check::NameNotCounted, is_not_counted(name, None));
     }
 }
 
@@ -96,7 +96,7 @@ pub(super) fn check_copies(taken @ TableReading { open, table, reading, .. }: &T
     {
         let (name, option) = (&places.name, Argument::column("station", column_word(open, places.at)));
         let text = say!("rows with the same figures count once, whatever their “{name}”; to add them up, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::TakenForRepeat, &text, option);
     }
 }
 
@@ -116,6 +116,6 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
         let option = Argument::same(label, label);
         let text =
             say!("“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::TakenForRepeat, &text, option);
     }
 }

@@ -11,7 +11,7 @@ use super::papers::{Paper, PlaceResult};
 use crate::Role;
 use crate::ask::common::may_be_further_voters;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -35,7 +35,12 @@ pub(super) fn check_quorum(taken: &TableReading, papers: &[Paper], request: &Req
     let mut listed = taken.account_rows.iter().filter(|(_, line)| **line == Account::OnList).map(|(label, _)| label);
     if let Some(label) = listed.find(|label| counts_absent(label)) {
         let question = say!("“{}” is not the number of all who may vote. How many are they?", visible(label));
-        return ledger.ask(&taken.open.called(), question, [Answer::new([all_voters()], say!("all who may vote"))]);
+        return ledger.ask(
+            Check::EligibleVoters,
+            &taken.open.called(),
+            question,
+            [Answer::new([all_voters()], say!("all who may vote"))],
+        );
     }
     let notes = taken.notes();
     if !are_parts {
@@ -68,11 +73,11 @@ fn check_larger(taken: &TableReading, notes: &[Vec<String>], papers: &[Paper], l
         let question =
             say!("The quorum rests on {used} voters, and “{}” has {voters}. How many may vote?", visible(line));
         let ways = [voters, used].map(|all| Answer::new([Argument::new("voters", all)], Message::default()));
-        ledger.ask(&taken.open.called(), question, ways);
+        ledger.ask(Check::EligibleVoters, &taken.open.called(), question, ways);
     } else {
         let text =
             say!("the quorum rests on fewer voters than “{}” has; if these may all vote, add {option}", visible(line));
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::EligibleVoters, &text, option);
     }
 }
 
@@ -93,9 +98,11 @@ fn check_lines(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> 
                 Answer::new([all_voters()], say!("all who may vote")),
             ];
             let names = quoted_names(parts.iter().map(|(line, _)| *line));
-            ledger.ask(&taken.open.called(), say!("Are the voters the sum of {names}?"), ways);
+            ledger.ask(Check::EligibleVoters, &taken.open.called(), say!("Are the voters the sum of {names}?"), ways);
         }
-        [_, (other, _), ..] if is_open && is_used => ledger.remark(may_be_further_voters(&visible(other))),
+        [_, (other, _), ..] if is_open && is_used => {
+            ledger.remark(Check::EligibleVoters, may_be_further_voters(&visible(other)))
+        }
         _ => {}
     }
     !parts.is_empty()
@@ -118,7 +125,7 @@ fn check_further_list(taken: &TableReading, notes: &[Vec<String>], papers: &[Pap
             && ["voters", "lists", "unit"].iter().any(|meaning| has(text, meaning))
     };
     if let Some(text) = lines.map(|(label, _)| label).chain(sentences).find(is_further) {
-        ledger.remark(may_be_further_voters(&visible(text)));
+        ledger.remark(Check::EligibleVoters, may_be_further_voters(&visible(text)));
     }
 }
 
@@ -139,12 +146,13 @@ pub(super) fn check_further_column(taken: &TableReading, column: &Column, ledger
         let names = quoted_names([main.name.as_str(), name]);
         let unused = Answer::new([Argument::column("none", column.at + 1)], say!("only “{}” counts", main.name));
         ledger.ask(
+            Check::EligibleVoters,
             &taken.open.called(),
             say!("Are the voters the sum of {names}?"),
             [Answer::new([option], say!("yes, add them up")), unused],
         );
     } else {
-        ledger.remark(may_be_further_voters(&visible(name)));
+        ledger.remark(Check::EligibleVoters, may_be_further_voters(&visible(name)));
     }
 }
 
@@ -159,9 +167,9 @@ pub(super) fn check_boxes(paper: &Paper, request: &Request, ledger: &mut Ledger)
     let doubt = say!("“{}” has as many voters as another sheet, and they are added up", visible(sheet));
     if request.has_quorum() {
         let all = Answer::new([all_voters()], say!("all who may vote"));
-        ledger.ask(&paper.file(), say!("{doubt}. How many may vote?"), [all]);
+        ledger.ask(Check::EligibleVoters, &paper.file(), say!("{doubt}. How many may vote?"), [all]);
     } else {
-        ledger.remark(doubt);
+        ledger.remark(Check::EligibleVoters, doubt);
     }
 }
 
@@ -184,7 +192,7 @@ pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &m
         [] if !has_line(Account::Present) => {
             let text =
                 say!("there are as many voters as ballots; if they are only those who came, add {}", all_voters());
-            ledger.remark(Remark::new(&text, [all_voters()]));
+            ledger.remark(Check::EligibleVoters, Remark::new(&text, [all_voters()]));
         }
         [(at, Some(Basis::Header))]
             if norm(&taken.table.columns[at].name) == "voters" && !has_line(Account::InBoxes) =>
@@ -200,7 +208,7 @@ pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &m
             ];
             let question =
                 say!("“{header}” equals the ballots in every row, and the quorum depends on it. Whom does it count?");
-            ledger.ask(&taken.open.called(), question, ways);
+            ledger.ask(Check::EligibleVoters, &taken.open.called(), question, ways);
         }
         _ => {}
     }

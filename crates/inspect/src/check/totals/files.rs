@@ -16,7 +16,7 @@ use saylau_tally::message::{Message, say};
 use super::papers::{Paper, PlaceResult};
 use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::law::sum;
 use crate::check::uncounted::{Tally, Uncounted};
 use crate::open::File;
@@ -64,10 +64,10 @@ pub(super) fn check(
         } else if figures().next().is_some() && !(figures().any(has_slip) && is_twin()) {
             let doubt = sanitized(&say!("“{name}” has figures, and is not counted"));
             if request.is_unreconciled() && has_deciding_invalid(open, papers) {
-                ledger.doubt(&open.called(), doubt, true, [copy_invalid()]);
+                ledger.doubt(Check::InvalidNotCounted, &open.called(), doubt, true, [copy_invalid()]);
             } else {
                 check_votes(open, results, papers, ledger);
-                ledger.warn(doubt);
+                ledger.warn(Check::UncountedTable, doubt);
             }
         } else if is_twin() {
             let question = say!(
@@ -75,19 +75,20 @@ pub(super) fn check(
             );
             let correct = Answer::advice(say!("If so, correct it. If not, count without it."));
             let skip = open.files[0].sheet().map(|sheet| leave_out("sheet", sheet));
-            ledger.ask(&open.called(), sanitized(&question), [correct].into_iter().chain(skip));
+            ledger.ask(Check::UncountedTable, &open.called(), sanitized(&question), [correct].into_iter().chain(skip));
         } else if decides && has_figures_below_names(table) {
             let advice =
                 Answer::advice(say!("If these are votes, give them one header row. If not, count without it."));
             let doubt = sanitized(&say!("“{name}” has figures, and is not counted"));
             ledger.doubt(
+                Check::UncountedTable,
                 &open.called(),
                 doubt,
                 request.choices.kind != DraftKind::Custom && request.is_unreconciled(),
                 [advice],
             );
         } else if decides && results.iter().any(|taken| is_blank_twin(open, taken)) {
-            ledger.warn(sanitized(&say!(
+            ledger.warn(Check::EmptyFile, sanitized(&say!(
                 "“{name}” has the headers of the other tables, and no votes; if it should have some, they are missing from this result"
             )));
         } else {
@@ -102,7 +103,9 @@ pub(super) fn check(
         for (at, file) in taken.open.files.iter().enumerate() {
             let end = table.lines.partition_point(|line| table.place(*line).0 <= at);
             match end.checked_sub(1).filter(|row| table.place(table.lines[*row]).0 == at) {
-                Some(row) => truncation_warning(taken, file, row).into_iter().for_each(|warning| ledger.warn(warning)),
+                Some(row) => truncation_warning(taken, file, row)
+                    .into_iter()
+                    .for_each(|warning| ledger.warn(Check::CutOffFile, warning)),
                 None if taken.open.applied.skipped.is_empty() && table.versions.is_none() && table.notes.is_empty() => {
                     report_no_rows(file, ledger);
                 }
@@ -110,7 +113,7 @@ pub(super) fn check(
             }
             check_zero_formulas(taken, at, ledger);
             if let Some(cell) = decides.then(|| file.unseen().commented()).flatten() {
-                ledger.remark(sanitized(&say!(
+                ledger.remark(Check::WorkbookContent, sanitized(&say!(
                     "the figure in {cell} of {} has a comment, which is not read; if that corrects it, write the right figure in the cell",
                     file.public_name()
                 )));
@@ -188,7 +191,12 @@ fn ask_about_lines(taken: &TableReading, ledger: &mut Ledger) {
         let question = say!("The sheet “{sheet}” has “{only}” and no candidates. Do its figures count?");
         let advice =
             Answer::advice(say!("If so, move this line below the candidates, with its figure under their votes."));
-        ledger.ask(&taken.open.called(), sanitized(&question), [advice, leave_out("sheet", sheet)]);
+        ledger.ask(
+            Check::UncountedTable,
+            &taken.open.called(),
+            sanitized(&question),
+            [advice, leave_out("sheet", sheet)],
+        );
     }
 }
 
@@ -215,11 +223,12 @@ fn is_blank_twin(open: &OpenTable, taken: &TableReading) -> bool {
 
 fn report_no_rows(file: &File, ledger: &mut Ledger) {
     if let Some(sheet) = file.sheet() {
-        ledger.warn(sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
+        ledger.warn(Check::EmptyFile, sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
     } else {
         let way = Answer::advice(say!("If so, get the whole file. If not, count without it."));
         let skip = leave_out("file", &file.path.file_stem().unwrap_or_default().to_string_lossy());
         ledger.ask(
+            Check::EmptyFile,
             &file.path.display().to_string(),
             say!("The file has a header and no rows. Are they lost?"),
             [way, skip],
@@ -266,12 +275,17 @@ fn check_zero_formulas(taken: &TableReading, at: usize, ledger: &mut Ledger) {
             && (table.turned || votes.contains(&(column as usize)))
     };
     match file.unseen().saved_as_zero(holds_votes) {
-        Some(said) if table.turned => ledger.warn(said),
+        Some(said) if table.turned => ledger.warn(Check::WorkbookContent, said),
         Some(said) => {
             let way = Answer::advice(say!(
                 "Open the workbook in a spreadsheet program, have it calculate them, and save it."
             ));
-            ledger.ask(&file.path.display().to_string(), say!("{said}, in the place of votes."), [way]);
+            ledger.ask(
+                Check::WorkbookContent,
+                &file.path.display().to_string(),
+                say!("{said}, in the place of votes."),
+                [way],
+            );
         }
         None => {}
     }
@@ -318,7 +332,7 @@ pub(super) fn check_single_contest(
         Answer::advice(say!("To add tables up, save each as a file, with the same candidates under the same names."))
     });
     let question = say!("The tables hold {} separate votes, and this election has one. Which is meant?", titles.len());
-    ledger.ask(&results[0].open.called(), question, ways);
+    ledger.ask(Check::WhichVote, &results[0].open.called(), question, ways);
 }
 
 /// Asks whether one of two files is a runoff: it has just two of the other's candidates, for the same places. Otherwise
@@ -339,6 +353,6 @@ pub(super) fn ask_about_runoff<'p>(paper: &Paper<'p>, choices: &DraftChoices, le
         say!("If not, give it a row for each candidate, with 0 for those without votes."),
     );
     let question = say!("It has only two of the candidates of the other file. Is it the second round?");
-    ledger.ask(second, question, [is_the_runoff(second), Answer::advice(zeros)]);
+    ledger.ask(Check::PossibleRunoff, second, question, [is_the_runoff(second), Answer::advice(zeros)]);
     true
 }

@@ -6,6 +6,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::Paper;
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
@@ -55,7 +56,7 @@ fn check_stations(notes: &[Vec<String>], papers: &[&Paper], ledger: &mut Ledger)
     let found = paper.places.len() as u64;
     let mut figures = notes.iter().filter_map(|note| lines::labelled(note)).filter(counts_stations);
     if let Some((_, stated)) = figures.find(|(_, stated)| (found + 1..2 * found).contains(stated)) {
-        ledger.remark(say!(
+        ledger.remark(Check::TotalDiffers, say!(
             "a note gives {stated} as the number of stations, and the files have {found}; check that none is missing"
         ));
     }
@@ -82,7 +83,7 @@ fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
     });
     if let Some((label, figure)) = first {
         let label = visible(label);
-        ledger.remark(say!("“{label}” ({figure}) stands outside the table, and is not counted; if these are votes, put them into the table"));
+        ledger.remark(Check::FigureOutsideTable, say!("“{label}” ({figure}) stands outside the table, and is not counted; if these are votes, put them into the table"));
     }
 }
 
@@ -120,6 +121,6 @@ fn check_ballots(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
         invalid > 0 || request.has_quorum() || papers.iter().any(|paper| paper.depends_on_missing(missing))
     };
     if stated < votes || (stated > counted && matters(stated - counted)) {
-        ledger.remark(say!("the notes around the table give {stated} as the number of ballots, and the table has {counted}; check that no row is missing or stands twice"));
+        ledger.remark(Check::TotalDiffers, say!("the notes around the table give {stated} as the number of ballots, and the table has {counted}; check that no row is missing or stands twice"));
     }
 }

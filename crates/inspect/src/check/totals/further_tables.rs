@@ -8,10 +8,10 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
 use crate::Role;
-use crate::ask::Answer;
 use crate::ask::common::heads_several;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Check};
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
@@ -40,6 +40,7 @@ pub(crate) fn second_table_question(taken: &TableReading) -> Option<DraftError> 
     let ((file, line), text) =
         (taken.table.place(line), row.text.trim().chars().take(MAX_QUOTED_CHARS).collect::<String>());
     Some(DraftError::ask(
+        Check::FurtherTable,
         taken.open.files[file].name.clone(),
         sanitized(&say!("Another table begins at line {line}: “{text}”. Are its votes for another election?")),
         [save_each()],
@@ -67,7 +68,7 @@ pub(crate) fn side_by_side_question(open: &OpenTable, verdict: &Verdict, choices
         first == again && has_names && !is_counted(further)
     })?;
     let (file, line) = table.place(*line);
-    Some(DraftError::ask(format!("{}:{line}", open.files[file].name), SIDE_BY_SIDE, [save_each()]))
+    Some(DraftError::ask(Check::FurtherTable, format!("{}:{line}", open.files[file].name), SIDE_BY_SIDE, [save_each()]))
 }
 
 /// Doubts a table that has its first header again further right. It is a question if invalid ballots are lost so, or if
@@ -91,9 +92,9 @@ pub(super) fn check_side_by_side(
     let has_loss = (is_repeated && table.counting(Account::Invalid).any(is_lost))
         || (!reading.roles.votes.is_empty() && table.columns.windows(2).any(is_shifted));
     if open.given.is_empty() && has_loss {
-        ledger.ask(&open.called(), SIDE_BY_SIDE, [save_each()]);
+        ledger.ask(Check::FurtherTable, &open.called(), SIDE_BY_SIDE, [save_each()]);
     } else if is_repeated {
-        ledger.remark(heads_several(&first.name));
+        ledger.remark(Check::FurtherTable, heads_several(&first.name));
     }
 }
 

@@ -12,7 +12,7 @@ use super::papers::{Paper, PlaceResult};
 use super::places::has_ballots;
 use crate::ask::common::lack_contest;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -68,7 +68,7 @@ pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: 
             "“{name}” in {place} has no figure. If it heads another vote, save each vote as a file; if all names stand in one, add {}",
             Argument::typed(&options)
         );
-        return ledger.remark(Remark::new(&text, options));
+        return ledger.remark(Check::VotesAddedUp, Remark::new(&text, options));
     }
     let empty = (0..table.rows()).filter(lacks_figure).map(|row| (table.lines[row], names.name_of(row).to_owned()));
     let mut empty = empty.filter(|(line, name)| touches_candidate(line) && is_unseen(name));
@@ -88,9 +88,9 @@ pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: 
         let doubt = no_figure(&name, &taken.open.line_called(line));
         // The law's protocol is signed with a figure in every line.
         if choices.kind != DraftKind::Custom && !taken.elsewhere.is_empty() {
-            ledger.ask(&taken.open.called(), doubt, [Answer::advice(say!("Correct the file."))]);
+            ledger.ask(Check::MissingFigure, &taken.open.called(), doubt, [Answer::advice(say!("Correct the file."))]);
         } else {
-            ledger.remark(doubt);
+            ledger.remark(Check::MissingFigure, doubt);
         }
     }
 }
@@ -118,7 +118,7 @@ pub(super) fn check_contests(TableReading { table, reading, .. }: &TableReading,
         && table.title_column().is_none_or(|titles| titles.at != *at)
         && reading.contests.iter().any(|contest| contest.title.is_empty() && has_ballots(contest))
     {
-        ledger.remark(lack_contest(&table.columns[*at].name));
+        ledger.remark(Check::MissingLabel, lack_contest(&table.columns[*at].name));
     }
     let is_between = |line: &u64| table.lines.first() < Some(line) && Some(line) < table.lines.last();
     let has_headings =
@@ -126,7 +126,7 @@ pub(super) fn check_contests(TableReading { table, reading, .. }: &TableReading,
     let unused =
         table.columns.iter().find(|column| column.filled == 0 && column.header == Some(words::Header::Contest));
     if let Some(column) = unused.filter(|_| reading.contests.len() == 1 && has_headings()) {
-        ledger.remark(lack_contest(&column.name));
+        ledger.remark(Check::MissingLabel, lack_contest(&column.name));
     }
 }
 
@@ -137,10 +137,10 @@ pub(super) fn check_turnouts(paper: &Paper, request: &Request, ledger: &mut Ledg
         || paper.places.iter().filter(|place| place.votes() == 0 && place.invalid == 0 && place.on_list > Some(0));
     let voters = sum(silent().filter_map(|place| place.on_list));
     if let Some(place) = silent().next().filter(|_| request.is_unreconciled() && paper.depends_on_missing(voters)) {
-        ledger.remark(say!(
-            "{} has voters and no ballots; if it has not reported, the outcome may still change",
-            place.called()
-        ));
+        ledger.remark(
+            Check::MissingFigure,
+            say!("{} has voters and no ballots; if it has not reported, the outcome may still change", place.called()),
+        );
     }
 }
 
@@ -157,6 +157,9 @@ fn check_percentages(paper: &Paper, ledger: &mut Ledger) {
         && place.votes().abs_diff(100) <= 2
         && !has_ballots(place)
     {
-        ledger.remark(say!("the figures of {} may be percentages, and are counted as votes", place.called()));
+        ledger.remark(
+            Check::NotVotes,
+            say!("the figures of {} may be percentages, and are counted as votes", place.called()),
+        );
     }
 }

@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 use super::papers::Paper;
 use crate::ask::common::counted_as_blank;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
@@ -42,7 +42,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         let is_choice =
             !request.hints.invalid.contains(meant) && (written == meant || Spoilt::from_cell(meant).is_none());
         if is_choice && lines.iter().any(|line| line.label == meant) {
-            ledger.remark(sanitized(&say!(
+            ledger.remark(Check::OptionEffect, sanitized(&say!(
                 "“{written}” counts as invalid ballots in spite of --same; if these are votes, write the name of their choice in full in the file"
             )));
         }
@@ -64,10 +64,10 @@ fn check_overlap(file: &str, lines: &[Line], ledger: &mut Ledger) {
                 Answer::new(parts.iter().map(|part| part.option.clone()), sanitized(&say!("only “{}” counts", label))),
                 Answer::new([option], say!("leave it out")),
             ];
-            ledger.ask(file, question, ways);
+            ledger.ask(Check::InvalidOverlap, file, question, ways);
         } else {
             let text = say!("“{label}” may count the same ballots as “{}”; if so, {option} leaves it out", part.label);
-            ledger.remark(Remark::new(&sanitized(&text), [option]));
+            ledger.remark(Check::InvalidOverlap, Remark::new(&sanitized(&text), [option]));
         }
     }
 }
@@ -87,7 +87,7 @@ fn check_uncounted(TableReading { open, table, reading, .. }: &TableReading, led
     for label in headers.map(|column| &column.name).chain(lines.map(|(_, line)| &line.text)) {
         let option = Argument::invalid(label);
         let text = say!("“{label}” is not taken for invalid ballots; if they are, add {option}");
-        ledger.remark(Remark::new(&sanitized(&text), [option]));
+        ledger.remark(Check::InvalidNotCounted, Remark::new(&sanitized(&text), [option]));
     }
 }
 
@@ -96,7 +96,7 @@ fn check_absentees(lines: &[Line], request: &Request, ledger: &mut Ledger) {
     let is_open =
         |line: &&Line| is_all(line.label, "absent") && !request.hints.invalid.iter().any(|word| word == line.label);
     for Line { label, option, .. } in lines.iter().filter(is_open) {
-        ledger.remark(counted_as_blank(label, option.clone()));
+        ledger.remark(Check::BlankBallots, counted_as_blank(label, option.clone()));
     }
 }
 

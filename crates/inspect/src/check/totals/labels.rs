@@ -9,7 +9,7 @@ use super::papers::{Paper, PlaceResult};
 use super::places::{has_ballots, place_option, skip_option};
 use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::notes::not_applied;
 use crate::request::Request;
 use crate::request::filters::RowFilter;
@@ -55,7 +55,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let doubted = odd.iter().filter(|(label, place)| is_annulled(label, place) || is_doubtful(label, place));
     for &(label, place) in doubted.take(MAX_CATEGORIES) {
         if place.taken.lists_motions() {
-            ledger.remark(not_applied(&place.called()));
+            ledger.remark(Check::NoteNotApplied, not_applied(&place.called()));
         } else {
             let decides = is_annulled(label, place) && paper.depends_on(|other, _| std::ptr::eq(other, place));
             let counts = Answer::new([Argument::same(label, label)], say!("count all rows"));
@@ -80,12 +80,18 @@ pub(super) fn doubt_station(
                 |skip| Answer::new([skip], say!("leave it out")),
             );
             let question = say!("“{label}” may be no station, and the outcome depends on it. Does it count?");
-            ledger.ask(&paper.file(), question, [skip, counts]);
+            ledger.ask(Check::DoubtfulStation, &paper.file(), question, [skip, counts]);
         }
         (Some(option), None) => {
-            ledger.remark(Remark::new(&say!("“{label}” is counted as a station; {option} leaves it out"), [option]));
+            ledger.remark(
+                Check::DoubtfulStation,
+                Remark::new(&say!("“{label}” is counted as a station; {option} leaves it out"), [option]),
+            );
         }
-        (None, None) => ledger.remark(say!("“{label}” is counted as a station; if it must not count, take it out")),
+        (None, None) => ledger.remark(
+            Check::DoubtfulStation,
+            say!("“{label}” is counted as a station; if it must not count, take it out"),
+        ),
     }
 }
 
@@ -163,8 +169,16 @@ fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
             || Answer::advice(say!("If so, keep only the last ones.")),
             |only| Answer::new([only], say!("yes, the last ones are the result")),
         );
-        ledger.ask(&paper.file(), say!("The figures only grow. Are they running totals?"), [only, as_counted()]);
+        ledger.ask(
+            Check::RunningTotals,
+            &paper.file(),
+            say!("The figures only grow. Are they running totals?"),
+            [only, as_counted()],
+        );
     } else {
-        ledger.remark(say!("all figures are added up; if they are running totals, keep only the last ones"));
+        ledger.remark(
+            Check::RunningTotals,
+            say!("all figures are added up; if they are running totals, keep only the last ones"),
+        );
     }
 }

@@ -12,6 +12,7 @@ use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language};
 
 use super::names::are_plain;
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::propose::totals::reading::TableReading;
 use crate::words::choices::role;
@@ -55,6 +56,6 @@ fn stations(count: &ContestCount) -> impl Iterator<Item = &Id> {
 /// Warns of the checks that need the whole table in memory.
 pub(super) fn tell_of_unchecked(taken: &TableReading, ledger: &mut Ledger) {
     if !taken.open.is_whole() {
-        ledger.remark(say!("the table is too long for all checks: every row is counted, but a lost row or a second report may go unnoticed; compare the sums with the protocols"));
+        ledger.remark(Check::TooLong, say!("the table is too long for all checks: every row is counted, but a lost row or a second report may go unnoticed; compare the sums with the protocols"));
     }
 }

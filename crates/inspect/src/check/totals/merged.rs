@@ -11,7 +11,7 @@ use super::papers::{Figure, Paper};
 use crate::Role;
 use crate::ask::common::may_name_votes;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::column::is_harmless;
 use crate::open::cut;
 use crate::propose::totals::reading::TableReading;
@@ -67,7 +67,7 @@ fn check_columns(taken: &TableReading, paper: &Paper, kind: DraftKind, ledger: &
         };
         if is_open && may_have_titles() {
             let role = if kind == DraftKind::Custom { Role::Contest } else { Role::Constituency };
-            ledger.remark(may_name_votes(&column.name, column.at, role));
+            ledger.remark(Check::VotesAddedUp, may_name_votes(&column.name, column.at, role));
         }
     }
 }
@@ -107,13 +107,13 @@ fn check_headings(
             Answer::new([Argument::column("contest", "file")], say!("yes")),
             Answer::new(skips, say!("no, all of them stand in one vote")),
         ];
-        ledger.ask(&open.called(), say!("Do {names} each head a constituency?"), ways);
+        ledger.ask(Check::VotesAddedUp, &open.called(), say!("Do {names} each head a constituency?"), ways);
     } else if request.choices.kind == DraftKind::Custom
         && !(are_shared && titles().any(|title| names_place(title) || is_way_of_voting(title)))
     {
         let option = Argument::column("contest", "file");
         let text = say!("the rows below {names} count as one vote; if each heads a vote of its own, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::VotesAddedUp, &text, option);
     }
 }
 
@@ -137,7 +137,7 @@ fn check_upper_header(
         let text = say!(
             "the columns below {names} count as one vote; if each heads a vote of its own, {option} counts the first"
         );
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::VotesAddedUp, &text, option);
     }
 }
 

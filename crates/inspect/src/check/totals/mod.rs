@@ -41,6 +41,7 @@ pub(crate) mod workbooks;
 use saylau_tally::message::say;
 
 use self::papers::Paper;
+use crate::ask::Check;
 use crate::ask::error::{DraftError, refused};
 use crate::ask::ledger::Ledger;
 use crate::check::law::Law;
@@ -82,7 +83,7 @@ pub(crate) fn check(
         if request.choices.decides() && request.choices.has_one_vote() {
             sums::check_totals(taken, papers, request, ledger);
             if let Some(warning) = percentages::missing_votes(taken) {
-                ledger.remark(warning);
+                ledger.remark(Check::MissingVotes, warning);
             }
         }
         if request.choices.decides() {
@@ -184,7 +185,7 @@ pub(crate) fn refuse_separate_counts(results: &[TableReading], choices: &DraftCh
     let question = say!(
         "These tables cannot be added up as they are, and this election has one result. If they report the same places, leave one out. If not, give them the same columns."
     );
-    Err(DraftError::ask(files.join(", "), question, []))
+    Err(DraftError::ask(Check::UnlikeFiles, files.join(", "), question, []))
 }
 
 /// Fails if `--keep` was given: it applies only to ballots, and must not be ignored silently.

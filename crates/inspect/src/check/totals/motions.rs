@@ -13,7 +13,7 @@ use super::papers::Paper;
 use super::wholes::ask_if_total;
 use crate::ask::common::{add_up, are_parts, count_apart};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::copies::both_counted;
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
@@ -77,9 +77,9 @@ fn check_repeated(TableReading { open, table, reading, .. }: &TableReading, pape
                 Answer::advice(say!("If so, take the row that does not count out of the file.")),
                 Answer::new([Argument::column("option", range(&reading.roles.choices))], say!("no, add them up")),
             ];
-            ledger.ask(&open.called(), say!("{} may be {} once more. Is it?", other, one), ways);
+            ledger.ask(Check::CountedTwice, &open.called(), say!("{} may be {} once more. Is it?", other, one), ways);
         } else {
-            ledger.remark(both_counted(&one, &other));
+            ledger.remark(Check::CountedTwice, both_counted(&one, &other));
         }
     }
 }
@@ -107,9 +107,10 @@ fn check_unread(taken: &TableReading, ledger: &mut Ledger) {
         notes.find(|(_, row)| row.cells.iter().any(|cell| has(cell, "outcome") || has(cell, "unanimous")))
     {
         let place = visible(&taken.open.line_called(line));
-        ledger.remark(say!(
-            "line {place} may speak of a further vote; only motions with figures for and against are counted"
-        ));
+        ledger.remark(
+            Check::NoteNotApplied,
+            say!("line {place} may speak of a further vote; only motions with figures for and against are counted"),
+        );
     }
 }
 
@@ -128,9 +129,14 @@ fn check_attendance(taken: &TableReading, request: &Request, ledger: &mut Ledger
     let doubt = say!("“{title}” has more votes ({votes}) than the file has voters ({people}); check both figures");
     if taken.open.is_minutes() {
         let entitled = Answer::new([Argument::new("voters", "N").with_placeholder()], say!("how many may vote"));
-        ledger.ask(&taken.open.called(), doubt, [Answer::advice(say!("Correct the file.")), entitled]);
+        ledger.ask(
+            Check::TooManyBallots,
+            &taken.open.called(),
+            doubt,
+            [Answer::advice(say!("Correct the file.")), entitled],
+        );
     } else {
-        ledger.remark(doubt);
+        ledger.remark(Check::TooManyBallots, doubt);
     }
 }
 
@@ -150,7 +156,7 @@ fn check_outcome(paper: &Paper, ledger: &mut Ledger) {
     let no_votes = sum(others.iter().map(|(_, votes)| *votes).chain([paper.invalid()]));
     if paper.law.adopts(&names, (&votes, no_votes)) == Some(!is_carried) {
         let (title, said) = (visible(&paper.title), visible(said));
-        ledger.remark(say!("the file says “{said}” of “{title}”, and its votes say otherwise; check its figures and the majority that it needs"));
+        ledger.remark(Check::OutcomeDiffers, say!("the file says “{said}” of “{title}”, and its votes say otherwise; check its figures and the majority that it needs"));
     }
 }
 
@@ -163,10 +169,10 @@ fn check_rule(taken: &TableReading, Request { choices, .. }: &Request, ledger: &
     if let Some(text) =
         taken.notes().into_iter().flatten().chain(cells).find(is_rule).filter(|_| choices.rule.is_some())
     {
-        ledger.remark(say!(
-            "“{}” has no effect on the count; --threshold sets the majority that is needed",
-            visible(&text)
-        ));
+        ledger.remark(
+            Check::NoteNotApplied,
+            say!("“{}” has no effect on the count; --threshold sets the majority that is needed", visible(&text)),
+        );
     }
 }
 
@@ -187,6 +193,7 @@ fn check_added_up(taken: &TableReading, ledger: &mut Ledger) {
         let answer = |role, meaning| Answer::new([Argument::column(role, column_word(open, column.at))], meaning);
         let ways = [answer("contest", say!("no, each stands alone")), answer("place", say!("yes, add them up"))];
         ledger.ask(
+            Check::VotesAddedUp,
             &open.called(),
             say!("{names} are different votes by their names. Are they places of one vote?"),
             ways,
@@ -203,9 +210,12 @@ fn check_files(TableReading { open, table, reading, .. }: &TableReading, request
     }
     let names = quoted_names(files());
     if open.is_minutes() {
-        ledger.ask(&open.called(), are_parts(&names), [add_up(), count_apart()]);
+        ledger.ask(Check::VotesAddedUp, &open.called(), are_parts(&names), [add_up(), count_apart()]);
     } else {
-        ledger.remark(say!("{names} are added up as places; if they are different votes, count each by itself"));
+        ledger.remark(
+            Check::VotesAddedUp,
+            say!("{names} are added up as places; if they are different votes, count each by itself"),
+        );
     }
 }
 
@@ -226,9 +236,12 @@ pub(super) fn check_everywhere(results: &[TableReading], papers: &[Paper], reque
         _ => return,
     };
     if let Some(paper) = papers.iter().find(|paper| paper.places.len() < places) {
-        ledger.remark(say!(
-            "some places have no votes on “{}”; if they call it otherwise, give it one title everywhere",
-            visible(&paper.title)
-        ));
+        ledger.remark(
+            Check::NearTitles,
+            say!(
+                "some places have no votes on “{}”; if they call it otherwise, give it one title everywhere",
+                visible(&paper.title)
+            ),
+        );
     }
 }

@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::names::{Figures, Names, Origin, Rows, ask_if_same};
 use crate::propose::totals::reading::TableReading;
 use crate::request::filters::RowFilter;
@@ -106,7 +106,7 @@ fn check_answers(paper: &Paper, request: &Request, ledger: &mut Ledger) {
                     say!("“{yes}” is for, and “{no}” against"),
                 )
             });
-        ledger.ask(&paper.file(), say!("Which answer means yes?"), ways);
+        ledger.ask(Check::YesAndNo, &paper.file(), say!("Which answer means yes?"), ways);
     }
 }
 

@@ -10,8 +10,8 @@ use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
 use crate::Role;
-use crate::ask::Argument;
 use crate::ask::ledger::Ledger;
+use crate::ask::{Argument, Check};
 use crate::check::notes::{Notes, not_applied};
 use crate::open::Row;
 use crate::propose::totals::reading::TableReading;
@@ -172,7 +172,7 @@ impl Annotated<'_> {
             let text = say!(
                 "the outcome depends on votes that have a note in column {at}; if no note changes them, add {option}"
             );
-            ledger.suggest(&text, option);
+            ledger.suggest(Check::NoteNotApplied, &text, option);
         }
     }
 }

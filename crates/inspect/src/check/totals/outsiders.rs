@@ -15,7 +15,7 @@ use super::papers::{Figure, Paper, PlaceResult};
 use super::places::has_ballots;
 use crate::ask::common::{is_not_counted, is_on_the_paper};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::check::names::Names;
 use crate::check::same_choices::pairs;
@@ -44,19 +44,19 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
         let text = say!(
             "“{name}” has as many votes as all others together in every place; if it is their total, {option} leaves it out"
         );
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::CandidateMayBeTotal, &text, option);
     } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader)
         || (is_open && may_be_voters(paper, at, request))
     {
         let text = say!(
             "“{name}” leads by far in every place; if this column counts voters or ballots, {option} leaves it out"
         );
-        ledger.warn(Remark::new(&text, [option]));
+        ledger.warn(Check::CandidateMayBeTotal, Remark::new(&text, [option]));
     } else if is_open && leads_from_outside(paper, at, request) {
         let text = say!(
             "“{name}” leads in every place and is unlike the other candidates; if it counts voters or ballots, {option} leaves it out"
         );
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::ProtocolLine, &text, option);
     }
 }
 
@@ -130,13 +130,13 @@ pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger)
                     Answer::new([Argument::same(name, name)], say!("a candidate or list of this name")),
                 ];
                 let question = say!("“{name}” is unlike the candidates. What is it?");
-                ledger.ask(&paper.file(), sanitized(&question), ways);
+                ledger.ask(Check::ProtocolLine, &paper.file(), sanitized(&question), ways);
             } else {
                 let text = say!(
                     "“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out",
                     option
                 );
-                ledger.suggest(&text, option);
+                ledger.suggest(Check::ProtocolLine, &text, option);
             }
         }
     }
@@ -167,7 +167,7 @@ pub(super) fn check_stations(paper: &Paper, request: &Request, ledger: &mut Ledg
         && request.hints.candidates.is_none()
         && paper.names.iter().all(|name| names_station(name))
     {
-        ledger.remark(sanitized(&say!(
+        ledger.remark(Check::Transposed, sanitized(&say!(
             "the choices, such as “{name}”, are named like stations; name the columns of the candidates and their votes with --column"
         )));
     }
@@ -199,6 +199,7 @@ pub(super) fn check_people_as_places(paper: &Paper, request: &Request, ledger: &
             Argument::column("option", range(&taken.reading.roles.choices)),
         ];
         ledger.ask(
+            Check::YesAndNo,
             &paper.file(),
             sanitized(&say!(
                 "Each row has the votes for and against somebody under “{}”. How are they elected?",
@@ -257,12 +258,13 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
         let is_between = candidates.iter().any(|one| one + 1 == at) && candidates.contains(&(at + 1));
         if speaks_of_voters(label) && (is_between || paper.depends_on_rival(label, all)) {
             ledger.ask(
+                Check::NameNotCounted,
                 &paper.file(),
                 sanitized(&say!("“{label}” stands among the candidates, and speaks of voters. What is it?")),
                 [is_on_the_paper(), Answer::new([unused], say!("no votes of its own"))],
             );
         } else {
-            ledger.remark(is_not_counted(label, None));
+            ledger.remark(Check::NameNotCounted, is_not_counted(label, None));
         }
     }
 }

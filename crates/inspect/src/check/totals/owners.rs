@@ -10,7 +10,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::DraftChoices;
 use crate::words::choices::is_personal_name;
@@ -52,7 +52,7 @@ fn check_names_beside(taken @ TableReading { open, table, reading, .. }: &TableR
         let headers = quoted_names(pairs.iter().map(|[names, _]| names.name.as_str()));
         let advice = say!("If so, head their columns “Candidate 1”, “Votes 1”, “Candidate 2”, “Votes 2”, and so on.");
         let question = say!("Do {headers} name rival candidates, each with their own votes?");
-        ledger.ask(&open.called(), question, [Answer::advice(advice), as_read(taken)]);
+        ledger.ask(Check::WhoseVotes, &open.called(), question, [Answer::advice(advice), as_read(taken)]);
     } else if let [[winners, votes]] = pairs[..]
         && Word::Winner.heads(&winners.name)
         && roles.votes == [votes.at]
@@ -63,7 +63,12 @@ fn check_names_beside(taken @ TableReading { open, table, reading, .. }: &TableR
             own,
             say!("the votes are those of {}", quoted_names(winners.texts[1..].iter().map(AsRef::as_ref))),
         );
-        ledger.ask(&open.called(), say!("Whose votes does “{}” hold?", visible(&votes.name)), [own, as_read(taken)]);
+        ledger.ask(
+            Check::WhoseVotes,
+            &open.called(),
+            say!("Whose votes does “{}” hold?", visible(&votes.name)),
+            [own, as_read(taken)],
+        );
     }
 }
 
@@ -95,7 +100,7 @@ fn check_names_above(taken @ TableReading { open, table, reading, .. }: &TableRe
         let question =
             say!("The same headers stand below {}. Whose votes are these?", quoted_names(above.iter().copied()));
         let advice = say!("Give the table one header row, with one column for all the votes of each candidate.");
-        ledger.ask(&open.called(), question, [Answer::advice(advice), as_read(taken)]);
+        ledger.ask(Check::WhoseVotes, &open.called(), question, [Answer::advice(advice), as_read(taken)]);
     }
 }
 

@@ -14,7 +14,7 @@ use super::wholes;
 use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::copies::Report;
 use crate::check::law::sum;
 use crate::propose::totals::accounts::row_sum;
@@ -139,6 +139,7 @@ fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -
             continue;
         };
         ledger.ask(
+            Check::DoubtfulStation,
             &paper.file(),
             sanitized(&say!(
                 "“{label}” has figures beside the candidates, and none of voters or ballots. Are they votes?"
@@ -232,9 +233,14 @@ fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
             [Argument::column("votes", column_word(taken.open, column))],
             say!("no: where a row is lacking, there are no votes"),
         );
-        ledger.ask(&taken.open.called(), question, [Answer::advice(say!("If so, add it to the file.")), none]);
+        ledger.ask(
+            Check::MissingFigure,
+            &taken.open.called(),
+            question,
+            [Answer::advice(say!("If so, add it to the file.")), none],
+        );
     } else if decides || !is_said {
-        ledger.warn(say!("{rows}, unlike in the other places; that counts as no votes"));
+        ledger.warn(Check::MissingFigure, say!("{rows}, unlike in the other places; that counts as no votes"));
     }
 }
 

@@ -6,6 +6,7 @@ use saylau_reading::column::{Column, Kind};
 use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult, differ_by_slips};
+use crate::ask::Check;
 use crate::ask::common::may_be_summary;
 use crate::ask::ledger::Ledger;
 use crate::propose::totals::sheets::is_summary;
@@ -76,7 +77,7 @@ fn check_rows(paper: &Paper, ledger: &mut Ledger) {
         paper.depends_on(|place, figure| rows.contains(&(std::ptr::from_ref(place.taken), figure.row)))
     };
     if let Some((name, line)) = first.filter(|_| is_uneven || decides(&earlier) || decides(&later)) {
-        ledger.remark(sanitized(&say!(
+        ledger.remark(Check::CountedTwice, sanitized(&say!(
             "“{name}” stands again in {line}, and the rows are added up; if that is a correction or a runoff, keep only one count in the file"
         )));
     }
@@ -92,7 +93,7 @@ fn check_summaries(paper: &Paper, ledger: &mut Ledger) {
     for own in files.iter().filter(|own| !own.is_station) {
         let rest: Vec<u64> = paper.votes.iter().zip(&own.votes).map(|(all, own)| all - own).collect();
         if differ_by_slips(&own.votes, &rest) || (has_one_summary && is_summary(own.name)) {
-            ledger.remark(may_be_summary(own.name));
+            ledger.remark(Check::CountedTotal, may_be_summary(own.name));
         }
     }
 }

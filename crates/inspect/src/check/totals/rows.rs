@@ -16,7 +16,7 @@ use saylau_tally::message::say;
 use super::papers::Paper;
 use crate::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::Request;
@@ -35,6 +35,7 @@ const MAX_OFFERED: usize = 6;
 pub(crate) fn formulas_question(open: &OpenTable) -> Option<DraftError> {
     let (file, said) = open.files.iter().find_map(|file| Some((file, file.unseen().without_values()?)))?;
     Some(DraftError::ask(
+        Check::WorkbookContent,
         file.path.display().to_string(),
         say!("{said}. Are votes among them?"),
         [
@@ -141,9 +142,10 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
         return;
     };
     let [one, other] = [first, second].map(|row| open.line_called(table.lines[row]));
-    ledger.remark(sanitized(&say!(
-        "the row in {one} is counted, and not {other}, which has other figures for the same place"
-    )));
+    ledger.remark(
+        Check::TakenForRepeat,
+        sanitized(&say!("the row in {one} is counted, and not {other}, which has other figures for the same place")),
+    );
     if let (&[votes], false, true) = (&votes[..], taken.is_wide(), table.rows() > 2 * figures.count()) {
         let option = Argument::column("weight", votes + 1);
         ledger.tell(Remark::new(&say!("If each row is a ballot with so many votes, add {option}"), [option]));
@@ -194,9 +196,9 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
         };
         let decides = |paper: &Paper| paper.changes_outcome(&paper.votes, sum([paper.invalid(), ballots]));
         if request.is_unreconciled() && Paper::of_table(papers, taken).any(decides) {
-            ledger.doubt(&taken.open.called(), doubt, true, [Answer::advice(advice)]);
+            ledger.doubt(Check::InvalidNotCounted, &taken.open.called(), doubt, true, [Answer::advice(advice)]);
         } else {
-            ledger.remark(say!("{doubt}; {advice}"));
+            ledger.remark(Check::InvalidNotCounted, say!("{doubt}; {advice}"));
         }
     }
 }

@@ -10,6 +10,7 @@ use super::papers::{Paper, PlaceResult, SLIP_ONE_IN, differ_by_slips};
 use super::places::MAX_OFFERED;
 use super::repeats::Protocol;
 use crate::Role;
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::check::copies::{self, Suspicion};
 use crate::propose::totals::stations::station_in_title;
@@ -77,7 +78,7 @@ fn doubt(paper: &Paper, mut pairs: Vec<Pair>, ledger: &mut Ledger) {
         Evidence::Certain => Suspicion::SameStation,
         Evidence::Coincidence => return,
         Evidence::Weak | Evidence::Strong => {
-            return ledger.remark(copies::both_counted(&first.called(), &again.called()));
+            return ledger.remark(Check::CountedTwice, copies::both_counted(&first.called(), &again.called()));
         }
     };
     let offered: Vec<_> = asked().take(MAX_OFFERED).map(|pair| pair.map(|place| (paper, place))).collect();
@@ -287,6 +288,6 @@ fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
             (std::ptr::from_ref(place.taken), place.station().into_iter().map(place_key).collect())
         });
     if let Some([first, again]) = shared.next() {
-        ledger.warn(copies::both_counted(&first.called(), &again.called()));
+        ledger.warn(Check::CountedTwice, copies::both_counted(&first.called(), &again.called()));
     }
 }

@@ -7,6 +7,7 @@ use saylau_statement::compile::visible;
 use saylau_statement::says_total;
 use saylau_tally::message::say;
 
+use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::propose::totals::reading::TableReading;
 use crate::state::MAX_TYPED_ROWS;
@@ -20,9 +21,10 @@ use crate::words::{has, has_digit, is_all};
 pub(super) fn check(taken: &TableReading, ledger: &mut Ledger) {
     if let Some(line) = run_together(taken).or_else(|| split_figure(taken)) {
         let place = visible(&taken.open.line_called(line));
-        ledger.remark(say!(
-            "a figure in {place} is taken for a note; if it is votes, correct the separators in that row"
-        ));
+        ledger.remark(
+            Check::MistypedFigure,
+            say!("a figure in {place} is taken for a note; if it is votes, correct the separators in that row"),
+        );
     }
 }
 

@@ -12,7 +12,7 @@ use saylau_tally::message::{Message, say};
 use super::files::MAX_OFFERED;
 use crate::ask::common::{add_up, are_parts, count_only, each_sheet_alone, leave_out};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::check::named_votes::name_different_votes;
 use crate::count::totals::expected_votes;
@@ -44,7 +44,12 @@ pub(crate) fn check(results: &[TableReading], Request { choices, .. }: &Request,
             ways.retain(|way| *way != add_up());
             ways.insert(0, Answer::advice(say!("If so, put their rows on one sheet.")));
         }
-        ledger.ask(&results[0].open.called(), are_parts(&quoted_names(pair.iter().map(String::as_str))), ways);
+        ledger.ask(
+            Check::VoteSplit,
+            &results[0].open.called(),
+            are_parts(&quoted_names(pair.iter().map(String::as_str))),
+            ways,
+        );
     } else {
         check_society(results, choices, ledger);
     }
@@ -67,7 +72,7 @@ pub(crate) fn check_files(results: &[TableReading], choices: &DraftChoices, ledg
             say!("If not, count each by itself."),
         ];
         let question = are_parts(&quoted_names(labels.iter().map(String::as_str)));
-        ledger.ask(&results[0].open.called(), question, ways.map(Answer::advice));
+        ledger.ask(Check::VoteSplit, &results[0].open.called(), question, ways.map(Answer::advice));
     }
 }
 
@@ -208,7 +213,12 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
         if let Some(runoff) = labels.iter().find(|label| round_named(label) == Some(true)).filter(|_| shared.len() > 1)
         {
             let question = say!("Is “{}” the second round?", visible(runoff));
-            ledger.ask(&first.open.called(), question, [with_runoff(), leave_out(what, runoff), each_sheet_alone()]);
+            ledger.ask(
+                Check::PossibleRunoff,
+                &first.open.called(),
+                question,
+                [with_runoff(), leave_out(what, runoff), each_sheet_alone()],
+            );
         } else if (!has_station && shared.len() < 2)
             || name_different_votes(&labels, choices)
             || (areas.len() == set.len() && shared.len() < 2)
@@ -216,9 +226,14 @@ fn check_constituencies(results: &[TableReading], choices: &DraftChoices, ledger
             // Namesakes, or the same parties, may stand in several constituencies.
         } else if has_station || (are_people && !are_named) {
             let question = say!("{names} have the same candidates. Are they places of one constituency?");
-            ledger.ask(&first.open.called(), question, [add_up(), each_sheet_alone()].into_iter().chain(skips));
+            ledger.ask(
+                Check::VoteSplit,
+                &first.open.called(),
+                question,
+                [add_up(), each_sheet_alone()].into_iter().chain(skips),
+            );
         } else {
-            ledger.remark(kept_apart(&names));
+            ledger.remark(Check::VoteSplit, kept_apart(&names));
         }
     }
 }
@@ -261,12 +276,13 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
         choices.kind == DraftKind::Referendum && !sheets.iter().any(|sheet| sheets::may_be_occasion(sheet));
     if are_ways || are_stations || are_regions || (contests == 0 && share_title_and_numbering(results)) {
         let question = are_parts(&quoted_names(sheets.iter().map(String::as_str)));
-        ledger.ask(&results[0].open.called(), question, ways_to_count(results, choices));
+        ledger.ask(Check::VoteSplit, &results[0].open.called(), question, ways_to_count(results, choices));
     } else if !may_be_apart
         && (have_same_offices(results, choices)
             || (papers(results).len() == 1 && (have_one_title || sheets::have_own_voters(results))))
     {
         ledger.ask(
+            Check::VoteSplit,
             &results[0].open.called(),
             say!("The sheets have the same candidates. Are they places of one vote?"),
             ways_to_count(results, choices),
@@ -274,6 +290,6 @@ fn check_society(results: &[TableReading], choices: &DraftChoices, ledger: &mut 
     } else {
         let text =
             say!("each sheet has a result of its own; if they are places of one vote, add --column station=file");
-        ledger.remark(Remark::new(&text, add_up().arguments));
+        ledger.remark(Check::VoteSplit, Remark::new(&text, add_up().arguments));
     }
 }

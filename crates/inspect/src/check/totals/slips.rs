@@ -5,7 +5,7 @@ use saylau_reading::words::{self, Header};
 use saylau_tally::message::{Message, say};
 
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::state::columns::column_word;
@@ -37,7 +37,7 @@ pub(super) fn check_candidate(taken: &TableReading, column: &Column, ledger: &mu
 fn ask_about_header(taken: &TableReading, [name, cell]: [&str; 2], stated: Argument, ledger: &mut Ledger) {
     let question = say!("Are “{}” and “{cell}” the header, and not a candidate with a mistyped figure?", name);
     let answers = [Answer::advice(say!("Correct the file.")), Answer::new([stated], say!("yes"))];
-    ledger.ask(&taken.open.called(), sanitized(&question), answers);
+    ledger.ask(Check::MistypedFigure, &taken.open.called(), sanitized(&question), answers);
 }
 
 /// Doubts a column beside the votes that is half figures. In a short table, one slip makes it look like text.
@@ -51,9 +51,14 @@ pub(super) fn check_column(taken: &TableReading, column: &Column, ledger: &mut L
     let (doubt, unused) = (has_slip(&column.name, cell), Argument::column("none", column_word(taken.open, column.at)));
     match weigh(taken, column) {
         Likelihood::Likely => {
-            ledger.ask(&taken.open.called(), doubt, [Answer::new([unused], say!("no votes of its own"))]);
+            ledger.ask(
+                Check::MistypedFigure,
+                &taken.open.called(),
+                doubt,
+                [Answer::new([unused], say!("no votes of its own"))],
+            );
         }
-        Likelihood::Possible => ledger.remark(doubt),
+        Likelihood::Possible => ledger.remark(Check::MistypedFigure, doubt),
         Likelihood::Unlikely => {}
     }
 }
@@ -123,7 +128,12 @@ pub(super) fn check_ballots(TableReading { open, table, reading, .. }: &TableRea
     let Some(votes) = table.columns.iter().filter(|_| reading.facts.ballots).find(has_votes) else { return };
     if let Some(cell) = votes.texts[1..].iter().find(|cell| whole_number(cell).is_none()) {
         let unused = Answer::new([Argument::column("none", column_word(open, votes.at))], say!("no votes of its own"));
-        ledger.ask(&open.called(), has_slip(&votes.name, cell), [Answer::advice(say!("Correct the file.")), unused]);
+        ledger.ask(
+            Check::MistypedFigure,
+            &open.called(),
+            has_slip(&votes.name, cell),
+            [Answer::advice(say!("Correct the file.")), unused],
+        );
     }
 }
 

@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::accounts::adds_up;
 use crate::propose::totals::reading::label;
@@ -61,6 +61,7 @@ pub(super) fn check_totals(taken: &TableReading, papers: &[Paper], request: &Req
     {
         let missing = sum(all.clone().filter(exceeds).map(|(_, total, votes)| total - votes));
         ledger.doubt(
+            Check::TotalDiffers,
             &taken.open.called(),
             say!("a total says {total}, but the votes of its place make {votes}; in most places the two agree"),
             lacks_deciding(missing, taken, papers, request),
@@ -73,6 +74,7 @@ pub(super) fn check_totals(taken: &TableReading, papers: &[Paper], request: &Req
         unused.unwrap_or_else(|| RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option());
     let (file, line) = table.place(table.lines[row]);
     ledger.ask(
+        Check::TotalDiffers,
         &format!("{}:{line}", taken.open.files[file].path.display()),
         say!("The total is {total}, and the votes add up to {votes}. Which is right?"),
         [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
@@ -94,6 +96,7 @@ pub(crate) fn excessive_total(taken: &TableReading) -> Option<(u64, u64, u64)> {
 pub(super) fn check_excess(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     if let Some((total, votes, invalid)) = excessive_total(taken) {
         ledger.doubt(
+            Check::TotalDiffers,
             &taken.open.called(),
             say!("a total says {total}, but the votes make {votes} and the invalid ballots {invalid}"),
             lacks_deciding(total - votes - invalid, taken, papers, request),
@@ -111,6 +114,7 @@ pub(super) fn check_sheet(taken: &TableReading, papers: &[Paper], request: &Requ
     if !Paper::of_table(papers, taken).any(is_of_all) {
         let sheet = label(taken);
         ledger.doubt(
+            Check::TotalDiffers,
             &taken.open.called(),
             sanitized(&say!("a total in “{sheet}” says {said} for “{choice}”, and its places make {made}")),
             !taken.is_chosen && lacks_deciding(said.abs_diff(*made), taken, papers, request),
@@ -145,9 +149,12 @@ pub(super) fn check_column_numbers(paper: &Paper, ledger: &mut Ledger) {
     let votes: Vec<u64> =
         paper.names.iter().zip(&paper.votes).map(|(name, votes)| sum([*votes, position(name)])).collect();
     if paper.changes_outcome(&votes, paper.invalid()) {
-        ledger.remark(say!(
-            "line {line} is taken for the numbers of the columns; if it is station 1, move it below another station"
-        ));
+        ledger.remark(
+            Check::HeaderOrData,
+            say!(
+                "line {line} is taken for the numbers of the columns; if it is station 1, move it below another station"
+            ),
+        );
     }
 }
 
@@ -161,7 +168,7 @@ pub(super) fn check_blank(paper: &Paper, ledger: &mut Ledger) {
     };
     let is_open = paper.law.request.is_unreconciled() && !has_blank_as_part(taken);
     if is_open || paper.changes_outcome(&paper.votes, sum([paper.invalid(), blank])) {
-        ledger.remark(match [Account::Invalid, Account::Blank].map(|account| taken.accounts.get(&account)) {
+        ledger.remark(Check::InvalidOverlap, match [Account::Invalid, Account::Blank].map(|account| taken.accounts.get(&account)) {
 [Some(invalid), Some(blank)] if is_open && !taken.table.turned => {
 let option = Argument::column("invalid", range(&[&invalid[..], blank].concat()));
 Remark::new(&say!("the blank ballots are taken to be among the invalid ones; if they are not, add {option}"), [option])
@@ -196,7 +203,7 @@ pub(super) fn check_ways(taken: &TableReading, ledger: &mut Ledger) {
     if let Some(&row) = others.first().filter(|_| same.len() > 2 * others.len()) {
         let (votes, parts) = (table.columns[at].number(row), ways.sum_in(row));
         let place = taken.open.line_called(table.lines[row]);
-        ledger.remark(sanitized(&say!(
+        ledger.remark(Check::TotalDiffers, sanitized(&say!(
             "the row in {place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})",
             others.len()
         )));

@@ -7,7 +7,7 @@ use saylau_tally::message::say;
 
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::named_votes::names_vote;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -25,10 +25,11 @@ pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: 
     {
         let option = Argument::new("only", format_args!("{called}={last}"));
         let text = say!("the tables are added up as places; if they are repeated votes, {option} counts the last");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::VotesAddedUp, &text, option);
     } else if elect && are_stations(titles, request) {
         let ways = [("place", say!("yes, add them up")), ("constituency", say!("no, each stands alone"))];
         ledger.ask(
+            Check::VoteSplit,
             &taken.open.called(),
             say!("The titles name stations, and each has its own candidates. Are they places of one vote?"),
             ways.map(|(role, meaning)| Answer::new([Argument::column(role, &called)], meaning)),
@@ -40,13 +41,14 @@ pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: 
         let [unused, used] = ["none", "contest"].map(|role| Argument::column(role, &called));
         if taken.contests().any(|contest| Some(contest.options.len() as u64) < request.choices.seats) {
             ledger.ask(
+                Check::VoteSplit,
                 &taken.open.called(),
                 say!("Some headings have fewer candidates than there are seats. Does each head a vote of its own?"),
                 [Answer::new([unused], say!("no, all of them stand in one vote")), Answer::new([used], say!("yes"))],
             );
         } else {
             let text = say!("each heading has a result of its own; if all candidates stand in one vote, add {unused}");
-            ledger.suggest(&text, unused);
+            ledger.suggest(Check::VoteSplit, &text, unused);
         }
     }
 }
@@ -57,7 +59,7 @@ pub(super) fn check_files(files: &Column, role: Role, request: &Request, ledger:
     if matches!(role, Role::Contest | Role::Constituency) && are_stations(files, request) {
         let option = Argument::column("place", "file");
         let text = say!("each file elects its own deputy; if they are stations of one constituency, add {option}");
-        ledger.suggest(&text, option);
+        ledger.suggest(Check::VoteSplit, &text, option);
     }
 }
 

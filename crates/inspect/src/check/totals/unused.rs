@@ -13,7 +13,7 @@ use super::papers::Paper;
 use super::ways::figures_of_choices;
 use crate::Role;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -106,7 +106,7 @@ fn check_other_count(
         let option = Argument::column("votes", column_word(taken.open, column.at));
         let text =
             say!("“{name}” may be a later count or round, and is not counted; to count it instead, add {option}");
-        ledger.remark(Remark::new(&sanitized(&text), [option]));
+        ledger.remark(Check::UncountedColumn, Remark::new(&sanitized(&text), [option]));
     }
 }
 
@@ -126,7 +126,13 @@ fn check_words(taken: &TableReading, [figures, words]: [&Column; 2], papers: &[P
                 && paper.differs_with(taken, |own| if own.row == row { said } else { own.votes })
         })
     };
-    ledger.doubt(&open.called(), doubt, said.is_some_and(decides), [Answer::advice(say!("Correct the file."))]);
+    ledger.doubt(
+        Check::FigureInWords,
+        &open.called(),
+        doubt,
+        said.is_some_and(decides),
+        [Answer::advice(say!("Correct the file."))],
+    );
 }
 
 /// Warns of figures that are headed as a correction of each row's votes, or as the invalid ones among them.
@@ -149,10 +155,13 @@ fn check_corrections(taken: &TableReading, column: &Column, papers: &[Paper], le
         && column.texts.iter().any(|text| has_digit(text))
         && is_own()
     {
-        ledger.remark(say!(
-            "the figures under “{}” do not change the votes; if they should, write the final votes in the file",
-            visible(name)
-        ));
+        ledger.remark(
+            Check::UncountedColumn,
+            say!(
+                "the figures under “{}” do not change the votes; if they should, write the final votes in the file",
+                visible(name)
+            ),
+        );
     }
 }
 
@@ -171,7 +180,7 @@ fn check_against_all(taken: &TableReading, column: &Column, papers: &[Paper], re
     let doubt = say!("the votes under “{}” are not counted", visible(&column.name));
     let advice = Answer::advice(say!("Give them a row of their own below the candidates of each place."));
     let decides = request.is_unreconciled() && Paper::of_table(papers, taken).any(decides);
-    ledger.doubt(&taken.open.called(), doubt, decides, [advice]);
+    ledger.doubt(Check::UncountedColumn, &taken.open.called(), doubt, decides, [advice]);
 }
 
 /// Asks about a further column with the same names in another order: the figures after it belong to those.
@@ -184,6 +193,6 @@ fn check_names(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
         let question = say!("Column {} has the names in another order. Whose are the votes after it?", column.at + 1);
         let advice = say!("Give each candidate one row, with all of their votes.");
         let unused = Answer::new([Argument::column("none", column.at + 1)], say!("only “{}” counts", names.name));
-        ledger.ask(&taken.open.called(), question, [Answer::advice(advice), unused]);
+        ledger.ask(Check::WhoseVotes, &taken.open.called(), question, [Answer::advice(advice), unused]);
     }
 }

@@ -13,7 +13,7 @@ use super::papers::Paper;
 use crate::Role;
 use crate::ask::common::are_parts;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -48,12 +48,12 @@ pub(super) fn check(taken @ TableReading { open, table, reading, .. }: &TableRea
             [Argument::column("option", range(&columns))],
             say!("only “{}” counts", visible(&totals[0].above)),
         );
-        ledger.ask(&visible(&line), question, [Answer::advice(say!("Correct the file.")), only]);
+        ledger.ask(Check::TotalDiffers, &visible(&line), question, [Answer::advice(say!("Correct the file.")), only]);
     } else if parts.iter().any(|part| is_all(&part.above, "manner")) {
         let question = are_parts(&quoted_names(taken.contests().map(|contest| contest.title.as_str())));
         let advice = say!("Give the table one header row, with one column for all the votes of each candidate.");
         let apart = Answer::new([Argument::new("reading", 1)], say!("no, each stands alone"));
-        ledger.ask(&open.called(), question, [Answer::advice(advice), apart]);
+        ledger.ask(Check::VoteSplit, &open.called(), question, [Answer::advice(advice), apart]);
     }
 }
 
@@ -71,7 +71,7 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
     let names = |columns: &[&Column]| quoted_names(columns.iter().map(|own| own.name.as_str()));
     let mut ask = |other: &[&Column]| {
         let ways = [other, &counted].map(|votes| Answer::new(options(votes), names(votes)));
-        ledger.ask(&taken.open.called(), say!("Which columns hold the votes?"), ways);
+        ledger.ask(Check::VotesColumn, &taken.open.called(), say!("Which columns hold the votes?"), ways);
     };
     let is_part =
         |own: &&Column| own.name.match_indices(' ').take(3).any(|(at, _)| is_all(&own.name[..at], "of-which"));
@@ -128,7 +128,7 @@ pub(super) fn check_columns(taken: &TableReading, papers: &[Paper], request: &Re
             "the figures under {names} are not added; if they are further votes, add {}",
             Argument::typed(&options)
         );
-        ledger.remark(Remark::new(&text, options));
+        ledger.remark(Check::UncountedColumn, Remark::new(&text, options));
     }
 }
 
@@ -154,7 +154,7 @@ pub(super) fn check_counts(taken: &TableReading, request: &Request, ledger: &mut
             "{names} are added up; if they count the same ballots and the second holds, add {}",
             Argument::typed(&options)
         );
-        ledger.remark(Remark::new(&text, options));
+        ledger.remark(Check::CountedTwice, Remark::new(&text, options));
     }
 }
 

@@ -11,7 +11,7 @@ use super::files::MAX_OFFERED;
 use super::owners::as_read;
 use crate::ask::common::{are_weights, weighted_voters};
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::sample::cells::is_answer;
 use crate::propose::totals::reading::TableReading;
 use crate::request::choices::DraftChoices;
@@ -130,7 +130,12 @@ pub(crate) fn voters_question(taken: &TableReading, choices: &DraftChoices) -> O
         }
         _ => return None,
     };
-    Some(DraftError::ask(taken.open.called(), question, answers.into_iter().chain([as_read(taken)])))
+    Some(DraftError::ask(
+        Check::BallotsOrTotals,
+        taken.open.called(),
+        question,
+        answers.into_iter().chain([as_read(taken)]),
+    ))
 }
 
 /// Whether a text may be a candidate's name. Candidates have marks too, under `Elected` or `New Member`.
@@ -169,5 +174,5 @@ pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<Dr
     for way in &mut ways {
         way.arguments.insert(0, Argument::column("choice", reading.roles.choices[0] + 1));
     }
-    Some(DraftError::ask(open.called(), question, ways))
+    Some(DraftError::ask(Check::Weights, open.called(), question, ways))
 }

@@ -14,7 +14,7 @@ use super::papers::{Figure, Paper, PlaceResult, SLIP_ONE_IN};
 use super::places::skip_option;
 use crate::ask::common::as_counted;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::copies::Report;
 use crate::check::law::sum;
 use crate::propose::totals::reading::{TableReading, label};
@@ -54,7 +54,7 @@ pub(super) fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledge
             Answer::advice(say!("If so, add the stations that it sums and the file lacks.")),
             Answer::new([Argument::same(&own, &own)], say!("no, each stands alone")),
         ];
-        return ledger.ask(&paper.file(), question, ways.into_iter().chain(skip));
+        return ledger.ask(Check::CountedTotal, &paper.file(), question, ways.into_iter().chain(skip));
     }
     let slips = sum(paper.votes_in(whole).iter().zip(&paper.votes).map(|(own, all)| own.abs_diff(all - own)));
     let is_told = request.choices.told().any(|told| told.names_files());
@@ -71,9 +71,9 @@ pub(super) fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledge
         let ways = [Answer::advice(say!("Correct the file."))].into_iter().chain(skip);
         let question =
             say!("“{}” has the voters of all other places, and nearly their votes. Is it their total?", visible(&own));
-        ledger.ask(&whole.taken.open.called(), question, ways.chain([stays]));
+        ledger.ask(Check::CountedTotal, &whole.taken.open.called(), question, ways.chain([stays]));
     } else if slips <= rest / SLIP_ONE_IN || (!is_told && others().all(|place| has_digit(&name(place)))) {
-        ledger.remark(may_be_total(&own));
+        ledger.remark(Check::CountedTotal, may_be_total(&own));
     }
 }
 
@@ -134,7 +134,7 @@ pub(super) fn ask_if_total(
         Answer::new([Argument::same(label, label)], say!("count all rows")),
     ];
     let question = say!("“{label}” has as many votes as all others together. Is it their total?");
-    ledger.ask(&paper.file(), sanitized(&question), ways.into_iter().chain(more));
+    ledger.ask(Check::CountedTotal, &paper.file(), sanitized(&question), ways.into_iter().chain(more));
 }
 
 /// Asks about rows that carry the sums of earlier pages forward, exactly or under a word for that.
@@ -171,7 +171,7 @@ pub(super) fn check_pages(paper: &Paper, ledger: &mut Ledger) {
         Answer::new(carried.iter().map(|(label, _)| Argument::same(label, label)), say!("count all rows")),
     ];
     let question = say!("Does “{}” carry the sums of earlier pages forward?", visible(label));
-    ledger.ask(&first.taken.open.called(), question, ways);
+    ledger.ask(Check::CountedTotal, &first.taken.open.called(), question, ways);
 }
 
 /// Warns of the only added column without a number, if it has nearly as many votes as all others or more.
@@ -181,7 +181,7 @@ pub(super) fn check_columns(taken: &TableReading, request: &Request, ledger: &mu
     else {
         return;
     };
-    ledger.remark(may_be_total(&total.name));
+    ledger.remark(Check::CountedTotal, may_be_total(&total.name));
 }
 
 /// The only one of these `columns` without a number, if it may be the sum of the others with a slip.

@@ -8,6 +8,7 @@ use saylau_tally::count::Account;
 
 use super::papers::Paper;
 use super::places::has_ballots;
+use crate::ask::Check;
 use crate::ask::common::is_not_counted;
 use crate::ask::ledger::Ledger;
 use crate::check::law::sum;
@@ -49,7 +50,10 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
             let invalid = paper.invalid().saturating_sub(if label.is_spoilt { *own } else { 0 });
             let advances = || paper.law.advances(&paper.names, (&paper.votes, invalid), (label.text, *own));
             if is_open && !is_explained(paper, label, *own) && (label.has_share || advances()) {
-                ledger.warn(is_not_counted(label.text, Some(&paper.names[..]).filter(|_| papers.len() == 1)));
+                ledger.warn(
+                    Check::NameNotCounted,
+                    is_not_counted(label.text, Some(&paper.names[..]).filter(|_| papers.len() == 1)),
+                );
             }
         }
     }

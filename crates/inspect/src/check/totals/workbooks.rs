@@ -10,6 +10,7 @@ use saylau_sheets::opening::Wanted;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
+use crate::ask::Check;
 use crate::ask::common::save_sheets;
 use crate::ask::ledger::Ledger;
 use crate::open::heads::Head;
@@ -82,7 +83,10 @@ pub(crate) fn check(
     let mut sheets: Vec<_> =
         files.par_iter().filter(|file| file.worksheet().is_some()).flat_map_iter(further).collect();
     let list = |all: &[(String, _)]| (!all.is_empty()).then(|| quoted_names(all.iter().map(|(name, _)| name.as_str())));
-    ledger.warn(say!("{doubt}. {advice}", doubt = not_counted(&list(&sheets)?), advice = save_sheets().meaning));
+    ledger.warn(
+        Check::UncountedTable,
+        say!("{doubt}. {advice}", doubt = not_counted(&list(&sheets)?), advice = save_sheets().meaning),
+    );
     sheets.retain(|(_, is_place)| is_place.is_some());
     Some(FurtherSheets {
         file: results[0].open.called(),

@@ -18,6 +18,7 @@ use super::options::name_numbers;
 use super::source::{Contents, Source, opened_as, state_sources};
 use super::totals::contests;
 use super::{Stated, election};
+use crate::ask::Check;
 use crate::ask::error::DraftError;
 use crate::propose::ballots::contests::{Contest, Vote};
 use crate::propose::totals::remarks::Remarks;
@@ -53,7 +54,7 @@ pub(crate) fn from_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hint
         let question = say!(
             "protocols can check the ballots of one contest only; leave this file out, or add it to election.toml with use = \"check\""
         );
-        return Err(DraftError::ask(file.path.display().to_string(), question, []));
+        return Err(DraftError::ask(Check::UnlikeFiles, file.path.display().to_string(), question, []));
     }
 
     let (others, more_files) = state_sources(&found.others, &of_others, true, false);

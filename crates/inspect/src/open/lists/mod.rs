@@ -20,10 +20,10 @@ use saylau_tally::message::{Message, say};
 use self::facts::{FactColumns, Facts};
 use super::files;
 use super::heads::{self, Head};
-use crate::ask::Answer;
 use crate::ask::common::may_be_further_voters;
 use crate::ask::error::{stray_quote, wrong_length};
 use crate::ask::ledger::Ledger;
+use crate::ask::{Answer, Check};
 use crate::request::opening::InspectOptions;
 use crate::words::votes::area_key;
 use crate::words::{self, has_digit, match_key, suggested_role};
@@ -177,6 +177,7 @@ impl List {
                     visible(&row[at])
                 );
                 ledger.ask(
+                    Check::CandidatesTable,
                     &file,
                     question,
                     [Answer::advice(say!("If not, take the row out of the table. If it does, take the column out."))],
@@ -184,7 +185,7 @@ impl List {
             } else if let Some(code) =
                 used.iter().find(|code| !is_code_beside(&self.rows[0][**code], &header) && are_reordered(**code, at))
             {
-                ledger.remark(say!("the table of candidates numbers them in two ways, and column {} is used; if “{header}” has the numbers on the ballots, take the other column out", code + 1));
+                ledger.remark(Check::CandidatesTable, say!("the table of candidates numbers them in two ways, and column {} is used; if “{header}” has the numbers on the ballots, take the other column out", code + 1));
             } else if words::has(&header, "supplementary")
                 && used.iter().any(|own| {
                     ["main", "voters"].iter().any(|meaning| words::has(&self.rows[0][*own], meaning))
@@ -193,7 +194,7 @@ impl List {
                 && !words::has(&header, "of-which")
                 && rows.iter().any(|row| words::whole_number(&row[at]) > Some(0))
             {
-                ledger.remark(may_be_further_voters(&header));
+                ledger.remark(Check::EligibleVoters, may_be_further_voters(&header));
             } else if documented(&header).is_none() {
                 ledger.note(say!("{}: the column “{header}” is not used.", visible(&file)));
             }

@@ -11,7 +11,7 @@ use super::votes::{by_titles, labels};
 use crate::amend::Election;
 use crate::amend::plan::Plan;
 use crate::ask::error::TallyError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::blocks::Sheet;
 use crate::plan::parts::plan_request;
 use crate::request::Request;
@@ -129,7 +129,9 @@ impl Sheets<'_> {
             election.assume(assumed)?;
         }
         for sheet in sheets() {
-            sheet.unseen.iter().for_each(|hidden| election.remark(in_sheet(&sheet.label(), hidden.clone()).into()));
+            sheet.unseen.iter().for_each(|hidden| {
+                election.remark(Check::WorkbookContent, in_sheet(&sheet.label(), hidden.clone()).into())
+            });
         }
         election.finished()
     }

@@ -9,8 +9,8 @@ use super::figures;
 use super::sheets::{MAX_BLOCKS, may_be_cut, sheets_of};
 use crate::Role;
 use crate::amend::plan::Plan;
-use crate::ask::Answer;
 use crate::ask::error::{DraftError, TallyError};
+use crate::ask::{Answer, Check};
 use crate::open;
 use crate::open::blocks::Sheet;
 use crate::open::cut::MAX_BYTES;
@@ -40,7 +40,7 @@ pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
     let is_misread = |sheet: &&Sheet| loses_block(sheet, request) || begins_with_minutes(sheet, request);
     if let Some(sheet) = beginnings.iter().filter(|_| !names_votes).find(is_misread) {
         let question = say!("This is not one table, and there is too much of it to be read in parts.");
-        return Err(DraftError::ask(sheet.path.display().to_string(), question, [limit()]).into());
+        return Err(DraftError::ask(Check::TooLong, sheet.path.display().to_string(), question, [limit()]).into());
     }
     parts::plan_request(request).map_err(|error| {
         let needs_cutting =

@@ -24,7 +24,7 @@ use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
 use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone, leave_out};
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument, Remark};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::totals::sheets::kept_apart;
 use crate::open::blocks::{Block, Sheet};
 use crate::request::Request;
@@ -182,7 +182,13 @@ impl Sheets<'_> {
     fn ask(&self, labels: &[&str], ways: impl IntoIterator<Item = Answer>) -> TallyError {
         let skips = labels.iter().take(MAX_OFFERED).map(|label| leave_out("sheet", label));
         let question = are_parts(&quoted_names(labels.iter().copied()));
-        DraftError::ask(self.blocks[0].0.path.display().to_string(), question, ways.into_iter().chain(skips)).into()
+        DraftError::ask(
+            Check::SeveralTables,
+            self.blocks[0].0.path.display().to_string(),
+            question,
+            ways.into_iter().chain(skips),
+        )
+        .into()
     }
 
     fn not_cut(&self) -> Remark {
@@ -199,7 +205,7 @@ impl Sheets<'_> {
             return Ok(whole);
         }
         let mut election = Election::new(whole, self.request)?;
-        election.remark(warning);
+        election.remark(Check::SeveralTables, warning);
         election.finished()
     }
 }

@@ -9,7 +9,7 @@ use crate::Role;
 use crate::amend::Election;
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::blocks::Sheet;
 use crate::open::blocks::roll_calls::RollCall;
 use crate::plan::parts::plan_request;
@@ -56,11 +56,19 @@ pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, Tally
     } else if is_misread {
         let votes =
             Answer::new([Argument::column("choice", range(&roll.members))], say!("each of these is a vote of its own"));
-        Err(DraftError::ask(sheet.path.display().to_string(), say!("Is this a roll call?"), [answer, votes]).into())
+        Err(DraftError::ask(
+            Check::RollCall,
+            sheet.path.display().to_string(),
+            say!("Is this a roll call?"),
+            [answer, votes],
+        )
+        .into())
     } else {
         let mut election = Election::new(whole, request)?;
-        election
-            .remark(sanitized(&say!("“{}” looks like a roll call, and is not counted as one", sheet.label())).into());
+        election.remark(
+            Check::RollCall,
+            sanitized(&say!("“{}” looks like a roll call, and is not counted as one", sheet.label())).into(),
+        );
         election.finished()
     }
 }

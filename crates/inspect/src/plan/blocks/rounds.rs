@@ -15,7 +15,7 @@ use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
 use crate::ask::common::{leave_out, may_be_runoff};
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::law;
 use crate::check::named_votes::name_different_votes;
 use crate::open::blocks::Sheet;
@@ -71,7 +71,7 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
                 return Ok(whole);
             }
             let mut election = Election::new(whole, request)?;
-            election.remark(may_be_runoff(&visible(&division.labels[1]), day));
+            election.remark(Check::PossibleRunoff, may_be_runoff(&visible(&division.labels[1]), day));
             election.finished()
         }
         Err(error) if error.offers("second-date") => Err(error),
@@ -165,7 +165,7 @@ fn question(division: &Division, day: Argument, request: &Request) -> TallyError
         answers.extend(is_read(&Request { filters, ..request.clone() }).then(|| leave_out(column, &value)));
     }
     let text = say!("“{}” has votes only for the two who lead in the rest. Is it the runoff?", visible(label));
-    DraftError::ask(runoff.path.display().to_string(), sanitized(&text), answers).into()
+    DraftError::ask(Check::PossibleRunoff, runoff.path.display().to_string(), sanitized(&text), answers).into()
 }
 
 impl Sheets<'_> {

@@ -18,8 +18,8 @@ use self::sitting::Sitting;
 use super::{ballots, codes, plan_files};
 use crate::amend::Election;
 use crate::amend::plan::Plan;
-use crate::ask::Argument;
 use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::{Argument, Check};
 use crate::compile::Draft;
 use crate::open::files;
 use crate::request::Request;
@@ -209,7 +209,7 @@ fn plan_part(request: &Request) -> Result<Plan, TallyError> {
     election.enter_sitting(roll)?;
     election.assume(assumed)?;
     if let Some(warning) = warning {
-        election.warn(warning);
+        election.warn(Check::BlankBallots, warning);
     }
     election.finished()
 }

@@ -13,7 +13,7 @@ use saylau_tally::message::say;
 use super::Part;
 use crate::Role;
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::cut::are_sections;
 use crate::open::grids::Grids;
 use crate::open::heads::Head;
@@ -202,7 +202,7 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
             let why = say!(
                 "these are ballots of a second round; give those of the first too, and name these with --second-round, or add --round 2"
             );
-            Err(DraftError::ask(opened[0].called(), why, []).into())
+            Err(DraftError::ask(Check::SeveralRounds, opened[0].called(), why, []).into())
         }
         None => Ok((first, None)),
     }
@@ -311,6 +311,7 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
 
 fn which_vote_question(path: &InputPath) -> DraftError {
     DraftError::ask(
+        Check::WhichVote,
         path.display().to_string(),
         say!("Are these the votes of party lists or of candidates?"),
         [

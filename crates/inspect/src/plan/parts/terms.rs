@@ -13,7 +13,7 @@ use crate::Role;
 use crate::amend::Election;
 use crate::amend::plan::Plan;
 use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::files;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::hints::Hints;
@@ -145,6 +145,7 @@ fn ensure_one_term_a_row(path: &InputPath, table: &Table, choices: &DraftChoices
     let answers = [only(&long, &short, say!("Six-year term")), only(&short, &long, say!("Three-year term"))];
     let both = Answer::advice(say!("To count both, give each seat its own rows, with 6 or 3 in a column “term”."));
     Err(DraftError::ask(
+        Check::WhichVote,
         path.display().to_string(),
         question,
         answers.into_iter().filter(|_| votes.is_empty()).chain([both]),

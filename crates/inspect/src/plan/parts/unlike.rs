@@ -19,7 +19,7 @@ use crate::ask::common::{
 };
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::check::joined::Parts;
 use crate::check::totals::workbooks::FurtherSheets;
 use crate::count::is_countable;
@@ -165,7 +165,7 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
         if is_told || (are_stations && contests.len() == 1 && ledger.is_silent()) {
             ledger.ensure_settled()?;
             if !further.are_places {
-                ledger.remark(added_up(&further.names));
+                ledger.remark(Check::VotesAddedUp, added_up(&further.names));
             }
             return alone.joined(&contests, ledger, request);
         }
@@ -179,7 +179,7 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
     let apart = request.choices.in_constituencies().then_some(apart);
     let ways = all_sheets(request).into_iter().chain(first).chain([as_counted(), save_sheets()]).chain(apart);
     let question = say!("{doubt}. Are any votes lost?", doubt = further.doubt());
-    Err(DraftError::ask(further.file.clone(), question, ways).into())
+    Err(DraftError::ask(Check::UncountedTable, further.file.clone(), question, ways).into())
 }
 
 /// The answer that adds up all sheets of several workbooks, unless it is given already or they are too many.
@@ -214,7 +214,7 @@ fn with_repeated_voters(plan: Plan, request: &Request) -> Result<Plan, TallyErro
     }
     let mut election = Election::new(plan, request)?;
     for warning in warnings {
-        election.remark(warning.into());
+        election.remark(Check::RepeatedVoter, warning.into());
     }
     election.finished()
 }

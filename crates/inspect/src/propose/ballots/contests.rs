@@ -17,7 +17,7 @@ use crate::Role;
 use crate::ask::common::is_the_runoff;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::export::merge_contest;
 use crate::open::lists::{Candidate, List};
 use crate::propose::ballots::names::FoundNames;
@@ -334,6 +334,7 @@ fn select_contest(mut cells: Vec<ContestSlice>, asking: &BallotContext) -> Resul
         let both = matches!(kind, DraftKind::MajilisList | DraftKind::MajilisConstituency)
             .then(|| Answer::new([Argument::new("kind", "majilis")], say!("the lists and the constituencies")));
         return Err(asking.ask(
+            Check::WhichVote,
             say!(
                 "the ballots are of several votes ({}). Which is meant?",
                 quoted_names(names.iter().map(String::as_str))
@@ -462,7 +463,7 @@ fn check_votes_and_rounds(
         } else {
             (say!("Constituencies"), "majilis-constituency")
         };
-        return Err(asking.ask(
+        return Err(asking.ask(Check::WhichVote,
             say!("a Majilis is elected by lists and in constituencies, and only one of these votes was found ({found}). Where is the other?"),
             [Answer::new([Argument::column("choice", "N,N").with_placeholder()], say!("in two columns, at these positions")), Answer::new([Argument::column("contest", "N").with_placeholder()], say!("in rows of its own, which this column names")), Answer::new([Argument::new("kind", kind)], say!("nowhere: certify this vote alone"))],
         ));
@@ -490,6 +491,7 @@ fn check_votes_and_rounds(
     };
     match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
         Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(
+            Check::PossibleRunoff,
             say!("“{}” has the same stations again, with two names in each. Is it the second round?", visible(&file)),
             [
                 if all[0].files.are_sheets {

@@ -10,7 +10,7 @@ use super::BallotSet;
 use super::contests::{Contest, Vote};
 use super::table::Table;
 use crate::Role;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::{BallotContext, Stop};
 use crate::words::choices::{column_of_names, one_name_each, role};
 use crate::words::is_all;
@@ -69,7 +69,7 @@ pub(super) fn ensure_same(
             let question = say!(
                 "“{code}” is “{before}” in the first round, and “{now}” in the runoff. Which column holds the votes?"
             );
-            return Err(asking.unclear(sanitized(&question), answer));
+            return Err(asking.unclear(Check::RunoffMismatch, sanitized(&question), answer));
         }
     }
     Ok(())

@@ -5,6 +5,7 @@ use saylau_statement::compile::ColumnSource;
 
 use super::table::{Column, Table};
 use crate::Role;
+use crate::ask::Check;
 use crate::ask::common::how_many_votes;
 use crate::propose::sample::questions::heads_vote;
 use crate::propose::{BallotContext, Stop};
@@ -91,7 +92,7 @@ pub(super) fn add_choice_columns(
         }
         if several > (total / OVERVOTED_ONE_IN).max(TOLERATED_OVERVOTES) && asking.choices.votes_each.is_none() {
             let (question, ways) = how_many_votes(several, total, asking.choices.likely_votes(paper.len()));
-            return Err(asking.unclear(question, ways));
+            return Err(asking.unclear(Check::VotesEach, question, ways));
         }
         choice.hint = Some(Role::Option);
         table.columns.push(choice);

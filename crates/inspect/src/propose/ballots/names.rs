@@ -11,6 +11,7 @@ use saylau_tally::message::say;
 
 use super::BallotSet;
 use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
+use crate::ask::Check;
 use crate::ask::common::how_many_votes;
 use crate::ask::ledger::Ledger;
 use crate::open::lists::Candidate;
@@ -482,7 +483,7 @@ impl NameResolver<'_> {
         if several > all / OVERVOTED_ONE_IN && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {
             let most = self.meanings.keys().map(|value| value.split(ALL_SEPARATORS).count()).max().unwrap_or(2);
             let (question, ways) = how_many_votes(several, all, choices.likely_votes(most));
-            return Err(self.asking.unclear(question, ways));
+            return Err(self.asking.unclear(Check::VotesEach, question, ways));
         }
         Ok(())
     }
@@ -523,7 +524,7 @@ impl NameResolver<'_> {
         let hidden = || self.values.iter().filter(|((value, _), _)| hides(value) && is_blank(value));
         if let Some(((value, _), _)) = hidden().next() {
             let (ballots, example) = (hidden().map(|(_, found)| found.ballots).sum::<u64>(), visible(value));
-            ledger.warn(say!(
+            ledger.warn(Check::BlankBallots, say!(
                 "{ballots} {ballots|ballot has|ballots have} cells that are blacked out (“{example}”); they count as blank, and the votes in them could change the outcome"
             ));
         }

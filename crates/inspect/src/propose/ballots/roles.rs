@@ -16,7 +16,7 @@ use saylau_tally::message::say;
 use super::table::{Column, NEARLY_ALL, Table};
 use super::{labels, marks};
 use crate::Role;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::propose::runoff::ByPlace;
 use crate::propose::sample::ON_LIST;
 use crate::propose::sample::cells::may_be_title;
@@ -221,7 +221,7 @@ impl Roles {
                     "“{}” is headed as the choice, but it is the same on all ballots of a station. Which column holds the votes?",
                     table.columns[fixed].display_name()
                 );
-                Err(asking.unclear(question, column_suggestions(table, "choice", free)))
+                Err(asking.unclear(Check::VotesColumn, question, column_suggestions(table, "choice", free)))
             }
             _ => Ok(()),
         }
@@ -349,6 +349,7 @@ impl Roles {
                             )
                         });
                         asking.unclear(
+                            Check::VotesColumn,
                             say!("Which column holds the votes?"),
                             column_suggestions(table, "choice", offered).into_iter().chain(all),
                         )
@@ -431,7 +432,7 @@ impl Roles {
                 ]
             };
             let found = rounds(column).map(|second| (at, second)).or_else(|| by_names(at));
-            self.round = Some(found.ok_or_else(|| asking.unclear(odd(), way_out()))?);
+            self.round = Some(found.ok_or_else(|| asking.unclear(Check::SeveralRounds, odd(), way_out()))?);
         } else {
             let is_open = |at: &&usize| table.columns[**at].values.len() == 2 && !table.columns[**at].is_told;
             let fits = |at: &usize| {
@@ -500,6 +501,7 @@ impl Roles {
                 let finest = found.iter().copied().find(|one| found.iter().all(|other| table.determines(*one, *other)));
                 Some(finest.ok_or_else(|| {
                     asking.unclear(
+                        Check::WhichVote,
                         say!("Which column says what a ballot was cast for?"),
                         column_suggestions(table, "contest", &found),
                     )
@@ -512,6 +514,7 @@ impl Roles {
             if let Some(at) = open.find(|at| !column(at).is_coded() || self.is_balanced(table, **at)) {
                 let question = say!("Does “{}” say which question a ballot answers?", column(at).display_name());
                 return Err(asking.unclear(
+                    Check::VotesAddedUp,
                     question,
                     [
                         Answer::new(
@@ -584,6 +587,7 @@ fn check_choice_headers(table: &mut Table, free: &[usize], asking: &BallotContex
         } else if !rivals.is_empty() && column.values.iter().all(|value| value.len() > 2) {
             // Candidates are numbered from 1, so long numbers are suspect.
             return Err(asking.unclear(
+                Check::VotesColumn,
                 say!("Which column holds the votes?"),
                 column_suggestions(table, "choice", &[&[at], &rivals[..]].concat()),
             ));

@@ -20,7 +20,7 @@ use super::voters::Voters;
 use crate::Role;
 use crate::ask::common::{are_weights, weighted_voters};
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::request::choices::DraftChoices;
 use crate::request::hints::Hints;
 use crate::words::choices::{is_protocol_line, role};
@@ -108,8 +108,8 @@ pub(super) struct FormContext<'a> {
 
 impl FormContext<'_> {
     /// Builds the error that asks the user `question`, with the `ways` to answer it.
-    pub(super) fn ask(&self, question: Message, ways: impl IntoIterator<Item = Answer>) -> DraftError {
-        DraftError::ask(self.file.to_owned(), question, ways)
+    pub(super) fn ask(&self, check: Check, question: Message, ways: impl IntoIterator<Item = Answer>) -> DraftError {
+        DraftError::ask(check, self.file.to_owned(), question, ways)
     }
 }
 
@@ -450,6 +450,7 @@ fn distributed_weight(
         } else if 2 * most > rows.len() && Grid::new(sample, &question.positions().collect::<Vec<_>>()).highest() > 1 {
             let (name, at) = (visible(&sample.columns[at].heading.text), at + 1);
             return Err(asked.ask(
+                Check::Weights,
                 say!("Most rows have spread their “{name}” over the candidates. Are the numbers weighted already?"),
                 [
                     Answer::new([Argument::column("none", at)], say!("yes, add them up as they are")),
@@ -548,7 +549,7 @@ fn check_count_columns(
             && questions.iter().any(|question| is_voted_on(sample, question)) =>
         {
             let (question, ways) = are_weights(&visible(heading(at)), at + 1);
-            Err(asked.ask(question, ways))
+            Err(asked.ask(Check::Weights, question, ways))
         }
         _ => Ok(votes.is_empty() || asked.insists),
     }
@@ -567,8 +568,11 @@ fn build_form(
         voter.clone_from(&sample.together);
     } else if asked.choices.counts_rounds() && questions.iter().any(has_later_ranks) {
         let question = say!("Each row has one rank. Which column says whose ballot it is?");
-        return Err(asked
-            .ask(question, [Answer::new([Argument::column("voter", "N").with_placeholder()], say!("this one does"))]));
+        return Err(asked.ask(
+            Check::Ranks,
+            question,
+            [Answer::new([Argument::column("voter", "N").with_placeholder()], say!("this one does"))],
+        ));
     } else if voter.is_empty() && is_ranked_by_rows {
         voter.extend(sample.first(Kind::Is(Role::Ballot)).map(Position));
     } else if voter.is_empty() {
@@ -717,7 +721,7 @@ fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: 
             .then(|| Answer::new([Argument::column("option", &columns)], say!("votes: each row is a polling station"))),
         codes,
     ];
-    asked.ask(say!("What are the numbers under {names}?"), ways.into_iter().flatten())
+    asked.ask(Check::VotesColumn, say!("What are the numbers under {names}?"), ways.into_iter().flatten())
 }
 
 /// Where each voter's number stands once more under one choice, the answer that it is their weight.
@@ -748,7 +752,11 @@ fn ranks_or_choices(sample: &Sample, question: &Question, asked: &FormContext) -
     let weights = figures(sample).take(2).map(|at| {
         Answer::advice(say!("Add --column weight={} if that column says how many ballots a row stands for.", at + 1))
     });
-    asked.ask(say!("The same names stand in columns {columns}. What are they?"), ways.into_iter().chain(weights))
+    asked.ask(
+        Check::VotesColumn,
+        say!("The same names stand in columns {columns}. What are they?"),
+        ways.into_iter().chain(weights),
+    )
 }
 
 /// Builds the question which column holds the votes, offering those that have no other known role.
@@ -764,5 +772,5 @@ fn no_question(sample: &Sample, asked: &FormContext) -> DraftError {
     let others = Answer::advice(say!(
         "If each candidate has a column, add --column option=N-N for marks, rank=N-N or score=N-N."
     ));
-    asked.ask(say!("Which column holds the votes?"), ways.chain([others]))
+    asked.ask(Check::VotesColumn, say!("Which column holds the votes?"), ways.chain([others]))
 }

@@ -11,7 +11,7 @@ use super::columns::{Column, Kind, Sample};
 use super::form::FormContext;
 use crate::Role;
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::words::choices::names_the_choice;
 use crate::words::votes::{are_parts_of_vote, may_name_vote};
 use crate::words::wording::quoted_names;
@@ -29,7 +29,7 @@ impl Sample<'_> {
             return Ok(());
         };
         let unused = Answer::new([Argument::column("none", column + 1)], say!("no, each row is one ballot"));
-        Err(asked.ask(question, [Answer::advice(advice), unused]))
+        Err(asked.ask(Check::MissingLabel, question, [Answer::advice(advice), unused]))
     }
 
     pub(super) fn ensure_voters_in_rows(&self, asked: &FormContext) -> Result<(), DraftError> {
@@ -38,7 +38,7 @@ impl Sample<'_> {
             let way = Answer::advice(say!(
                 "Copy it in a spreadsheet, paste it transposed into a new file, and count that one."
             ));
-            return Err(asked.ask(question, [way]));
+            return Err(asked.ask(Check::Transposed, question, [way]));
         }
         Ok(())
     }
@@ -66,7 +66,7 @@ impl Sample<'_> {
         let names = quoted_names(votes.keys().copied());
         let together = Answer::advice(say!("If so, move those ballots below the others."));
         let question = say!("{names} are different votes by their names. Are they places of one vote?");
-        Err(asked.ask(question, votes.iter().map(only).chain([together])))
+        Err(asked.ask(Check::VotesAddedUp, question, votes.iter().map(only).chain([together])))
     }
 
     /// Whether these `columns` are headed as the parts of one vote, and hardly any voter fills two of them.

@@ -42,7 +42,7 @@ use self::voters::Voters;
 use super::{BallotContext, Stop};
 use crate::Role;
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::open::export::has_stated_choice;
 use crate::open::heads::Head;
 use crate::open::strays::{self, Stray};
@@ -164,7 +164,7 @@ impl FileSet {
         };
         if glance[0][0] == "META" && glance.iter().any(|row| row[0] == "PROJECTS") {
             let why = say!("This is a participatory budget. Saylau has no rule that spends a budget on projects.");
-            return Err(asked.ask(why, []).into());
+            return Err(asked.ask(Check::UnusableInput, why, []).into());
         }
         let found: Vec<Result<ColumnOption, DraftError>> =
             choices.told().map(|told| resolve_columns(told, &header)).collect();
@@ -468,6 +468,7 @@ fn reject_published_addresses(sample: &Sample, asked: &FormContext) -> Result<()
     let is_published = |kind: Kind| matches!(kind, Kind::Is(role) if role.is_place() || role == Role::Ballot);
     match sample.columns.iter().position(|column| is_published(column.kind) && column.mostly(is_address)) {
         Some(at) => Err(asked.ask(
+            Check::VoterColumn,
             say!("Column {} names voters, and a result must not tell how somebody voted.", at + 1),
             [Answer::new([Argument::column("voter", at + 1)], say!("finds who answered twice, and names nobody"))],
         )),

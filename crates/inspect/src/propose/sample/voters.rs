@@ -13,7 +13,7 @@ use super::form::FormContext;
 use super::grids;
 use crate::Role;
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Check};
 use crate::words::{are_distinct, has, suggested_role, times};
 
 /// With fewer rows than this, candidates' names may all differ by chance.
@@ -64,6 +64,7 @@ impl Voters {
             Some(_) if columns.is_empty() => {
                 let question = say!("--keep needs a column that names the voter.");
                 return Err(asked.ask(
+                    Check::VoterColumn,
                     question,
                     [Answer::new([Argument::column("voter", "N").with_placeholder()], say!("this one does"))],
                 ));
@@ -90,7 +91,7 @@ fn weight_format(
     let column = &sample.columns[at];
     let name = visible(&column.heading.text);
     let weight = grids::weight(sample, at, asked.delimiter).map_err(|cell| {
-        asked.ask(say!("“{}” under “{}” cannot be counted as a weight.", visible(cell), name), [
+        asked.ask(Check::WeightFormat, say!("“{}” under “{}” cannot be counted as a weight.", visible(cell), name), [
             Answer::advice(say!("Write every weight as a number with at most six decimals; fractions such as 1/3 become whole if all are multiplied alike.")),
             Answer::new([Argument::column("none", at + 1)], say!("each ballot is one vote")),
         ])
@@ -176,6 +177,7 @@ impl Sample<'_> {
         if 2 * moments.iter().flatten().count() < self.columns[at].filled {
             let heading = visible(&self.columns[at].heading.text);
             return Err(asked.ask(
+                Check::VoterColumn,
                 say!("The times under “{heading}” cannot be put in order. Does the earliest answer stand first?"),
                 [Answer::new(
                     [Argument::column("none", at + 1)],
@@ -193,6 +195,7 @@ impl Sample<'_> {
         let all = |wanted| (1..moments.len()).filter(|row| order(row - 1, *row) == Some(wanted)).count();
         match (again.contains(&Ordering::Greater), again.contains(&Ordering::Less)) {
             (true, true) => Err(asked.ask(
+                Check::VoterColumn,
                 say!("The rows are not in the order of their times, and --keep goes by the order of the rows."),
                 [Answer::advice(say!(
                     "Sort the file by “{}”, and count it again.",

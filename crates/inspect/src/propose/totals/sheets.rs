@@ -11,9 +11,9 @@ use saylau_statement::{Role, Vote, says_total};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
-use crate::ask::Answer;
 use crate::ask::common::{count_only, leave_out};
 use crate::ask::error::DraftError;
+use crate::ask::{Answer, Check};
 use crate::propose::totals::stations::{station_in_title, titles_above};
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
@@ -479,6 +479,7 @@ pub(crate) fn remove_summary(
     let of = |votes: &BTreeMap<String, u64>, name: &str| votes.get(&key(name)).copied().unwrap_or(0);
     let name = names.into_iter().find(|name| of(&all[at], name) != of(&others, name)).map_or("", String::as_str);
     Err(DraftError::ask(
+        Check::TotalDiffers,
         results[at].open.called(),
         sanitized(&say!(
             "The sheet “{label}” gives “{name}” {} {0|vote|votes}, and the other sheets together {}. Which is right?",
