@@ -88,7 +88,11 @@ fn a_number_of_ballots_takes_no_seat_in_silence() {
         ("Envelopes opened", format!("Envelopes opened,29\n{surnames}")),
     ] {
         let text = format!("Candidate,Votes\n{rows}");
-        assert!(with(&text).printed(&format!("certify {TWO_SEATS} --out o")).contains(&format!("“{line}” leads")));
+        assert!(
+            with(&text)
+                .printed(&format!("certify {TWO_SEATS} --out o"))
+                .contains(&format!("“{line}” is counted as a candidate"))
+        );
         elects_ash_and_oak(&text, &[&format!("--skip=Candidate={line}")]);
     }
     assert!(!with(people).said(&format!("certify {TWO_SEATS} --out o")).contains("warning"));

@@ -152,7 +152,7 @@ fn a_file_that_was_saved_again_is_a_question_and_one_without_rows_a_warning() {
         ("none.csv", "station,choice\n"),
     ];
     let given = Given::new(&files);
-    given.asks(&["east.csv again.csv west.csv", PRESIDENT], &["“again.csv” has the same ballots as “east.csv”"]);
+    given.asks(&["east.csv again.csv west.csv", PRESIDENT], &["“again.csv” may be “east.csv” once more"]);
     given.asks(&["east.csv again.csv west.csv", PRESIDENT], &["--skip file=again.csv"]);
     Given::new(&files).ends(
         0,

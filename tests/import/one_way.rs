@@ -222,7 +222,8 @@ fn a_question_names_its_check_shows_the_columns_and_ends_with_a_way_out() {
     let areas = "Area,Oak,Beech,Pine\nNorth,1200,950,310\nSouth,880,1090,290\nEast,1402,777,198\nWest,654,432,1021\n";
     let asked = on("t.csv", areas, "tally", &[]).stderr;
     assert!(
-        asked.contains("[form]") && asked.contains("   2  Oak    votes for this choice  1200; 880; 1402"),
+        asked.contains("[unconfirmed-reading]")
+            && asked.contains("   2  Oak    votes for this choice  1200; 880; 1402"),
         "{asked}"
     );
     let options = asked.lines().find_map(|line| line.strip_prefix("As options: ")).unwrap();

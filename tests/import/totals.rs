@@ -495,7 +495,7 @@ fn codes_get_the_names_of_the_list() {
     let table = "station,candidate_id,votes\n1,41,310\n1,42,335\n2,41,301\n2,42,327\n";
     let election = Election::of(&MAJORITY, table).and("--candidates=list.csv", "id,name\n41,Ash\n42,Ash\n43,Elm\n");
     assert_eq!(election.certify(&[]).votes, "Ash (41) 611, Ash (42) 662, Elm 0");
-    election.finds(&[], "“Elm” is in the list of candidates");
+    election.finds(&[], "An empty cell for Elm counts as no votes");
 }
 
 #[test]

@@ -4,4 +4,5 @@ mod examples;
 mod findings_doc;
 mod help;
 mod links;
+mod reading_checks;
 mod snapshots;

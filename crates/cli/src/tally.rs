@@ -191,7 +191,8 @@ pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, wor
         let place = place.map(|place| format!("{}:{}: ", place.file, place.line));
         let is_error = finding.severity == Severity::Blocking && decided;
         let severity = words.plain(if is_error { "severity-error" } else { "severity-warning" });
-        writeln!(err, "{severity}: {}{}", shown(&place.unwrap_or_default()), shown(&message))?;
+        let code = finding.check().unwrap_or(&finding.code);
+        writeln!(err, "{severity}[{code}]: {}{}", shown(&place.unwrap_or_default()), shown(&message))?;
     }
     if let Some(more) = doubts.len().checked_sub(SHOWN).filter(|more| *more > 0) {
         let more = u64::try_from(more).unwrap_or(u64::MAX);

@@ -192,8 +192,12 @@ fn totals_are_added_to_ballots_with_a_warning_unless_the_names_tell_them_apart()
     let beside = |name, table: &str| Election::of_files(&MAJORITY, &[(name, table), ("online.csv", &online())]);
     assert!(!beside("hall.csv", &totals(30, 20)).certify(&ADD).findings.contains(",warning,"));
     assert_eq!(beside("electronic.csv", &totals(5, 17)).votes(&ADD), "Ash 5, Elm 17");
-    warns(&beside("AGM.csv", &totals(30, 20)), &ADD, "added to the ballots");
-    warns(&beside("hall.csv", &format!("Including online votes\n\n{}", totals(30, 20))), &ADD, "added to the ballots");
+    warns(&beside("AGM.csv", &totals(30, 20)), &ADD, "is added to the other files");
+    warns(
+        &beside("hall.csv", &format!("Including online votes\n\n{}", totals(30, 20))),
+        &ADD,
+        "is added to the other files",
+    );
 }
 
 #[test]

@@ -107,7 +107,7 @@ fn questions_to_the_same_voters_are_not_added_unasked() {
     let [files, sheets, stacked, rows] = elections(200);
     stacked.asks(&[], "have the same number of voters");
     for election in [files, sheets, rows] {
-        election.finds(&[], "are added up as places");
+        election.finds(&[], "are added up; if they are different votes");
     }
     let villages = [("Aksu.csv", &motion(173, 90, 40)[..]), ("Koksu.csv", &motion(164, 50, 70))];
     Election::of_files(&REFERENDUM, &villages).ends_in(&[], "is adopted", "No 110, Yes 140");

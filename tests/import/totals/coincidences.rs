@@ -131,7 +131,7 @@ fn the_sum_of_several_motions_is_no_vote() {
 fn motions_in_columns_are_neither_ballots_nor_places() {
     Election::of(&QUESTION, "Көрсеткіш,Есеп,Жарна,Шатыр\nЖақтап,3,0,3\nҚарсы,0,3,0\nҚалыс,0,0,3\n").asks(&[], "“Есеп”");
     let table = "Item,Accounts,Dues,Roof\nPresent,85,85,85\nFor,49,12,37\nAgainst,16,51,32\nInvalid,1,3,2\n";
-    Election::of(&QUESTION, table).answered("places of one vote", &["--column", "contest=Item"]);
+    Election::of(&QUESTION, table).answered("parts of one vote", &["--column", "contest=Item"]);
 }
 
 #[test]

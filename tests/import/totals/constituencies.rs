@@ -96,7 +96,7 @@ fn other_people_with_the_same_votes_are_no_copy() {
 #[test]
 fn a_senate_sitting_in_two_files_gets_a_warning() {
     Election::of_files(&SENATE, &[("Poll 1.csv", STATIONS[0].1), ("Poll 2.csv", STATIONS[1].1)])
-        .finds(&["--voters=200"], "are added up as places");
+        .finds(&["--voters=200"], "are added up; if they are different votes");
 }
 
 const PARTIES: &str = "Constituency,Party,Votes\n1,Otan,100\n1,Asar,57\n2,Otan,66\n2,Asar,40\n";

@@ -73,7 +73,7 @@ fn stations_are_grouped_into_constituencies() {
         election.ends_in(&[], "2 of 2", "Ann Ash 80, Bo Elm 85, Cy Oak 27, Di Yew 60");
     }
     let towns = Election::of_sheets(&DEPUTIES, &[("Akmola", FIRST), ("Aktobe", AGAIN), ("Atyrau", OTHER)]);
-    towns.asks(&[], "Are they places of one constituency?");
+    towns.asks(&[], "have the same candidates");
     towns.ends_in(&["--column=station=file"], "2 of 2", "Ann Ash 80, Bo Elm 85, Cy Oak 20, Di Yew 60");
 }
 

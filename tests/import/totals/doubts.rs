@@ -94,7 +94,7 @@ fn the_same_people_before_different_voters_are_not_elected_on_each_sheet() {
     let votes =
         of(days, "Candidate,Votes\nAnn Ash,9\nBo Elm,20\n").answered("one vote?", &["--column", "station=file"]);
     assert_eq!(votes, "Ann Ash 39, Bo Elm 31");
-    of(days, "Candidate,Votes\nAnn Ash,9\nBo Elm,31\n").finds(&[], "a result of its own");
+    of(days, "Candidate,Votes\nAnn Ash,9\nBo Elm,31\n").finds(&[], "each have a result");
 }
 
 #[test]

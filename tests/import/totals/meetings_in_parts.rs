@@ -48,15 +48,16 @@ fn stations_with_several_offices_are_one_election() {
 }
 
 #[test]
-fn the_same_people_and_offices_on_other_sheets_are_a_question() {
+fn the_same_people_and_offices_on_other_sheets_are_doubted() {
     for [one, other] in offices() {
-        for [first, second] in [["Leeds", "York"], ["Hall", "Postal"]] {
-            let election = Election::of_sheets(&CLUB, &[(first, &one), (second, &other)]);
-            election.asks(&[], "--column station=file");
-            election.ends_in(&["--column=station=file"], ELECTED, VOTES);
+        let sheets = |first, second| Election::of_sheets(&CLUB, &[(first, &one), (second, &other)]);
+        sheets("Hall", "Postal").asks(&[], "--column station=file");
+        for [first, second] in [["Leeds", "York"], ["2023", "2024"]] {
+            sheets(first, second).finds(&[], "each have a result");
         }
-        let years = Election::of_sheets(&CLUB, &[("2023", &one), ("2024", &other)]);
-        years.finds(&[], "sheet has a result of its own");
+        for [first, second] in [["Leeds", "York"], ["Hall", "Postal"]] {
+            sheets(first, second).ends_in(&["--column=station=file"], ELECTED, VOTES);
+        }
     }
 }
 

@@ -128,7 +128,7 @@ fn the_votes_of_another_year_get_a_warning() {
     let rule = ["--rule=majority", "--date=2024-05-01"];
     Election::of(&rule, "Партия,Голосов в 2021,Сейчас\nAsh,401,50\nElm,183,100\n").finds(&[], "--column votes=Сейчас");
     let files = [("2019.csv", "Candidate,Votes\nAsh,67\nElm,42\n"), ("2024.csv", "Candidate,Votes\nAsh,30\nElm,60\n")];
-    Election::of_files(&rule, &files).finds(&[], "added up as places");
+    Election::of_files(&rule, &files).finds(&[], "are added up; if they are different votes");
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn files_of_two_levels_of_maslikhat_get_a_warning() {
     let files =
         [("областной.csv", "party,votes\nRed,511\nBlue,210\n"), ("городской.csv", "party,votes\nRed,470\nBlue,264\n")];
     Election::of_files(&["--kind=maslikhat", "--seats=10", "--date=2024-05-01"], &files)
-        .finds(&[], "added up as places");
+        .finds(&[], "are added up; if they are different votes");
 }
 
 #[test]

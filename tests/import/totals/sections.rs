@@ -4,7 +4,7 @@ use super::blocks::QUESTION;
 use super::{CLUB, DEPUTIES, Election};
 
 const VOTES: &str = "Ann Ash 43, Bo Elm 52, Cy Oak 40, Di Yew 6";
-const ONE_VOTE: &str = "count as one vote; if each heads a vote of its own";
+const ONE_VOTE: &str = "are added up; if they are different votes, add --column contest=file";
 
 /// Two groups of candidates in each layout, below these headings.
 fn layouts([one, other]: [&str; 2]) -> [String; 4] {
@@ -56,7 +56,7 @@ fn unknown_headings_get_a_warning() {
 #[test]
 fn under_the_law_headings_above_other_candidates_are_a_question() {
     let election = Election::of(&DEPUTIES, &layouts(["Northern", "Southern"])[1]);
-    election.asks(&[], "each head a constituency");
+    election.asks(&[], "“Northern”, “Southern”. Are they parts of one vote?");
     election.ends_in(&["--column=contest=file"], "2 of 2 constituencies", VOTES);
     assert_eq!(election.certify(&["--skip=Candidate=Northern", "--skip=Candidate=Southern"]).votes, VOTES);
 }

@@ -58,8 +58,8 @@ fn sheets_under_one_title_do_not_each_elect_unasked() {
     let [one, two] =
         ["Ash,30\nElm,11", "Ash,12\nElm,20"].map(|rows| format!("Выборы в совет\nCandidate,Votes\n{rows}\n"));
     let election = Election::of_sheets(&CLUB, &[("Физмат", &one), ("Юрфак", &two)]);
-    assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ash 42, Elm 31");
-    assert_eq!(election.answered("places of one vote?", &["--sheet", "Юрфак"]), "Ash 12, Elm 20");
+    assert_eq!(election.answered("parts of one vote?", &["--column", "station=file"]), "Ash 42, Elm 31");
+    assert_eq!(election.answered("parts of one vote?", &["--sheet", "Юрфак"]), "Ash 12, Elm 20");
 }
 
 #[test]
@@ -115,16 +115,16 @@ fn a_doubt_about_one_constituency_is_asked_and_drops_no_sheet() {
 fn one_sheet_that_sounds_like_an_office_does_not_part_the_others() {
     let [one, two, three] = [30, 50, 70].map(|votes| format!("Candidate,Votes\nAnn Ash,{votes}\nBo Elm,20\n"));
     let election = Election::of_sheets(&CLUB, &[("Alder Court", &one), ("Birch House", &two), ("Cedar Walk", &three)]);
-    assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ann Ash 150, Bo Elm 60");
+    assert_eq!(election.answered("parts of one vote?", &["--column", "station=file"]), "Ann Ash 150, Bo Elm 60");
 }
 
 #[test]
 fn the_same_people_before_other_voters_do_not_each_elect_unasked() {
     let [small, large] = ["Candidate,Votes\nAnn Ash,30\nBo Elm,20\n", "Candidate,Votes\nAnn Ash,21\nBo Elm,32\n"];
     let election = Election::of_sheets(&CLUB, &[("Grade 6", small), ("Grade 7", large)]);
-    assert_eq!(election.answered("places of one vote?", &["--column", "station=file"]), "Ann Ash 51, Bo Elm 52");
+    assert_eq!(election.answered("parts of one vote?", &["--column", "station=file"]), "Ann Ash 51, Bo Elm 52");
     for [one, other] in [["2023", "2024"], ["AGM 2023", "AGM 2024"], ["Vote 1", "Vote 2"], ["Seat 1", "Seat 2"]] {
-        Election::of_sheets(&CLUB, &[(one, small), (other, large)]).finds(&[], "a result of its own");
+        Election::of_sheets(&CLUB, &[(one, small), (other, large)]).finds(&[], "each have a result");
     }
 }
 
@@ -139,7 +139,7 @@ fn spoilt_ballots_on_the_sheets_of_a_society_are_no_candidates() {
     let (one, other) =
         (sheet(&["Ким О.", "Ли А.", "Ким О.", "испорчен"]), sheet(&["Ким О.", "Ли А.", "пустой", "Ким О.", "Ким О."]));
     let election = Election::of_sheets(&CLUB, &[("Литейный цех", &one), ("Склад", &other)]);
-    election.asks(&[], "The sheets have the same candidates");
+    election.asks(&[], "have the same candidates");
     election.ends_in(&["--column=station=file"], "Spoilt 18", "Ким О. 44, Ли А. 18");
 }
 

@@ -66,7 +66,7 @@ fn a_name_that_has_lost_its_figure_above_a_header_is_no_title() {
 fn headings_within_one_list_are_doubted() {
     let narrow = format!("Candidate,Votes\nNominated,\n{},\nIndependent,\n{}", OWN[0], OWN[1]);
     let skips = "--skip Candidate=Nominated --skip Candidate=Independent";
-    Election::of(&CLUB, &narrow).finds(&[], skips);
+    Election::of(&CLUB, &narrow).finds(&[], "“Nominated”, “Independent” are added up");
     Election::of(&PRESIDENT, &narrow).ends_in(&skips.split(' ').collect::<Vec<_>>(), "go to a runoff", SUMS);
 
     let numbered = "No.,Candidate,Votes\nNominated,,\n1,Ann Ash,70\n2,Bo Elm,30\nIndependent,,\n3,Cy Oak,20\n4,Di Yew,60\nLate,,\n5,Ed Fir,7\n6,Flo Bay,5\n";

@@ -48,7 +48,7 @@ fn a_candidate_who_has_lost_the_figure_is_no_title() {
     }
     let table = Election::of(&PRESIDENT, "Ann Ash,\nBo Elm,30\nCy Oak,18\nSpoilt,6\n");
     table.stops(&[], "Is that right?");
-    table.finds(&["--candidates=Ann Ash,Bo Elm,Cy Oak"], "no table has a figure for this name");
+    table.finds(&["--candidates=Ann Ash,Bo Elm,Cy Oak"], "An empty cell for Ann Ash counts as no votes");
 }
 
 #[test]

@@ -91,7 +91,7 @@ fn marks_with_an_overvote_are_added_to_names() {
 fn a_second_count_or_another_convocation_gets_a_warning() {
     let files = |one, other, votes: &str| Election::of_files(&PRESIDENT, &[(one, &totals(67, 42)), (other, votes)]);
     files("Jones.csv", "Smith.csv", &totals(66, 42)).finds(&[], "once more; both are counted");
-    files("6 созыв.csv", "7 созыв.csv", &totals(17, 82)).finds(&[], "are added up as places");
+    files("6 созыв.csv", "7 созыв.csv", &totals(17, 82)).finds(&[], "are added up; if they are different votes");
     assert_eq!(files("station 1.csv", "station 2.csv", &totals(66, 42)).votes(&[]), "Ash 133, Elm 84");
 }
 

@@ -68,12 +68,12 @@ fn sheets_of_different_votes_are_not_added_up_unasked() {
     let question = ["--rule=question", "--date=2025-05-01", "--invalid=torn"];
     let answers = [ballots(&["Yes", "No", "Yes", "torn"], 20, 1), ballots(&["No", "No", "Yes", "torn"], 24, 101)];
     let sheets: Vec<_> = ["Question 1", "Question 2"].into_iter().zip(answers).collect();
-    let votes = workbook(&question, &sheets).answered("Are they places of one vote?", &["--sheet", "Question 2"]);
+    let votes = workbook(&question, &sheets).answered("Are they parts of one vote?", &["--sheet", "Question 2"]);
     assert_eq!(votes, "No 12, Yes 6");
 
     let sheets = [("Chair", ballots(&THREE, 21, 1)), ("Treasurer", ballots(&THREE[1..], 8, 101))];
     let paper = [&CLUB[..], &["--candidates=Ann Ash;Bo Elm;Cy Oak"]].concat();
-    let votes = workbook(&paper, &sheets).answered("Are they places of one vote?", &["--column", "station=file"]);
+    let votes = workbook(&paper, &sheets).answered("Are they parts of one vote?", &["--column", "station=file"]);
     assert_eq!(votes, "Ann Ash 11, Bo Elm 12, Cy Oak 6");
 }
 
@@ -122,7 +122,7 @@ fn forms_without_a_common_candidate_are_not_added_up_unasked() {
         rows.fold("Email,Who should be chair?\n".to_owned(), |all, row| all + &row)
     };
     let election = workbook(&CLUB, &[("North", form(&THREE, 1)), ("South", form(&OTHERS, 101))]);
-    assert_eq!(election.answered("places of one vote?", &["--sheet", "South"]), "Di Fir 14, Ed Yew 7");
+    assert_eq!(election.answered("parts of one vote?", &["--sheet", "South"]), "Di Fir 14, Ed Yew 7");
     let alike = workbook(&CLUB, &[("North", form(&THREE, 1)), ("South", form(&THREE, 101))]);
     assert_eq!(alike.certify(&[]).votes, "Ann Ash 18, Bo Elm 16, Cy Oak 8");
 }

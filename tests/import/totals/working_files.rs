@@ -320,23 +320,27 @@ fn the_same_people_are_not_elected_once_in_each_part() {
 }
 
 #[test]
-fn districts_under_one_title_do_not_each_decide_unasked() {
+fn districts_that_each_decide_get_a_warning() {
+    let added_up = |election: Election| {
+        election.finds(&[], "each have a result; if they are parts of one vote, add --column station=file");
+        election.certify(&["--column=station=file"]).votes
+    };
     let sheet = |title: &str, rows: &str| format!("{title}\nУчасток,За,Против\n{rows}");
     let sheets = |titles: [&str; 2]| {
         let [north, south] =
             [sheet(titles[0], "212,118,277\n213,110,98\n"), sheet(titles[1], "214,410,365\n215,228,152\n")];
         Election::of_sheets(&MOTION, &[("Аксай", &north), ("Бирлик", &south)])
     };
-    let votes = sheets(["Об объединении округов"; 2]).answered("parts of one vote", &["--column", "station=file"]);
+    let votes = added_up(sheets(["Об объединении округов"; 2]));
     assert_eq!(votes, "За 866, Против 892");
-    sheets(["О водопроводе", "О дороге"]).finds(&[], "a result of its own");
+    sheets(["О водопроводе", "О дороге"]).finds(&[], "each have a result");
     let pages = [sheet("О дороге", "212,118,277\n213,110,98\n"), sheet("Продолжение", "214,410,365\n215,228,152\n")];
     let continued = Election::of_sheets(&MOTION, &[("Итоги", &pages[0]), ("Далее", &pages[1])]);
-    assert_eq!(continued.answered("parts of one vote", &["--column", "station=file"]), votes);
+    assert_eq!(added_up(continued), votes);
     let south = pages[1].replace("Продолжение", "О дороге");
     let summary = "О дороге\nРайон,За,Против\nАксай,228,375\nБирлик,638,517\n";
     let summed = Election::of_sheets(&MOTION, &[("Аксай", &pages[0]), ("Бирлик", &south), ("Свод", summary)]);
-    assert_eq!(summed.answered("parts of one vote", &["--column", "station=file"]), votes);
+    assert_eq!(added_up(summed), votes);
 }
 
 #[test]

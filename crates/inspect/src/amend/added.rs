@@ -19,10 +19,10 @@ use crate::ask::Check;
 use crate::ask::common::take_out_repeat;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
-use crate::check::joined::Parts;
-use crate::check::law::sum;
 use crate::compile::Draft;
+use crate::propose::joined::overlaps::Parts;
 use crate::propose::joined::{FileCount, JoinedContest, name, options};
+use crate::words::sum;
 use crate::words::wording::quoted_names;
 
 impl<'r> Election<'r> {

@@ -14,7 +14,7 @@ use saylau_tally::message::{Message, say};
 
 use super::Election;
 use crate::Role;
-use crate::ask::common::is_on_the_paper;
+use crate::ask::common::{correct_file, is_on_the_paper};
 use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
@@ -93,7 +93,7 @@ fn ask_about_excess_ballots(loaded: &Loaded, count: &ContestCount, file: &str, l
         Check::TooManyBallots,
         file,
         excess_ballots_question(&above),
-        [Answer::advice(say!("Correct the file.")), accepted].into_iter().chain(listed).chain(unused),
+        [correct_file(), accepted].into_iter().chain(listed).chain(unused),
     );
 }
 
@@ -115,7 +115,7 @@ fn check_single_region(loaded: &Loaded, contest: &Contest, count: &ContestCount,
     let Some(regions) = regions.find(|regions| regions.len() > 1) else { return };
     let question = say!(
         "The votes of several regions would be added up: {}. No maslikhat and no constituency spans two regions. Which is meant?",
-        quoted_names(regions.iter().copied())
+        quoted_names(&regions)
     );
     let each = regions
         .iter()

@@ -11,13 +11,13 @@ use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use tempfile::TempDir;
 
-use crate::check::totals::workbooks::FurtherSheets;
 use crate::compile::originals::Originals;
 use crate::compile::{Draft, in_memory_input};
 use crate::explain::Shown;
 use crate::open::export::Export;
 use crate::open::lists::Candidate;
 use crate::propose::totals::reading::TableRoles;
+use crate::propose::totals::workbooks::FurtherSheets;
 
 /// The result of reading files: their drafted election, its count, and an explanation of the reading.
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]

@@ -11,7 +11,7 @@ use crate::Role;
 use crate::ask::error::TallyError;
 use crate::ask::{Answer, Argument, Check};
 use crate::request::choices::DraftKind;
-use crate::words::has;
+use crate::words::has_any;
 
 /// How the identifier of a term's contest begins.
 pub(super) const TERM: &str = "term-";
@@ -51,7 +51,7 @@ impl Election<'_> {
             counts.flat_map(|(_, count)| count.stations.chunk_by(|a, b| a.constituency == b.constituency));
         let column =
             loaded.mappings.iter().find_map(|one| one.columns.get(&Meaning::Station)?.last()?.header.as_deref());
-        let names_seats = column.is_some_and(|header| has(header, "term") || has(header, "senate-seat"));
+        let names_seats = column.is_some_and(|header| has_any(header, &["term", "senate-seat"]));
         let are_two_votes = |region: &&[StationCount]| {
             region.len() == 2 && (names_seats || have_the_same_electors(&region[0], &region[1]))
         };

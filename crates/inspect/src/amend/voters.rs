@@ -23,14 +23,14 @@ use crate::Role;
 use crate::ask::Check;
 use crate::ask::common::copy_invalid;
 use crate::ask::error::{DraftError, TallyError, refused};
-use crate::check::law::Law;
+use crate::check::law::{Law, Tally};
 use crate::open::lists::List;
 use crate::propose::ballots::electorate::Electorate;
 use crate::request::Request;
 use crate::request::hints::Voters;
 use crate::state::protocol::lines::Lines;
 use crate::words::votes::area_key;
-use crate::words::wording::quoted_names;
+use crate::words::wording::{file_name, quoted_names};
 
 /// For each contest, the voter numbers of each of its constituencies.
 type Entitled = Vec<BTreeMap<Id, VoterCounts>>;
@@ -196,13 +196,13 @@ impl Election<'_> {
             }
             let law = Law::new(request, request.choices.vote() == Vote::Lists, false);
             for (paper, sum) in contest.constituencies.iter().filter_map(|paper| Some((paper, sums.get(&paper.id)?))) {
-                let names: Vec<&str> = paper.options.iter().map(|option| option.id.as_str()).collect();
+                let votes = paper.options.iter().map(|option| option.id.as_str()).zip(sum.votes.iter().copied());
                 lacks = true;
-                decides |= request.is_unreconciled() && law.differs(&names, (&sum.votes, 0), (&sum.votes, invalid));
+                decides |= request.is_unreconciled() && Tally::new(votes, 0, &law).depends_on_invalid(invalid);
             }
         }
         if lacks {
-            let name = visible(&table.list.path.file_name().unwrap_or_default().to_string_lossy());
+            let name = visible(&file_name(&table.list.path));
             let doubt = say!("“{name}” has {invalid} invalid {invalid|ballot|ballots}, and they are not counted");
             self.ledger.doubt(
                 Check::InvalidNotCounted,

@@ -174,6 +174,9 @@ checks! {
     /// A total in the file differs from the figures that it sums.
     TotalDiffers "total-differs"
         "Compare both with the signed protocol, and correct the file."
+    /// A column headed as voters or ballots contradicts the votes almost everywhere, and is not used to check them.
+    UncheckedFigures "unchecked-figures"
+        "If a voter has several votes, add `--votes-each`. If the header means something else, add `--column none=N`."
     /// The table's percentages are of more ballots than it has.
     MissingVotes "missing-votes"
         "Add the missing candidates or invalid ballots."
@@ -217,12 +220,10 @@ checks! {
     /// Two lines of invalid or blank ballots may include each other.
     InvalidOverlap "invalid-overlap"
         "Name the lines that are added up with `--column invalid=N,N`, or leave one out."
-    /// Rows among the ballots may be headings, remarks or signatures.
+    /// Rows among the ballots may be headings, remarks, signatures or tests.
     StrayRows "stray-rows"
         "Leave them out with `--skip`, or confirm the number of ballots with `--expect`."
-    /// Some ballots are numbered as tests, and are counted.
-    TestBallots "test-ballots"
-        "Leave them out with `--skip`."
+
     /// Marks may be counted as names, or an option does not apply to marks.
     Marks "marks"
         "Give each candidate one column, mark each vote with `x`, and leave the other cells empty."
@@ -282,4 +283,27 @@ checks! {
     /// A correction has removed a fault that the commission had accepted.
     LapsedAcceptance "lapsed-acceptance"
         "Nothing needs correcting. Remove the `[[warning]]` from `election.toml` once the commission has noted it."
+}
+
+impl Check {
+    /// Whether it is about single names or rows, and not about the layout of the files.
+    pub(crate) fn is_about_rows(self) -> bool {
+        use Check::{
+            CountedTotal, CountedTwice, DoubtfulStation, NearNames, NearTitles, OddName, ProtocolLine, RepeatedVoter,
+            SeveralNames, UnlistedName,
+        };
+        matches!(
+            self,
+            CountedTotal
+                | CountedTwice
+                | DoubtfulStation
+                | NearNames
+                | NearTitles
+                | OddName
+                | ProtocolLine
+                | RepeatedVoter
+                | SeveralNames
+                | UnlistedName
+        )
+    }
 }

@@ -11,8 +11,8 @@ use crate::words::wording::range;
 pub(crate) fn is_the_runoff(file: &str) -> Answer {
     Answer::new(
         [
-            Argument { likely: Some(file.to_owned()), ..Argument::new("second-round", "FILE").with_placeholder() },
-            Argument::new("second-date", "DAY").with_placeholder(),
+            Argument { likely: Some(file.to_owned()), ..Argument::placeholder("second-round", "FILE") },
+            Argument::placeholder("second-date", "DAY"),
         ],
         say!("yes: name it here, and not among the other files"),
     )
@@ -81,36 +81,14 @@ pub(crate) fn count_only(what: &'static str, name: &str) -> Answer {
     Answer::new([Argument::new(what, name)], say!("count this one"))
 }
 
-/// Asks whether the tables with these `names` are added up.
-pub(crate) fn are_parts(names: &Message) -> Message {
-    say!("There are several tables: {names}. Are they parts of one vote?")
-}
-
 /// The answer that the sheets or files are places of one vote.
 pub(crate) fn add_up() -> Answer {
-    Answer::new([Argument::column("station", "file")], say!("yes, add them up"))
+    add_parts([Argument::column("station", "file")])
 }
 
 /// The answer that the sheets are different votes.
 pub(crate) fn each_sheet_alone() -> Answer {
-    Answer::new([Argument::column("contest", "file")], say!("no, each stands alone"))
-}
-
-/// The warning that tables are taken for places of one vote.
-pub(crate) fn added_up(names: &Message) -> Remark {
-    let text = say!("{names} are added up; if they are different votes, add --column contest=file");
-    Remark::new(&text, each_sheet_alone().arguments)
-}
-
-/// The warning that a `header` stands again further right.
-pub(crate) fn heads_several(header: &str) -> Remark {
-    Remark::new(
-        &say!(
-            "“{}” heads several columns; if each begins a table of its own, check that the right ones are counted",
-            header
-        ),
-        [],
-    )
+    keep_apart([Argument::column("contest", "file")])
 }
 
 /// The answer that the files are constituencies.
@@ -136,7 +114,7 @@ pub(crate) fn count_apart() -> Answer {
 /// The answer that the ballots are rightly counted, which a control figure has to bear out.
 pub(crate) fn as_counted() -> Answer {
     Answer::new(
-        [Argument::new("expect", "ballots=N").with_placeholder()],
+        [Argument::placeholder("expect", "ballots=N")],
         say!("the count; give the number of all ballots from the protocol"),
     )
 }
@@ -149,7 +127,7 @@ pub(crate) fn copy_invalid() -> Answer {
 /// The answer that a label which speaks of voters is on the ballot paper.
 pub(crate) fn is_on_the_paper() -> Answer {
     Answer::new(
-        [Argument::new("candidates", "FILE").with_placeholder()],
+        [Argument::placeholder("candidates", "FILE")],
         say!("it is a candidate or a list; give the ballot paper"),
     )
 }
@@ -210,7 +188,7 @@ pub(crate) fn is_not_counted(name: &str, rivals: Option<&[&str]>) -> Remark {
     let names = rivals.map(|rivals| [rivals, &[name]].concat());
     let option = match names.filter(|names| names.iter().all(|name| !name.contains(','))) {
         Some(names) => Argument::new("candidates", names.join(",")),
-        None => Argument::new("candidates", "FILE").with_placeholder(),
+        None => Argument::placeholder("candidates", "FILE"),
     };
     Remark::new(&say!("“{name}” is not counted as votes; if it is a candidate or a list, add {option}"), [option])
 }
@@ -230,4 +208,28 @@ pub(crate) fn may_name_votes(header: &str, at: usize, role: Role) -> Remark {
         &say!("all rows count as one vote; if “{name}” says which vote a row belongs to, add {option}"),
         [option],
     )
+}
+
+/// The answer that these `options` add parts up.
+pub(crate) fn add_parts(options: impl IntoIterator<Item = Argument>) -> Answer {
+    Answer::new(options, say!("yes, add them up"))
+}
+
+/// The answer that these `options` keep parts apart.
+pub(crate) fn keep_apart(options: impl IntoIterator<Item = Argument>) -> Answer {
+    Answer::new(options, say!("no, each stands alone"))
+}
+
+pub(crate) fn correct_file() -> Answer {
+    Answer::advice(say!("Correct the file."))
+}
+
+/// The answer that these `options` leave doubted rows out.
+pub(crate) fn skip_rows(options: impl IntoIterator<Item = Argument>) -> Answer {
+    Answer::new(options, say!("leave these rows out"))
+}
+
+/// The answer that a row or column is not a candidate's, with the `option` that says so.
+pub(crate) fn no_votes(option: Argument) -> Answer {
+    Answer::new([option], say!("no votes of its own"))
 }

@@ -120,7 +120,7 @@ pub enum DraftError {
     Asked(Vec<ask::Question>),
     /// An option names something that the files do not have.
     #[doc(hidden)]
-    #[error("`{option}`: {why}")]
+    #[error("`{option}`: {why} [{}]", ask::Check::UnusableInput.code())]
     Unmet { option: ask::Argument, why: Message },
 }
 
@@ -163,11 +163,6 @@ impl TallyError {
     /// Whether it is a question that an option answers.
     pub(crate) fn has_answers(&self) -> bool {
         matches!(self, Self::Draft(error) if error.has_answers())
-    }
-
-    /// Whether one of its answers has the option of this name.
-    pub(crate) fn offers(&self, name: &str) -> bool {
-        matches!(self, Self::Draft(error) if error.offers(name))
     }
 
     /// The same, with these further `answers` if it is a question.

@@ -10,6 +10,7 @@ use saylau_statement::compile::{Caveats, visible};
 use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
+use super::doubt::{self, Doubt, Evidence};
 use super::error::DraftError;
 use super::{Answer, Argument, Check, Question, Remark, common};
 use crate::Role;
@@ -95,7 +96,13 @@ impl Ledger {
 
     /// Records a warning about a coincidence in what is stated. It is no loose end, so `--strict` lets it pass.
     pub(crate) fn remark(&mut self, check: Check, remark: impl Into<Remark>) {
-        self.warnings.extend(Some((check, remark.into())).filter(|remark| !self.warnings.contains(remark)));
+        let remark = remark.into();
+        // Two warnings that the same options settle are about one problem.
+        let is_complete = !remark.options.is_empty() && remark.options.iter().all(|option| !option.has_placeholder);
+        if !self.warnings.iter().any(|(_, known)| *known == remark || (is_complete && known.options == remark.options))
+        {
+            self.warnings.push((check, remark));
+        }
     }
 
     /// Records such a warning, with the option that its text names.
@@ -103,21 +110,39 @@ impl Ledger {
         self.remark(check, Remark::new(text, [option]));
     }
 
+    /// Records a doubt as a question or a warning, by its evidence. Returns whether it is a question.
+    pub(crate) fn report(&mut self, file: &str, doubt: Doubt) -> bool {
+        let is_question = doubt.is_question();
+        if is_question {
+            self.ask(doubt.check, file, doubt.question, doubt.answers);
+        } else if doubt.evidence != Evidence::Coincidence {
+            self.remark(doubt.check, doubt.warning);
+        }
+        is_question
+    }
+
     /// Records a doubt about the number of ballots. It is a question if it `decides` an outcome, and else a warning.
     pub(crate) fn doubt(
         &mut self,
         check: Check,
         file: &str,
-        doubt: Message,
+        text: Message,
         decides: bool,
         ways: impl IntoIterator<Item = Answer>,
     ) {
-        if decides {
-            let question = say!("{doubt}. The outcome depends on it. Which is right?");
-            self.ask(check, file, question, ways.into_iter().chain([common::as_counted()]));
-        } else {
-            self.remark(check, doubt);
-        }
+        let question = say!("{doubt}. The outcome depends on it. Which is right?", doubt = text);
+        let ways = ways.into_iter().chain([common::as_counted()]);
+        self.report(file, Doubt { decides, ..Doubt::new(check, Evidence::Strong, text, question, ways) });
+    }
+
+    /// Warns that the parts with these `names` are added up. The `options` keep them apart.
+    pub(crate) fn added_up(&mut self, names: &Message, options: &[Argument]) {
+        self.remark(Check::VotesAddedUp, doubt::added_up(names, options));
+    }
+
+    /// Warns that the parts with these `names` each get a result. The `options` add them up.
+    pub(crate) fn kept_apart(&mut self, names: &Message, options: &[Argument]) {
+        self.remark(Check::VoteSplit, doubt::kept_apart(names, options));
     }
 
     /// Records a note, which is shown with the reading.
@@ -164,6 +189,10 @@ impl Ledger {
     /// Fails with the first few questions, if any.
     pub(crate) fn ensure_settled(&self) -> Result<(), DraftError> {
         all_at_once(self.about_names().chain(self.questions.iter().take(MAX_QUESTIONS).cloned()))
+    }
+
+    pub(crate) fn has_warning(&self, check: Check) -> bool {
+        self.warnings.iter().any(|(own, _)| *own == check)
     }
 
     /// Whether it has no question and no warning.

@@ -2,6 +2,7 @@
 
 mod checks;
 pub(crate) mod common;
+pub(crate) mod doubt;
 pub(crate) mod error;
 pub(crate) mod ledger;
 
@@ -32,6 +33,11 @@ pub struct Argument {
 impl Argument {
     pub(crate) fn new(name: &'static str, value: impl fmt::Display) -> Self {
         Self { name, value: value.to_string(), has_placeholder: false, likely: None }
+    }
+
+    /// An option whose whole value a person has to fill in.
+    pub(crate) fn placeholder(name: &'static str, value: &str) -> Self {
+        Self::new(name, value).with_placeholder()
     }
 
     pub(crate) fn with_placeholder(self) -> Self {
@@ -124,7 +130,7 @@ impl Remark {
 
 impl From<Message> for Remark {
     fn from(text: Message) -> Self {
-        Self { text, options: Vec::new() }
+        Self::new(&text, [])
     }
 }
 
@@ -139,6 +145,8 @@ pub struct Question {
     answers: Vec<Answer>,
     /// The lines below the answers, such as the columns of the file.
     details: Vec<Message>,
+    /// Whether the guesser has readings of a table to choose from.
+    has_readings: bool,
     /// All answers in one, where each settles only a part.
     whole: Option<Answer>,
 }
@@ -147,11 +155,11 @@ impl Question {
     pub(crate) fn new(check: Check, about: String, text: Message, answers: impl IntoIterator<Item = Answer>) -> Self {
         let mut answers: Vec<Answer> = answers.into_iter().collect();
         answers.dedup();
-        Self { check, about, text, answers, details: Vec::new(), whole: None }
+        Self { check, about, text: sanitized(&text), answers, details: Vec::new(), has_readings: false, whole: None }
     }
 
-    pub(crate) fn with_details(self, details: Vec<Message>) -> Self {
-        Self { details, ..self }
+    pub(crate) fn with_readings(self, has_readings: bool, details: Vec<Message>) -> Self {
+        Self { details, has_readings, ..self }
     }
 
     fn led_by(self, first: Option<Answer>) -> Self {
@@ -160,6 +168,11 @@ impl Question {
 
     pub(crate) fn settled_by(self, whole: Option<Answer>) -> Self {
         Self { whole, ..self }
+    }
+
+    /// Whether one of its answers already names the option that `answer` begins with.
+    fn names(&self, answer: &Answer) -> bool {
+        self.answers().flat_map(|own| &own.arguments).any(|own| own.name == answer.arguments[0].name)
     }
 
     /// The answer that settles all of its parts at once, and its options as they are typed.
@@ -239,10 +252,11 @@ impl DraftError {
         self
     }
 
-    /// The same, with this answer before those of its first question.
+    /// The same, with this answer before those of its first question, unless one of them has its option.
     pub(crate) fn led_by(mut self, answer: Answer) -> Self {
         if let Self::Asked(questions) = &mut self
             && let Some(first) = questions.first_mut()
+            && !first.names(&answer)
         {
             first.answers.insert(0, answer);
         }
@@ -254,13 +268,24 @@ impl DraftError {
         self.questions().iter().any(|question| question.answers().next().is_some())
     }
 
-    /// Whether one of its answers has the option of this name.
-    pub(crate) fn offers(&self, name: &str) -> bool {
-        self.questions()
-            .iter()
-            .flat_map(Question::answers)
-            .flat_map(|answer| &answer.arguments)
-            .any(|one| one.name == name)
+    /// The same, with this further answer to each question that does not name its option yet.
+    pub(crate) fn suggesting(mut self, answer: &Answer) -> Self {
+        if let Self::Asked(questions) = &mut self {
+            for question in questions.iter_mut().filter(|question| !question.names(answer)) {
+                question.answers.push(answer.clone());
+            }
+        }
+        self
+    }
+
+    /// Whether the guesser has readings of a table to choose from.
+    pub(crate) fn has_readings(&self) -> bool {
+        self.questions().iter().any(|question| question.has_readings)
+    }
+
+    /// Whether it asks about single names or rows, and so has no doubt about the layout.
+    pub(crate) fn is_about_rows(&self) -> bool {
+        !self.has_readings() && self.questions().iter().any(|question| question.check.is_about_rows())
     }
 
     /// The same with its questions as text, in the variant that callers of earlier releases match.

@@ -8,6 +8,7 @@ use saylau_statement::documented;
 use saylau_tally::message::say;
 
 use crate::Role;
+use crate::ask::common::skip_rows;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
 use crate::request::Request;
@@ -15,8 +16,8 @@ use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_CATEGORIES;
 use crate::words::times::days_in;
-use crate::words::wording::{truncated, value_counts};
-use crate::words::{Spoilt, has, is_all, is_flag, is_marked};
+use crate::words::wording::{position_among, truncated, value_counts};
+use crate::words::{Spoilt, has, has_any, is_all, is_flag, is_marked};
 
 /// The most values that a suggestion lists. To exclude more, it may be shorter to name those that stay.
 const MAX_NAMED: usize = 3;
@@ -228,10 +229,7 @@ impl<'c> LooseColumn<'c> {
 
     /// The `--column` option that confirms the column's current role.
     fn option(&self) -> Argument {
-        let position = (self.at + 1).to_string();
-        // Another column may have this number for its header.
-        let column = if self.headers.contains(&position) { format!("{position}-{position}") } else { position };
-        Argument::column(self.role.unwrap_or(Role::Beside).option(), column)
+        Argument::column(self.role.unwrap_or(Role::Beside).option(), position_among(self.headers, self.at))
     }
 
     fn filter(&self, value: &str, make: fn(&str, &str) -> RowFilter) -> Argument {
@@ -245,7 +243,7 @@ impl<'c> LooseColumn<'c> {
         } else {
             values.iter().map(|(value, _)| self.filter(value, RowFilter::skip)).collect()
         };
-        Answer::new(options, say!("leave these rows out"))
+        skip_rows(options)
     }
 
     fn keep_answer(&self) -> Answer {
@@ -270,7 +268,7 @@ pub(super) fn is_harmless<'v>(headers: &[String], at: usize, mut values: impl It
     let header = &headers[at];
     let is_known =
         |value: &str| value.is_empty() || is_way(value) || is_all(value, "counts") || days_in(value).next().is_some();
-    ["aside", "harmless", "part-beside", "free-text", "shown-order"].iter().any(|meaning| has(header, meaning))
+    has_any(header, &["aside", "harmless", "part-beside", "free-text", "shown-order"])
         || (is_all(header, "given-name") && headers.iter().any(|header| is_all(header, "surname")))
         || Word::Notes.heads(header)
         || values.all(is_known)

@@ -15,8 +15,8 @@ use crate::compile::contest::{CONTEST, contest};
 use crate::compile::election;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
-use crate::words::answer;
 use crate::words::choices::role;
+use crate::words::{answer, sum};
 
 /// The law or rule of one vote.
 pub(crate) struct Law<'l> {
@@ -28,8 +28,83 @@ pub(crate) struct Law<'l> {
     plain: OnceCell<Option<ContestKind>>,
 }
 
-pub(crate) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
-    numbers.into_iter().fold(0, u64::saturating_add)
+/// The figures of one ballot paper, with the law that decides it.
+#[derive(Clone)]
+pub(crate) struct Tally<'t> {
+    pub names: Vec<&'t str>,
+    pub votes: Vec<u64>,
+    pub invalid: u64,
+    pub law: &'t Law<'t>,
+}
+
+impl<'t> Tally<'t> {
+    pub(crate) fn new(votes: impl IntoIterator<Item = (&'t str, u64)>, invalid: u64, law: &'t Law) -> Self {
+        let (names, votes) = votes.into_iter().unzip();
+        Self { names, votes, invalid, law }
+    }
+
+    /// The votes and the invalid ballots together.
+    pub(crate) fn ballots(&self) -> u64 {
+        sum(self.votes.iter().copied().chain([self.invalid]))
+    }
+
+    /// Whether these `votes` and `invalid` ballots would give another outcome.
+    pub(crate) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
+        let counts = [(&self.votes[..], self.invalid), (votes, invalid)];
+        counts[0] != counts[1] && {
+            let [one, other] = self.law.outcomes(&self.names, counts);
+            one != other
+        }
+    }
+
+    /// Whether so many more invalid `ballots` would change the outcome.
+    pub(crate) fn depends_on_invalid(&self, ballots: u64) -> bool {
+        self.changes_outcome(&self.votes, self.invalid.saturating_add(ballots))
+    }
+
+    /// Whether so many more `ballots` would change the outcome, as invalid ones or as votes for one name.
+    pub(crate) fn depends_on_missing(&self, ballots: u64) -> bool {
+        let goes_to = |name: usize| {
+            let mut votes = self.votes.clone();
+            votes[name] = votes[name].saturating_add(ballots);
+            self.changes_outcome(&votes, self.invalid)
+        };
+        self.depends_on_invalid(ballots) || (0..self.votes.len()).any(goes_to)
+    }
+
+    /// Whether a further `name` with these `votes` would change the outcome.
+    pub(crate) fn depends_on_rival(&self, name: &'t str, votes: u64) -> bool {
+        self.with(name, 0).changes_outcome(&self.with(name, votes).votes, self.invalid)
+    }
+
+    /// Whether a further `name` with these `votes` would be elected, get a seat or reach the runoff. If they
+    /// `are_invalid` now, they are taken from the invalid ballots.
+    pub(crate) fn advances(&self, name: &'t str, votes: u64, are_invalid: bool) -> bool {
+        let (all, invalid) = (self.with(name, votes), self.invalid.saturating_sub(if are_invalid { votes } else { 0 }));
+        let is_own = |id: &Id| id.as_str() == self.names.len().to_string();
+        match self.law.outcomes(&all.names, [(&all.votes, invalid)]) {
+            [Some(Outcome::Elected { elected: all } | Outcome::Runoff { between: all })] => all.iter().any(is_own),
+            [Some(Outcome::Seats { seats, .. })] => seats.iter().any(|list| is_own(&list.option)),
+            // A tie may go either way.
+            _ => votes > 0 && self.votes.iter().all(|other| *other <= votes),
+        }
+    }
+
+    /// Whether the votes adopt a motion, given a quorum. `None` if they do not show it.
+    pub(crate) fn adopts(&self) -> Option<bool> {
+        match self.law.outcomes(&self.names, [(&self.votes, self.invalid)]) {
+            [Some(Outcome::Adopted)] => Some(true),
+            [Some(Outcome::NotAdopted)] => Some(false),
+            _ => None,
+        }
+    }
+
+    fn with(&self, name: &'t str, votes: u64) -> Self {
+        let mut all = self.clone();
+        all.names.push(name);
+        all.votes.push(votes);
+        all
+    }
 }
 
 impl<'l> Law<'l> {
@@ -43,23 +118,18 @@ impl<'l> Law<'l> {
         }
     }
 
-    /// Whether two counts of these `names`, each with its votes and invalid ballots, have different outcomes.
-    pub(crate) fn differs(&self, names: &[&str], one: (&[u64], u64), other: (&[u64], u64)) -> bool {
-        one != other && {
-            let [one, other] = self.outcomes(names, [one, other]);
-            one != other
+    /// Whether the outcome differs between the two numbers of votes that each name has. Spoilt ballots have no name.
+    /// False if the second count has no votes.
+    pub(crate) fn differs<'n>(&self, ballots: impl IntoIterator<Item = (Option<&'n str>, [u64; 2])>) -> bool {
+        let mut all: BTreeMap<_, [u64; 2]> = BTreeMap::new();
+        for (name, [one, other]) in ballots {
+            let own = all.entry(name).or_default();
+            *own = [own[0].saturating_add(one), own[1].saturating_add(other)];
         }
-    }
-
-    /// Whether a further name with its votes would be elected, get a seat or reach the runoff.
-    pub(crate) fn advances(&self, names: &[&str], (votes, invalid): (&[u64], u64), (name, own): (&str, u64)) -> bool {
-        let is_own = |id: &Id| id.as_str() == names.len().to_string();
-        match self.outcomes(&[names, &[name]].concat(), [(&[votes, &[own]].concat(), invalid)]) {
-            [Some(Outcome::Elected { elected: all } | Outcome::Runoff { between: all })] => all.iter().any(is_own),
-            [Some(Outcome::Seats { seats, .. })] => seats.iter().any(|list| is_own(&list.option)),
-            // A tie may go either way.
-            _ => own > 0 && votes.iter().all(|other| *other <= own),
-        }
+        let [invalid, other_invalid] = all.remove(&None).unwrap_or_default();
+        let other: Vec<u64> = all.values().map(|[_, other]| *other).collect();
+        let tally = Tally::new(all.into_iter().filter_map(|(name, [one, _])| Some((name?, one))), invalid, self);
+        other.iter().any(|votes| *votes > 0) && tally.changes_outcome(&other, other_invalid)
     }
 
     /// The outcome of each count, by the law if it decides any of them and else by the plain rule.
@@ -68,26 +138,6 @@ impl<'l> Law<'l> {
         let plain = || self.custom(if self.are_lists { DraftRule::PartyList } else { DraftRule::Plurality });
         let own = all(self.own.get_or_init(|| self.own_kind()));
         if own.iter().all(Option::is_none) { all(self.plain.get_or_init(plain)) } else { own }
-    }
-
-    /// Whether a further name with its votes changes the outcome.
-    pub(crate) fn differs_with_rival(
-        &self,
-        names: &[&str],
-        (votes, invalid): (&[u64], u64),
-        (name, own): (&str, u64),
-    ) -> bool {
-        let [without, with] = [0, own].map(|own| [votes, &[own]].concat());
-        self.differs(&[names, &[name]].concat(), (&without, invalid), (&with, invalid))
-    }
-
-    /// Whether the votes adopt a motion, given a quorum. `None` if they do not show it.
-    pub(crate) fn adopts(&self, names: &[&str], count: (&[u64], u64)) -> Option<bool> {
-        match self.outcome(self.own.get_or_init(|| self.own_kind()).as_ref()?, names, count)? {
-            Outcome::Adopted => Some(true),
-            Outcome::NotAdopted => Some(false),
-            _ => None,
-        }
     }
 
     fn own_kind(&self) -> Option<ContestKind> {

@@ -12,100 +12,25 @@ use crate::Role;
 use crate::ask::common::{
     add_constituencies, count_apart, count_only, each_file_elects, each_sheet_alone, is_the_runoff, leave_out,
 };
+use crate::ask::doubt::{Doubt, Sign, both_counted};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::copies::both_counted;
+use crate::propose::vote_names::{By, Named};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::choices::has_yes;
 use crate::words::rounds::round_named;
-use crate::words::votes::{elected_body, names_place, number_of, office, sounds_like_motion, without_stage};
+use crate::words::votes::{names_place, number_of, office, sounds_like_motion, without_stage};
 use crate::words::wording::quoted_names;
-use crate::words::{count_distinct, has, has_digit, header_role, is_all, is_named, repeated, words_of_name};
+use crate::words::{count_distinct, has, has_any, has_digit, header_role, is_all, is_named, repeated, words_of_name};
 
 /// An office with fewer ballots may be that of some voters.
 const BALLOTS_PER_OFFICE: u64 = 8;
 
-/// What tells votes apart.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum By {
-    Round,
-    Constituency,
-    Question,
-    Office,
-}
-
-impl By {
-    const ALL: [Self; 4] = [Self::Round, Self::Constituency, Self::Question, Self::Office];
-
-    /// The vote that a `label` names.
-    fn vote(self, label: &str, choices: &DraftChoices) -> Option<Key> {
-        match self {
-            Self::Round => round_named(label).map(|is_second| Key::Number(1 + u64::from(is_second))),
-            Self::Constituency if choices.vote() == Vote::Constituencies => {
-                number_of(label, "constituency").map(Key::Number)
-            }
-            Self::Question if choices.answers() || choices.kind == DraftKind::Custom => {
-                number_of(label, "question").map(Key::Number)
-            }
-            Self::Office if choices.kind == DraftKind::Custom => office(label).map(Key::Office),
-            Self::Office if choices.kind == DraftKind::Maslikhat || choices.vote() == Vote::Lists => {
-                elected_body(label).map(|body| Key::Office(body.to_owned()))
-            }
-            Self::Constituency | Self::Question | Self::Office => None,
-        }
-    }
-
-    /// The `parts` of each vote; `None` unless there are several votes. Of a part's labels, the first that names a vote
-    /// holds. Where a runoff is expected, the first round needs no name.
-    fn votes<'n>(self, parts: &[Vec<&'n str>], expects_runoff: bool, choices: &DraftChoices) -> Option<Vec<Named<'n>>> {
-        let (mut known, mut votes) = (BTreeMap::new(), BTreeMap::<_, Named>::new());
-        for (at, labels) in parts.iter().enumerate() {
-            let mut vote = |label: &'n str| known.entry(label).or_insert_with(|| self.vote(label, choices)).clone();
-            let may_be_first = self == Self::Round && expects_runoff;
-            let unnamed = || labels.first().filter(|_| may_be_first).map(|label| (Key::Number(1), *label));
-            if let Some((vote, label)) = labels.iter().find_map(|label| Some((vote(label)?, *label))).or_else(unnamed) {
-                votes.entry(vote).or_insert(Named { label, parts: Vec::new() }).parts.push(at);
-            }
-        }
-        // A maslikhat without its level may be any that another label names.
-        if !votes.contains_key(&Key::Office("parliament".to_owned())) {
-            votes.remove(&Key::Office("maslikhat".to_owned()));
-        }
-        (votes.len() > 1).then(|| votes.into_values().collect())
-    }
-}
-
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Key {
-    Number(u64),
-    Office(String),
-}
-
-/// A vote with the first label that names it, and the indices of its parts.
-struct Named<'n> {
-    label: &'n str,
-    parts: Vec<usize>,
-}
-
-/// Why parts may be different votes.
-#[derive(Clone, Copy)]
-pub(super) enum Sign {
-    Names,
-    /// Each has the same number of voters, as the questions of a referendum do.
-    SameVoters,
-    /// Each has its own names and its own number of ballots.
-    OwnBallots,
-    /// Places may well look the same, so it is only a warning.
-    Faint,
-}
-
-impl Sign {
-    /// That of a society's vote whose `names` are answers: all motions have the same.
-    pub(super) fn of_answers<'n>(names: impl Iterator<Item = &'n str>, choices: &DraftChoices) -> Option<Self> {
-        (choices.kind == DraftKind::Custom && has_yes(names)).then_some(Self::Faint)
-    }
+/// The sign of a society's vote whose `names` are answers: all motions have the same.
+pub(super) fn sign_of_answers<'n>(names: impl Iterator<Item = &'n str>, choices: &DraftChoices) -> Option<Sign> {
+    (choices.kind == DraftKind::Custom && has_yes(names)).then_some(Sign::Faint)
 }
 
 /// Parts that may be different votes.
@@ -139,43 +64,11 @@ impl<'n> Apart<'n> {
         })
     }
 
-    /// Asks whether they are places of one vote, or warns. Returns whether it asked.
-    fn ask(&self, file: &str, ways: impl Iterator<Item = Answer>, ledger: &mut Ledger) -> bool {
+    /// Asks whether they are parts of one vote, or warns. Returns whether it asked.
+    fn report(&self, file: &str, together: Answer, apart: Vec<Answer>, ledger: &mut Ledger) -> bool {
         let names = quoted_names(self.votes.iter().map(|vote| vote.label));
-        let question = match self.sign {
-            Sign::Names => say!("{names} are different votes by their names. Are they places of one vote?"),
-            Sign::SameVoters => say!("{names} have the same number of voters. Are they places of one vote?"),
-            Sign::OwnBallots => say!("{names} each have their own names and ballots. Are they places of one vote?"),
-            Sign::Faint => {
-                ledger.remark(Check::VotesAddedUp, added_up(self.votes.iter().map(|vote| vote.label)));
-                return false;
-            }
-        };
-        ledger.ask(Check::VotesAddedUp, file, question, ways);
-        true
+        ledger.report(file, Doubt::added_up(&names, self.sign, Some(together), apart))
     }
-}
-
-pub(super) fn added_up<'n>(labels: impl Iterator<Item = &'n str>) -> Message {
-    let names = quoted_names(labels);
-    say!("{names} are added up as places; if they are different votes, count each by itself")
-}
-
-/// Whether a heading names a vote that this election would have to count by itself.
-pub(crate) fn names_vote(heading: &str, choices: &DraftChoices) -> bool {
-    By::ALL.iter().any(|by| by.vote(heading, choices).is_some())
-}
-
-/// Whether each of these labels names another vote.
-pub(crate) fn name_different_votes(labels: &[String], choices: &DraftChoices) -> bool {
-    let vote = |label: &String| By::ALL.map(|by| by.vote(label, choices));
-    let named = labels.iter().map(vote).filter(|keys| keys.iter().any(Option::is_some));
-    count_distinct(named) == labels.len()
-}
-
-/// Whether the labels of these `parts` name more than one round, constituency, question or office.
-pub(super) fn name_several_votes(parts: &[Vec<&str>], choices: &DraftChoices) -> bool {
-    By::ALL.iter().any(|by| by.votes(parts, false, choices).is_some())
 }
 
 /// A sheet or a file whose votes are counted.
@@ -219,7 +112,7 @@ impl<'n> Added<'n> {
         if choices.decides() && self.is_one {
             self.check_versions(ledger);
         }
-        let is_told = choices.told().any(|told| told.names_files());
+        let is_told = choices.names_files();
         if is_told || self.parts.len() < 2 {
             return false;
         }
@@ -235,10 +128,7 @@ impl<'n> Added<'n> {
             if self.is_one
                 && ((choices.kind == DraftKind::Senate && !self.has_stations) || self.are_other_elections(request))
             {
-                ledger.remark(
-                    Check::VotesAddedUp,
-                    added_up(self.parts.iter().map(|part| part.sheet.unwrap_or(part.file()))),
-                );
+                ledger.added_up(&quoted_names(self.parts.iter().map(|part| part.sheet.unwrap_or(part.file()))), &[]);
             }
             return false;
         };
@@ -277,7 +167,7 @@ impl<'n> Added<'n> {
             }
             _ => vec![count_apart()],
         };
-        found.ask(file, [together(say!("yes, add them up"))].into_iter().chain(apart), ledger)
+        found.report(file, together(say!("yes, add them up")), apart, ledger)
     }
 
     /// Warns of a part that has the numbered name of another with something added, as `Station 1 old` has. A box or a
@@ -296,7 +186,7 @@ impl<'n> Added<'n> {
                     && round_named(rest).is_none()
             };
             cuts.filter(is_version)
-                .for_each(|(first, _)| ledger.remark(Check::CountedTwice, both_counted(first, name)));
+                .for_each(|(first, _)| ledger.remark(Check::CountedTwice, both_counted([first, name])));
         }
     }
 
@@ -379,7 +269,7 @@ impl AddedColumn<'_> {
         let values = || self.values.iter().filter(|(value, _)| !value.is_empty());
         let empty = self.values.iter().find(|(value, _)| value.is_empty()).map_or(0, |(_, rows)| *rows);
         // Stations and tellers may be called anything, and a remark stands in few rows.
-        let is_other = header_role(header) == Some(Role::Station) || has(header, "teller") || has(header, "aside");
+        let is_other = header_role(header) == Some(Role::Station) || has_any(header, &["teller", "aside"]);
         if is_other || empty > values().map(|(_, rows)| rows).sum() {
             return false;
         }
@@ -419,6 +309,6 @@ impl AddedColumn<'_> {
             }
             _ => votes.iter().map(only).collect(),
         };
-        found.ask(file, [answer(self.role.option(), say!("yes, add them up"))].into_iter().chain(apart), ledger)
+        found.report(file, answer(self.role.option(), say!("yes, add them up")), apart, ledger)
     }
 }

@@ -4,7 +4,8 @@
 use saylau_reading::disjoint::DisjointSets;
 use saylau_tally::message::{Message, say};
 
-use crate::ask::{Answer, Argument};
+use crate::ask::doubt::{Doubt, Evidence};
+use crate::ask::{Answer, Argument, Check};
 use crate::words::near::is_short_for;
 use crate::words::votes::is_remote_voting;
 use crate::words::wording::quoted_names;
@@ -61,14 +62,11 @@ pub(super) fn question([one, other]: &[Message; 2], in_constituencies: bool) -> 
     say!("some stations choose among {one}, others among {other}, so these are different ballot papers. {what}")
 }
 
-/// The question where an option can add them up, or keep them apart.
-pub(super) fn are_places([first, second]: &[Message; 2]) -> Message {
-    say!("Some places have {first}, and others {second}. Are they places of one vote?")
-}
-
-/// The warning under a rule, where voters may have spent their votes on rival slates.
-pub(super) fn warning([first, second]: &[Message; 2]) -> Message {
-    say!("no place has votes both for {first} and for {second}; they are counted as one vote")
+/// Doubts that two sets of names are one vote. Unless it `is_sure`, voters may have spent their votes on rival slates.
+pub(super) fn doubt([first, second]: &[Message; 2], is_sure: bool, answers: impl IntoIterator<Item = Answer>) -> Doubt {
+    let warning = say!("no place has votes both for {first} and for {second}; they are counted as one vote");
+    let question = say!("Some places have {first}, and others {second}. Are they places of one vote?");
+    Doubt::new(Check::DifferentBallotPapers, Evidence::certain_if(is_sure), warning, question, answers)
 }
 
 /// The answers where the kind of election has no constituencies.
@@ -76,7 +74,7 @@ pub(super) fn other_kinds() -> Vec<Answer> {
     let kinds = ["majilis-constituency", "senate", "maslikhat"]
         .map(|kind| Answer::new([Argument::new("kind", kind)], say!("they are constituencies")));
     let paper = Answer::new(
-        [Argument::new("candidates", "FILE").with_placeholder()],
+        [Argument::placeholder("candidates", "FILE")],
         say!("all stand on one ballot paper, which this file lists"),
     );
     kinds.into_iter().chain([paper]).collect()

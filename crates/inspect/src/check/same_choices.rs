@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use saylau_sheets::alike::fold;
-use saylau_tally::message::say;
 
-use super::named_votes::name_different_votes;
-use super::totals::sheets::kept_apart;
+use crate::ask::common::add_up;
+use crate::ask::doubt::kept_apart;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Check, Remark};
+use crate::propose::vote_names::name_different_votes;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_CATEGORIES;
 use crate::words::forms::is_transliterated;
@@ -16,7 +16,7 @@ use crate::words::near::is_short_for;
 use crate::words::notes::split_remark;
 use crate::words::votes::{is_way_of_voting, office};
 use crate::words::wording::quoted_names;
-use crate::words::{answer, choice_key, has_digit, words_of_name};
+use crate::words::{answer, choice_key, has_digit, pairs, words_of_name};
 
 /// More contests than this are not kept by hand.
 pub(super) const MAX_CONTESTS: usize = 40;
@@ -48,15 +48,10 @@ pub(super) fn check(contests: &[Counted], choices: &DraftChoices, ledger: &mut L
 
 /// The warning that the files with these `labels` each have a result.
 pub(crate) fn not_added(labels: BTreeSet<&str>, choices: &DraftChoices) -> Remark {
-    let names = quoted_names(labels);
-    if !choices.has_sheet_for_each_station() {
-        return kept_apart(&names);
-    }
-    say!("{names} have the same choices, and are not added up; if they are parts of one vote, give them the same columns, headers and spellings, and if not, count each by itself").into()
-}
-
-pub(super) fn pairs<T>(all: &[T]) -> impl Iterator<Item = [&T; 2]> {
-    all.iter().enumerate().flat_map(|(at, one)| all[at + 1..].iter().map(move |other| [one, other]))
+    kept_apart(
+        &quoted_names(labels),
+        &if choices.has_sheet_for_each_station() { Vec::new() } else { add_up().arguments },
+    )
 }
 
 impl Counted<'_> {

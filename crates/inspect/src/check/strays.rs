@@ -5,23 +5,23 @@ use std::collections::BTreeSet;
 use saylau_columns::words::begins_total;
 use saylau_reading::grid::Class;
 use saylau_sheets::form::{Position, Question};
-use saylau_sheets::input::InputPath;
-use saylau_sheets::opening::Wanted;
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
 use saylau_tally::message::{Message, say};
 
 use super::ballots::LooseEnds;
-use super::named_votes::names_vote;
 use super::totals::papers::Paper;
+use crate::ask::common::{no_votes, skip_rows};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
 use crate::open::heads::Head;
-use crate::open::strays::{Division, Kind, Stated, Stray};
+use crate::open::strays::{Division, Kind, Stray};
 use crate::propose::ballots::BallotSet;
 use crate::propose::sample::cells::is_answer;
 use crate::propose::sample::questions::heads_vote;
 use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::strays::{counted_strays, is_in, searched};
+use crate::propose::vote_names::names_vote;
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option, leaves_out};
 use crate::state::MAX_CATEGORIES;
@@ -141,7 +141,7 @@ impl LooseEnds<'_> {
             ledger.doubt(Check::BlankBallots, file, say!("empty rows are counted as blank ballots"), decides, [delete]);
         }
         if !files.side.is_empty() {
-            ledger.guess(Answer::new([Argument::column("none", range(&files.side))], say!("no votes of its own")));
+            ledger.guess(no_votes(Argument::column("none", range(&files.side))));
         }
         let filters = files.filters(self.request.filters);
         let is_open = |stray: &&Stray| {
@@ -190,22 +190,17 @@ impl LooseEnds<'_> {
             let mut cells = row.iter().zip(headers);
             cells.any(|(cell, header)| cell.contains(name) || (header.contains(name) && is_marked(cell) == Some(true)))
         };
-        let mut contests = self.election.contests.iter().filter(|_| self.request.is_unreconciled());
-        contests.any(|contest| {
-            let law = contest.law(self.request, self.asking);
-            contest.names.votes.iter().any(|(own, invalid)| {
-                let (mut names, mut votes): (Vec<&str>, Vec<u64>) =
-                    own.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
-                let times = |name: &str| rows.iter().filter(|row| chooses(row, name)).count() as u64;
-                let mut changed: Vec<u64> = own.iter().map(|(name, votes)| change(*votes, times(name))).collect();
-                let others = rows.iter().filter(|row| !names.iter().any(|name| chooses(row, name))).count() as u64;
-                law.differs(&names, (&votes, *invalid), (&changed, change(*invalid, others))) || {
-                    names.push("?");
-                    votes.push(0);
-                    changed.push(change(0, others.min(1)));
-                    law.differs(&names, (&votes, *invalid), (&changed, *invalid))
-                }
-            })
+        self.is_decided_by(|mut tally| {
+            let times = |name: &str| rows.iter().filter(|row| chooses(row, name)).count() as u64;
+            let mut changed: Vec<u64> =
+                tally.names.iter().zip(&tally.votes).map(|(name, votes)| change(*votes, times(name))).collect();
+            let others = rows.iter().filter(|row| !tally.names.iter().any(|name| chooses(row, name))).count() as u64;
+            tally.changes_outcome(&changed, change(tally.invalid, others)) || {
+                tally.names.push("?");
+                tally.votes.push(0);
+                changed.push(change(0, others.min(1)));
+                tally.changes_outcome(&changed, tally.invalid)
+            }
         })
     }
 }
@@ -217,7 +212,7 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
         request.is_unreconciled()
             && Paper::of_table(papers, taken).any(|paper| {
                 paper.depends_on(|place, figure| {
-                    std::ptr::eq(place.taken, taken) && strays.iter().any(|stray| is_in(stray, taken, figure.row))
+                    place.is_of(taken) && strays.iter().any(|stray| is_in(stray, taken, figure.row))
                 })
             })
     };
@@ -227,7 +222,7 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
         let doubt = say!(
             "the empty lines of {name} are not counted ({empty}); if they are blank ballots, write “blank” in each"
         );
-        let matters = |paper: &Paper| paper.changes_outcome(&paper.votes, paper.invalid().saturating_add(empty as u64));
+        let matters = |paper: &Paper| paper.depends_on_invalid(empty as u64);
         ledger.doubt(Check::BlankBallots, &open.called(), doubt, Paper::of_table(papers, taken).any(matters), []);
     }
     let files = open.files.iter().filter(|_| reading.facts.ballots).map(|file| (&file.path, &file.wanted));
@@ -241,18 +236,6 @@ pub(super) fn check_table(taken: &TableReading, papers: &[Paper], request: &Requ
     let strays = counted_strays(taken, request);
     ask_about_heading(strays.iter(), &open.called(), &open.headers, request, ledger);
     doubt_counted(strays.iter(), &open.called(), &open.headers, &decides, ledger);
-}
-
-fn is_in(Stray { column, label, .. }: &Stray, taken: &TableReading, row: usize) -> bool {
-    taken.table.columns.get(*column).is_some_and(|column| column.text(row) == label)
-}
-
-/// The headings, sums and remarks that a table counts as ballots.
-pub(crate) fn counted_strays(taken: &TableReading, request: &Request) -> Vec<Stray> {
-    let facts = &taken.reading.facts;
-    let files = taken.open.files.iter().filter(|_| facts.ballots).map(|file| (&file.path, &file.wanted));
-    let strays = searched(files.collect(), request).flat_map(|head| head.strays);
-    strays.filter(|stray| facts.list.iter().any(|fact| is_in(stray, taken, fact.row as usize))).collect()
 }
 
 /// Warns if the first row is a ballot, and another reader has found that a cell of it `is_header`.
@@ -271,16 +254,6 @@ fn last_of_people(headers: &[String]) -> Option<&String> {
 
 pub(super) fn taken_for_heading(cell: &str) -> Message {
     say!("“{}” is taken for a heading; if it is a ballot, add a header row with “choice” above it", visible(cell))
-}
-
-/// The starts of these files, each with its strays.
-fn searched(files: Vec<(&InputPath, &Wanted)>, request: &Request) -> impl Iterator<Item = Head> {
-    let all = files.len();
-    files.into_iter().filter_map(move |(path, wanted)| {
-        let mut head = Head::open(path, wanted).ok()??;
-        head.find_strays(all, Stated { hints: request.hints, listed: &BTreeSet::new() });
-        Some(head)
-    })
 }
 
 fn rows<'s>(strays: &[&'s Stray]) -> Vec<&'s [String]> {
@@ -325,7 +298,7 @@ fn doubt_left_out(strays: &[&Stray], file: &str, headers: &[String], decides: De
     if strays.is_empty() {
         return;
     }
-    let skips = Answer::new(skips(strays, headers), say!("leave these rows out"));
+    let skips = skip_rows(skips(strays, headers));
     let labels: BTreeSet<_> = strays.iter().map(|stray| visible(&stray.label)).collect();
     let options: Vec<_> = labels.iter().map(|label| Argument::same(label, label)).collect();
     let ways = [skips.clone(), Answer::new(options.clone(), say!("count all rows"))];
@@ -355,13 +328,7 @@ fn doubt_counted<'s>(
     let (options, count) = (skips(&strays, headers), strays.len());
     let doubt =
         say!("some rows look like headings, remarks, signatures or unused lines ({count}), and are counted as ballots");
-    ledger.doubt(
-        Check::StrayRows,
-        file,
-        doubt,
-        decides(&strays),
-        [Answer::new(options.clone(), say!("leave these rows out"))],
-    );
+    ledger.doubt(Check::StrayRows, file, doubt, decides(&strays), [skip_rows(options.clone())]);
     let all = Argument::typed(&options);
     ledger.tell(Remark::new(&say!("To leave out the rows that look like no ballots, add {all}"), options));
 }

@@ -1,5 +1,6 @@
 //! Checks whether a table was read the wrong way round, with its candidates for places or voters. It adds up either way.
 
+use saylau_columns::words::Account;
 use saylau_sheets::form::Holds;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
@@ -10,12 +11,11 @@ use crate::ask::{Argument, Check, Remark};
 use crate::propose::ballots::BallotSet;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::state::columns::role_of;
 use crate::state::rows::cells;
 use crate::words::choices::{are_people, is_personal_name, role};
 use crate::words::votes::{heads_votes, names_part, names_unit};
-use crate::words::wording::range;
-use crate::words::{answer, has, header_role, is_all};
+use crate::words::wording::{position_among, range};
+use crate::words::{answer, has_any, header_role, is_all};
 
 /// With more rows, the people are more likely the voters.
 const MAX_CANDIDATES: usize = 15;
@@ -28,10 +28,13 @@ pub(super) fn check_totals(
     if !taken.is_wide() || taken.is_chosen || table.turned || open.is_rearranged || table.rows() > MAX_CANDIDATES {
         return;
     }
+    // Only places each have their own number of voters.
+    if table.counting(Account::Electors).any(|voters| voters.distinct > 1) {
+        return;
+    }
     let choices = &reading.roles.choices;
     let has_votes = choices.iter().any(|at| has_own_votes(&open.headers[*at], request));
-    for column in table.at(&reading.roles.places).into_iter().filter(|column| role_of(&open.given, column.at).is_none())
-    {
+    for column in table.at(&reading.roles.places).into_iter().filter(|column| open.is_unassigned(column.at)) {
         let header = &open.headers[column.at];
         if is_all(header, "surname") || are_people(&cells(column)) || (is_all(header, "person") && has_votes) {
             check(&open.headers, column.at, choices, request, ledger);
@@ -63,12 +66,13 @@ fn check(headers: &[String], at: usize, choices: &[usize], request: &Request, le
     let is_choice = |at: &&usize| is_person(&headers[**at]) || is_answer(&headers[**at]);
     if request.hints.candidates.is_none()
         && !request.choices.describe_votes()
-        && !(header_role(header).is_some_and(Role::is_place) || has(header, "voter") || has(header, "teller"))
+        && !(header_role(header).is_some_and(Role::is_place) || has_any(header, &["voter", "teller"]))
         && 2 * choices.iter().filter(is_choice).count() < choices.len()
     {
         let own = choices.iter().find(|at| has_own_votes(&headers[**at], request));
         let votes = own.map_or(choices, std::slice::from_ref);
-        let options = [Argument::column("choice", at + 1), Argument::column("votes", range(votes))];
+        let options =
+            [Argument::column("choice", position_among(headers, at)), Argument::column("votes", range(votes))];
         let (name, all) = (visible(&headers[choices[0]]), Argument::typed(&options));
         let text = say!("headers such as “{name}” are taken for the choices; if each row is a candidate, add {all}");
         ledger.remark(Check::Transposed, Remark::new(&text, options));

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
+use crate::ask::common::{add_parts, keep_apart};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
+use crate::ask::{Argument, Check};
 use crate::request::Request;
 use crate::words::choices::{has_yes, is_personal_name, role};
 use crate::words::near::may_be_same_name;
 use crate::words::titles::Title;
-use crate::words::wording::sanitized;
 use crate::words::{answer, has};
 
 /// In the order of their numbers and words, a title is compared with so many that follow it.
@@ -81,9 +81,9 @@ pub(super) fn check(
                 let [one, other] = pair;
                 ledger.remark(
                     Check::NearTitles,
-                    sanitized(&say!(
+                    say!(
                         "“{one}” and “{other}” each have a result; if they are one vote, give it one title everywhere"
-                    )),
+                    ),
                 );
             }
         }
@@ -101,12 +101,8 @@ pub(super) fn ask(mut twins: Vec<[&str; 2]>, file: &str, ledger: &mut Ledger) {
     });
     let Some([one, other]) = twins.first() else { return };
     let ways = [
-        Answer::new(twins.iter().map(|[one, other]| Argument::same(other, one)), say!("yes, add them up")),
-        Answer::new(twins.iter().map(|[_, other]| Argument::same(other, other)), say!("no, each stands alone")),
+        add_parts(twins.iter().map(|[one, other]| Argument::same(other, one))),
+        keep_apart(twins.iter().map(|[_, other]| Argument::same(other, other))),
     ];
-    ledger.ask(Check::NearTitles, file, question(one, other), ways);
-}
-
-pub(super) fn question(one: &str, other: &str) -> Message {
-    sanitized(&say!("Are “{one}” and “{other}” one vote?"))
+    ledger.ask(Check::NearTitles, file, say!("Are “{one}” and “{other}” one vote?"), ways);
 }

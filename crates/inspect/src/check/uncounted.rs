@@ -8,17 +8,18 @@ use saylau_statement::compile::visible;
 use saylau_statement::says_total;
 use saylau_tally::message::say;
 
-use super::law::{Law, sum};
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Check};
+use crate::check::law::Tally;
 use crate::propose::totals::sheets::is_summary;
 use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{counts_invalid, is_personal_name};
 use crate::words::figures::{digit_runs, leading_figure, station_number};
 use crate::words::votes::{is_remote_voting, is_unnamed, is_way_of_voting, names_place};
 use crate::words::{
-    choice_key, count_distinct, has, has_digit, header_role, is_all, is_marked, is_named, repeated, whole_number,
+    choice_key, count_distinct, has, has_any, has_digit, header_role, is_all, is_marked, is_named, repeated, sum,
+    whole_number,
 };
 
 /// A table that is not counted.
@@ -31,14 +32,6 @@ pub(super) struct Uncounted<'t> {
     pub rows: Vec<Vec<&'t str>>,
     pub is_whole: bool,
     pub lacks_header: bool,
-}
-
-/// What is counted for one ballot paper.
-pub(super) struct Tally<'t> {
-    pub names: Vec<&'t str>,
-    pub votes: Vec<u64>,
-    pub invalid: u64,
-    pub law: &'t Law<'t>,
 }
 
 /// What a table would add to the votes of each choice, by its key.
@@ -204,7 +197,7 @@ impl<'h> Uncounted<'h> {
             let describes = || {
                 votes.len() < named.len()
                     || figures.iter().copied().eq(1..=named.len() as u64)
-                    || ["other-day", "serial", "of-person"].iter().any(|meaning| has(header, meaning))
+                    || has_any(header, &["other-day", "serial", "of-person"])
                     || header_role(header).is_some_and(|role| role.account().is_none())
                     || has(self.sheet.unwrap_or(self.file), "candidates")
             };
@@ -213,7 +206,7 @@ impl<'h> Uncounted<'h> {
             (votes.len() > 1 && are_votes).then_some(Further {
                 votes,
                 header: None,
-                is_doubtful: has(header, "proxy") || has(header, "names-person"),
+                is_doubtful: has_any(header, &["proxy", "names-person"]),
             })
         };
         let columns = (0..self.rows[0].len()).filter(|column| *column > at || heads_figures(self.rows[0][*column]));
@@ -280,9 +273,9 @@ impl Further<'_> {
         both.len() > 1 && both.iter().all(|(own, counted)| own == counted)
     }
 
-    fn changes(&self, Tally { names, votes, invalid, law }: &Tally) -> bool {
-        let more: Vec<u64> =
-            names.iter().zip(votes).map(|(name, votes)| sum(self.of(name).into_iter().chain([*votes]))).collect();
-        law.differs(names, (votes, *invalid), (&more, *invalid))
+    fn changes(&self, tally: &Tally) -> bool {
+        let more =
+            tally.names.iter().zip(&tally.votes).map(|(name, votes)| votes.saturating_add(self.of(name).unwrap_or(0)));
+        tally.changes_outcome(&more.collect::<Vec<_>>(), tally.invalid)
     }
 }

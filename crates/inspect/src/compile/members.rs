@@ -12,7 +12,7 @@ use saylau_tally::public_key::PublicKey;
 
 use crate::open::lists::List;
 use crate::request::opening::InspectOptions;
-use crate::words;
+use crate::words::{self, has_any};
 
 /// The members of a commission.
 pub struct Members {
@@ -101,10 +101,8 @@ impl MemberColumns {
         let merit = |at: &usize| (words::has(&first[*at], "role"), roles(at));
         let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(merit);
         let role_at = role_at.ok_or_else(|| list.wrong(say!("no column has the roles of the members"), help()))?;
-        let has_header = role(&first[role_at]).is_none()
-            && first
-                .iter()
-                .any(|cell| words::has(cell, "name") || words::has(cell, "name-part") || words::has(cell, "role"));
+        let has_header =
+            role(&first[role_at]).is_none() && first.iter().any(|cell| has_any(cell, &["name", "name-part", "role"]));
         let headed = |at: &usize, meaning| has_header && words::has(&first[*at], meaning);
         let others = || list.columns().filter(|at| *at != role_at);
         let key = others().find(|at| with(*at, is_key) > 0).or_else(|| others().find(|at| headed(at, "key")));
@@ -161,8 +159,7 @@ fn parts_of_name(list: &List, columns: impl Iterator<Item = usize>) -> Vec<usize
     let header = |at: usize| list.rows[0][at].split('(').next().unwrap_or_default().trim();
     let is_part = |at: &usize| {
         let mut all = header(*at).split(|sign: char| !sign.is_alphabetic()).filter(|word| word.chars().count() > 1);
-        words::has(header(*at), "name-part")
-            && all.all(|word| words::has(word, "name-part") || words::has(word, "of-a-name"))
+        words::has(header(*at), "name-part") && all.all(|word| has_any(word, &["name-part", "of-a-name"]))
     };
     let mut parts: Vec<usize> = columns.filter(is_part).collect();
     // The same name in another language, as under `Name (kk)` and `Name (ru)`, is no further part of it.

@@ -67,7 +67,7 @@ fn special_cells(form: &Form) -> Vec<Message> {
     let questions = || form.questions.iter().filter(|one| !one.holds.is_by_candidate());
     let cells = |list: fn(&Question) -> Vec<String>| {
         let all: BTreeSet<String> = questions().flat_map(list).collect();
-        (!all.is_empty()).then(|| quoted_names(all.iter().map(String::as_str)))
+        (!all.is_empty()).then(|| quoted_names(&all))
     };
     let lines = [
         cells(|question| question.blank.clone()).map(|cells| say!("Counted as blank ballots: {cells}.")),

@@ -17,9 +17,8 @@ use saylau_tally::message::{Message, say};
 use self::evidence::{describe_evidence, describe_grouping};
 use self::rows::ShownRows;
 use self::summary::ColumnSummary;
-use crate::ask::Remark;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument};
+use crate::ask::{Answer, Argument, Remark};
 use crate::open::export::{Export, Members};
 use crate::open::register::Register;
 use crate::open::roles::{Roles, in_mapping};
@@ -27,7 +26,7 @@ use crate::propose::totals::reading::TableReading;
 use crate::request::choices::DraftChoices;
 use crate::state::OpenTable;
 use crate::state::columns::position;
-use crate::words::wording::{EXAMPLES, account, first_few, truncated};
+use crate::words::wording::{EXAMPLES, account, file_name, first_few, truncated};
 use crate::{Column, Role};
 
 /// The most columns of one role that get a line each. If there are more, they share one line.
@@ -192,7 +191,7 @@ pub(crate) fn export(
     passed_over: &[usize],
     used_as: &dyn Fn(usize) -> Option<Role>,
 ) -> Shown {
-    let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
+    let file = visible(&file_name(&export.parts[0].paths[0]));
     let names: Vec<String> =
         export.contests.iter().take(MAX_LINES).map(|contest| format!("“{}”", truncated(&contest.name))).collect();
     let more = if export.contests.len() > MAX_LINES { ", …" } else { "" };

@@ -11,6 +11,8 @@ use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
 use saylau_tally::text::is_of_file_manager;
 
+use crate::words::wording::file_name;
+
 /// The most files that folders may expand to.
 const MOST: usize = 100_000;
 
@@ -36,7 +38,7 @@ pub(crate) fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
             if path.as_os_str() != "-" {
                 path.metadata().map_err(|error| unreadable(path, &error))?;
             }
-            if let Some(workbook) = locked_workbook(&path.file_name().unwrap_or_default().to_string_lossy()) {
+            if let Some(workbook) = locked_workbook(&file_name(&path)) {
                 let message = say!("a spreadsheet program left this file while it has the workbook open");
                 let error = Error::new(ErrorKind::Setting, path.display().to_string(), message);
                 return Err(error.help(say!("name the workbook: {workbook}")));
@@ -68,7 +70,7 @@ fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let beside = path.store().at(folder).read_dir().unwrap_or_default();
     let beside: Vec<String> = beside.into_iter().filter_map(|(name, _)| name.into_string().ok()).collect();
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let name = file_name(&path);
     match nearest(&name, beside.iter().map(String::as_str)).filter(|_| error.kind() == io::ErrorKind::NotFound) {
         Some(meant) => unreadable.help(say!("did you mean `{meant}`?")),
         None => unreadable,
@@ -93,4 +95,9 @@ fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>, deeper: usize) 
         }
     }
     Ok(())
+}
+
+/// Whether two different paths have identical bytes. The count rejects such files whatever the user answers.
+pub(crate) fn are_the_same_bytes(one: &InputPath, other: &InputPath) -> bool {
+    one != other && one.length() == other.length() && one.read().ok() == other.read().ok()
 }

@@ -23,7 +23,8 @@ use saylau_statement::{Role, documented};
 use super::strays::looks::is_numbered;
 use super::strays::{self, Row, Stray};
 use super::{headless, is_markup, uneven};
-use crate::words::{Spoilt, is_all, is_marked, suggested_role, whole_number};
+use crate::words::wording::file_name;
+use crate::words::{Spoilt, is_all, is_any, is_marked, suggested_role, whole_number};
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
 pub(super) const SNIFF_BYTES: usize = 64 << 10;
@@ -172,10 +173,7 @@ impl Head {
 
     /// The name of the sheet, or else of the file.
     pub(crate) fn name(&self) -> String {
-        self.dialect
-            .sheet
-            .clone()
-            .unwrap_or_else(|| self.path.file_name().unwrap_or_default().to_string_lossy().into_owned())
+        self.dialect.sheet.clone().unwrap_or_else(|| file_name(&self.path))
     }
 
     /// Whether the last row alone ends within its first cell, as it does where a file is cut off.
@@ -279,8 +277,7 @@ fn is_known(cell: &str) -> bool {
     (suggested_role(cell).is_some()
         || counts_votes(cell)
         || Word::Person.heads(cell)
-        || is_all(cell, "voter")
-        || is_all(cell, "attendee"))
+        || is_any(cell, &["voter", "attendee"]))
         && !cell.contains(char::is_numeric)
 }
 

@@ -9,9 +9,10 @@ use super::heads::Head;
 use super::strays::MIN_BALLOTS;
 use crate::Role;
 use crate::words::choices::{is_personal_name, names_the_choice};
+use crate::words::figures::could_weigh;
 use crate::words::votes::{may_name_vote, number_of};
 use crate::words::{
-    answer, consists_of, has, has_digit, heads_voters, is_all, is_marked, suggested_role, whole_number,
+    answer, consists_of, has, has_any, has_digit, heads_voters, is_all, is_any, is_marked, suggested_role, whole_number,
 };
 
 /// A table with a row for each person, in which no header speaks of a vote.
@@ -93,7 +94,7 @@ impl Column<'_> {
 
     /// Whether its cells say only who is present, under any header.
     fn is_attendance(&self) -> bool {
-        self.cells.iter().all(|cell| is_all(cell, "present") || is_all(cell, "absent"))
+        self.cells.iter().all(|cell| is_any(cell, &["present", "absent"]))
             && self.mostly(|cell| is_all(cell, "present"))
     }
 
@@ -109,8 +110,7 @@ fn speaks_of_vote(header: &str) -> bool {
         && (names_the_choice(header)
             || may_name_vote(header)
             || counts_votes(header)
-            || has(header, "elects")
-            || has(header, "opinion"))
+            || has_any(header, &["elects", "opinion"]))
 }
 
 /// `Paid` is, and `Paid parking` may be a motion.
@@ -121,4 +121,21 @@ fn is_clerical(header: &str) -> bool {
 /// Whether a cell is a number, a day or a time.
 fn is_numeric(cell: &str) -> bool {
     has_digit(cell) && !cell.contains(char::is_alphabetic)
+}
+
+/// Whether some column of a `list` may have weights.
+pub(crate) fn has_numbers(list: &Head) -> bool {
+    list.sample().is_ok_and(|(rows, _)| weights(list, &Vec::from_iter(&rows), 1).is_some())
+}
+
+/// The header of the first column after so many `others` whose numbers in these `rows` nothing explains.
+pub(crate) fn weights<'l>(list: &'l Head, rows: &[&Vec<String>], others: usize) -> Option<&'l String> {
+    let may_weigh = |(at, header): &(usize, &String)| {
+        let cells: Vec<&str> = rows.iter().map(|row| row[*at].as_str()).collect();
+        let is_explained = has_any(header, &["clerical", "attendee"]) || suggested_role(header).is_some();
+        (!is_explained || has_any(header, &["weight", "portion", "of-votes"]))
+            && cells.iter().any(|cell| *cell != cells[0])
+            && could_weigh(header, &cells)
+    };
+    Some(list.headers.iter().enumerate().skip(others).find(may_weigh)?.1)
 }

@@ -12,11 +12,11 @@ use saylau_tally::count::Account::OnList;
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::{count_only, leave_out, weighted_voters};
+use crate::ask::common::{correct_file, count_only, leave_out, weighted_voters};
 use crate::ask::{Answer, Argument};
-use crate::check::totals::weights::WeightedVoters;
-use crate::check::totals::wholes::unnumbered_total;
 use crate::propose::sample::cells::is_answer;
+use crate::propose::totals::columns::unnumbered_total;
+use crate::propose::totals::weights::WeightedVoters;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::RowFilter;
 use crate::state::OpenTable;
@@ -29,7 +29,7 @@ use crate::words::choices::{
 use crate::words::figures::could_weigh;
 use crate::words::votes::{are_parts_of_vote, office};
 use crate::words::wording::range;
-use crate::words::{answer, has, is_marked, suggested_role, whole_number};
+use crate::words::{answer, has, has_any, is_marked, suggested_role, whole_number};
 
 /// The most columns or sheets that are offered as the votes.
 const MAX_OFFERED: usize = 6;
@@ -78,10 +78,10 @@ pub(super) fn for_false_total(open: &OpenTable, offered: &[(usize, Reading)]) ->
             column.cells[row] > 0 && alike.count() == 1
         };
         let labels = table.at(&roles.places).into_iter().rfind(is_own)?;
-        let option = RowFilter::skip(&column_word(open, labels.at), labels.text(row)).option();
+        let option = open.skip_option(labels.at, labels.text(row));
         Some(Answer::new([option], say!("leave it out")))
     };
-    rows.take(MAX_OFFERED).filter_map(skip).chain([Answer::advice(say!("Correct the file."))]).collect()
+    rows.take(MAX_OFFERED).filter_map(skip).chain([correct_file()]).collect()
 }
 
 /// The answers that leave out one of a table's files, if they are few.
@@ -340,7 +340,7 @@ fn marks_in_columns(open: &OpenTable) -> Option<Answer> {
             && column.header.is_none()
             && column.at < marks[0]
             && suggested_role(&column.name).is_none()
-            && !["voter", "attendee", "person"].iter().any(|meaning| has(&column.name, meaning))
+            && !has_any(&column.name, &["voter", "attendee", "person"])
             && are_people(&cells(column))
     };
     answer.arguments.extend(those(open, has_people).first().map(|at| Argument::column("voter", at + 1)));
@@ -362,7 +362,7 @@ fn votes_in(open: &OpenTable, choice: usize, votes: &[usize], unused: &[usize]) 
     } else {
         (range(votes), say!("each row is a candidate, and these columns are added up"))
     };
-    let options = [Argument::column("choice", column_word(open, choice)), Argument::column("votes", columns)];
+    let options = [open.column_option("choice", choice), Argument::column("votes", columns)];
     Answer::new(options.into_iter().chain(none(open, unused)), meaning)
 }
 

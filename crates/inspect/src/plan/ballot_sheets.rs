@@ -9,16 +9,16 @@ use crate::ask::common::{add_up, each_sheet_alone};
 use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::check;
-use crate::check::strays::counted_strays;
 use crate::open::strays::Stray;
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::{are_places, are_sheets};
+use crate::propose::totals::strays::counted_strays;
 use crate::request::Request;
 
 /// `None` if these are no such sheets, or if the tables count nothing but ballots.
 pub(super) fn plan(sorted: &ClassifiedTables, request: &Request) -> Result<Option<Plan>, TallyError> {
     let (sheets, choices) = (&sorted.results, &request.choices);
-    let is_open = choices.decides() && !choices.picks_one_sheet() && !choices.told().any(|told| told.names_files());
+    let is_open = choices.decides() && !choices.picks_one_sheet() && !choices.names_files();
     let are_ballots =
         are_sheets(sheets) && sheets.iter().all(|taken| taken.reading.facts.ballots && !taken.open.is_cut_out());
     let is_misread = |taken: &TableReading| counted_strays(taken, request).iter().any(Stray::is_left_out);

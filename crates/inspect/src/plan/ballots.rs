@@ -206,8 +206,7 @@ fn plan_grouped(
     let candidates = hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?;
     let listed = candidates.as_ref().map(List::folded).unwrap_or_default();
     let paper = candidates.as_ref().map(List::paper).unwrap_or_default();
-    let is_told =
-        choices.describe_votes() || tells_of_ballots(choices) || choices.told().any(|told| told.names_files());
+    let is_told = choices.describe_votes() || tells_of_ballots(choices) || choices.names_files();
     let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
     let asking = BallotContext {
         choices,

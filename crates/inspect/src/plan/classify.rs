@@ -28,7 +28,7 @@ use crate::request::columns::HEADER;
 use crate::request::opening::InspectOptions;
 use crate::state::{self, OpenFiles, OpenTable};
 use crate::words::choices::counts_invalid;
-use crate::words::wording::sanitized;
+use crate::words::wording::{file_name, sanitized};
 use crate::words::{has, heads_blank};
 
 /// The opened tables, classified as results, registers or unreadable.
@@ -234,9 +234,7 @@ impl<'t> ClassifiedTables<'t> {
             return lists;
         }
         let files = lists.iter().flat_map(|open| &open.files);
-        self.left_out.extend(files.map(|file| {
-            members::note(file.sheet().unwrap_or(&file.path.file_name().unwrap_or_default().to_string_lossy()))
-        }));
+        self.left_out.extend(files.map(|file| members::note(file.sheet().unwrap_or(&file_name(&file.path)))));
         others
     }
 

@@ -6,15 +6,16 @@ use saylau_reading::grid::Class;
 
 use super::classify::{ClassifiedTables, classify_sheets};
 use super::reading::choose_reading;
-use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone};
+use crate::ask::common::{add_up, each_sheet_alone};
+use crate::ask::doubt::{Sign, added_up, kept_apart};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Argument, Check, Remark};
-use crate::check::named_votes::name_different_votes;
-use crate::check::totals::sheets::{are_explained, kept_apart, ways_to_count};
 use crate::count::totals::expected_votes;
 use crate::open::File;
 use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::relation::{are_explained, ways_to_count};
 use crate::propose::totals::sheets::{are_places, by_candidates};
+use crate::propose::vote_names::name_different_votes;
 use crate::propose::{totals, typed_lists};
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
@@ -31,7 +32,7 @@ pub(super) fn are_meant(sheets: &[File], request: &Request) -> bool {
             || request.sheets.iter().any(|sheet| sheet == title)
             || request.filters.iter().any(|filter| filter.skips_sheet(title))
     };
-    request.choices.told().any(|told| told.names_sheets())
+    request.choices.names_sheets()
         || sheets.iter().filter_map(|file| file.cut.as_ref()).any(|table| is_named(&table.title))
 }
 
@@ -94,8 +95,7 @@ pub(super) fn proposed<'t>(cut: &'t OpenFiles, request: &Request) -> Option<Clas
 
 /// To leave out one table says nothing of how the others belong together.
 pub(super) fn ensure_rest_is_explained(cut: &OpenFiles, request: &Request) -> Result<(), TallyError> {
-    let is_open =
-        cut.tables.len() > 1 && request.sheets.is_empty() && !request.choices.told().any(|told| told.names_sheets());
+    let is_open = cut.tables.len() > 1 && request.sheets.is_empty() && !request.choices.names_sheets();
     let rest = is_open.then(|| proposed(cut, request)).flatten();
     rest.map_or(Ok(()), |rest| assumption(&rest.results, None, request).map(drop))
 }
@@ -118,13 +118,13 @@ pub(super) fn assumption(
     };
     let votes = whole.filter(is_complete).map(|whole| expected_votes(&[whole], false));
     let labels: Vec<String> = tables.iter().map(label).collect();
-    let names = quoted_names(labels.iter().map(String::as_str));
+    let names = quoted_names(&labels);
     let (adds_up, assumed, warning) = if votes == Some(expected_votes(tables, false)) {
-        (false, each_sheet_alone(), kept_apart(&names))
+        (false, each_sheet_alone(), kept_apart(&names, &add_up().arguments))
     } else if votes == Some(expected_votes(tables, true)) {
-        (true, add_up(), added_up(&names))
+        (true, add_up(), added_up(&names, &each_sheet_alone().arguments))
     } else {
-        let question = are_parts(&names);
+        let question = Sign::Tables.question(&names);
         let last = &tables[tables.len() - 1];
         let line = last.table.head_line.filter(|_| !last.table.turned).map(|line| format!(":{line}"));
         return Err(DraftError::ask(

@@ -33,6 +33,7 @@ use crate::request::{Purpose, Request};
 use crate::words::choices::names_station;
 use crate::words::header_role;
 use crate::words::rounds::{self, round_named};
+use crate::words::wording::file_name;
 
 /// The input files, sorted into ballots and other sources.
 #[derive(Default)]
@@ -105,7 +106,7 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         return Err(if may_be_elsewhere { Stop::NoBallots } else { error.into() });
     }
     for file in empty {
-        let name = visible(&file.file_name().unwrap_or_default().to_string_lossy());
+        let name = visible(&file_name(&file));
         ledger.warn(
             Check::EmptyFile,
             say!("{name} has a header and no rows; if it should have ballots, they are missing from this result"),
@@ -316,13 +317,13 @@ impl DescribedFiles {
             open_other_files(paths, &request.look, asking.choices)?;
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
             let path = paths.iter().find(|path| file.starts_with(&*path.to_string_lossy())).unwrap_or(&paths[0]);
-            let skip = leave_out("file", &path.file_name().unwrap_or_default().to_string_lossy());
+            let skip = leave_out("file", &file_name(&path));
             return Err(BallotContext { file, ..asking.clone() }.unclear(
                 Check::UncountedTable,
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
                 [
-                    Answer::new([Argument::new("voters", "FILE").with_placeholder()], say!("how many may vote")),
-                    Answer::new([Argument::new("candidates", "FILE").with_placeholder()], say!("who stands")),
+                    Answer::new([Argument::placeholder("voters", "FILE")], say!("how many may vote")),
+                    Answer::new([Argument::placeholder("candidates", "FILE")], say!("who stands")),
                     Answer::new(
                         [Argument::column("choice", "N").with_placeholder()],
                         say!("ballots too, with the choice in column N"),
@@ -364,7 +365,7 @@ impl DescribedFiles {
         let Some(filter) = filters.iter().filter(names_it).find(|filter| filter.find(&headers).is_none()) else {
             return false;
         };
-        let file = head.path.file_name().unwrap_or_default().to_string_lossy();
+        let file = file_name(&head.path);
         let place = visible(&[&*file].into_iter().chain(head.dialect.sheet.as_deref()).collect::<Vec<_>>().join(", "));
         self.assumed.extend(filter.is_said().then(|| say!("as was asked, {place} is left out").into()));
         self.skips.push(filter.option());

@@ -8,20 +8,18 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::classify::not_counted;
-use crate::Role;
 use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Check, Remark};
-use crate::check::ballots::register::has_numbers;
-use crate::open;
 use crate::open::heads::Head;
-use crate::open::members::MemberList;
+use crate::open::members::{MemberList, has_numbers};
 use crate::propose::sample::FileSet;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::columns::plain_headers;
 use crate::words::choices::counts_invalid;
 use crate::words::{is_unknown_name, repeated, whole_number};
+use crate::{Role, open};
 
 /// What kind of list all these files or sheets are, unless `--column` says that they have votes.
 pub(super) fn list(heads: &[Head], choices: &DraftChoices) -> Option<MemberList> {

@@ -85,19 +85,22 @@ fn planned(request: &Request) -> Result<Plan, TallyError> {
 
 /// Adds `--votes-each` to a question that it settles.
 fn offering_several_votes(error: TallyError, request: &Request) -> TallyError {
-    let first = |error: &TallyError| match error {
-        TallyError::Draft(DraftError::Asked(all)) => all.first().cloned().map(|question| question.text),
-        _ => None,
-    };
+    let TallyError::Draft(error @ DraftError::Asked(_)) = error else { return error };
+    let first = |error: &DraftError| error.questions().first().map(|question| question.text.clone());
     let settles = |_: &Answer| {
         let mut answered = request.clone();
         answered.choices.votes_each = request.choices.seats;
-        let stays =
-            |next: TallyError| next.offers("reading") || first(&next).is_none() || first(&next) == first(&error);
-        first(&error).is_some() && !error.offers("votes-each") && !blocks::plan(&answered).is_err_and(stays)
+        match blocks::plan(&answered) {
+            Err(TallyError::Draft(next @ DraftError::Asked(_))) => {
+                !next.has_readings() && first(&next) != first(&error)
+            }
+            next => next.is_ok(),
+        }
     };
-    let answer = alternatives::vote_for_each_seat(&request.choices).filter(settles);
-    error.offering(answer.as_slice())
+    match alternatives::vote_for_each_seat(&request.choices).filter(settles) {
+        Some(answer) => error.suggesting(&answer).into(),
+        None => error.into(),
+    }
 }
 
 /// Applies the request's amendments to the election stored in `folder`, and counts it. Nothing is written: the returned

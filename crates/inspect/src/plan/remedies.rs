@@ -10,7 +10,8 @@ use super::classify::has_minutes;
 use super::parts::unlike;
 use crate::amend::is_blocked;
 use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, are_parts, count_apart, leave_out, may_be_summary, save_sheets};
+use crate::ask::common::{add_up, count_apart, leave_out, may_be_summary, save_sheets};
+use crate::ask::doubt::Sign;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Question, Remark};
@@ -36,15 +37,15 @@ pub(super) fn for_question(error: TallyError, request: &Request) -> TallyError {
     };
     let is_offered =
         error.questions().iter().flat_map(Question::answers).any(|way| way.arguments == add_up().arguments);
-    let is_about_rows = ["same", "keep"].iter().any(|option| error.offers(option)) && !error.offers("reading");
+
     let mut ways = Vec::new();
-    if !is_offered && !is_about_rows {
+    if !is_offered && !error.is_about_rows() {
         ways = unlike::answers(request).unwrap_or_else(|| {
             vec![Answer::advice(say!("If the files are parts of one vote, add --column station=file"))]
         });
     }
     ways.extend(each_column_a_motion(request));
-    if error.offers("reading") {
+    if error.has_readings() {
         let head = |path| Head::open(&path, &wanted("", &request.look).ok()?).ok()?;
         let uneven = files::expand(request.paths).into_iter().flatten().filter_map(head).find(Head::is_uneven);
         ways.extend(summary(request, is_summary).map(|name| leave_out("file", &name)));
@@ -87,7 +88,7 @@ fn about_sheets(error: &Error, request: &Request) -> Option<TallyError> {
         DraftError::ask(
             Check::SeveralTables,
             error.file().to_owned(),
-            are_parts(&quoted_names(names.iter().map(String::as_str))),
+            Sign::Tables.question(&quoted_names(names)),
             ways,
         )
         .into(),

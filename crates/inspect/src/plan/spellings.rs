@@ -8,12 +8,10 @@ use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::ask::Check;
 use crate::ask::error::TallyError;
 use crate::ask::ledger::Ledger;
 use crate::check::names::Rows;
 use crate::check::totals::papers::{Paper, PlaceResult};
-use crate::open::lists::facts::Withdrawal;
 use crate::open::lists::{Candidate, List};
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
@@ -21,7 +19,6 @@ use crate::request::choices::DraftKind;
 use crate::state::headers::sole_candidate;
 use crate::words::choices::{AGAINST_ALL, bare_name, role};
 use crate::words::near::may_be_same_name;
-use crate::words::wording::sanitized;
 use crate::words::{Spoilt, answer, are_distinct};
 
 /// Each name as it is written, with the name that it stands for.
@@ -124,7 +121,7 @@ fn for_and_against(papers: &[Paper], request: &Request) -> Result<Spellings, Tal
 }
 
 /// Matches the tables' names and codes against the candidates list at `path`. Returns a map from each differing
-/// spelling to the listed name, and the candidates. A name found on only one side goes to the ledger.
+/// spelling to the listed name, and the candidates. A name that is not listed goes to the ledger.
 fn by_list(
     path: &InputPath,
     papers: &[Paper],
@@ -147,7 +144,7 @@ fn by_list(
     list.unused(&layout.columns(), layout.has_header, ledger);
     let has_places = listed.iter().any(|one| papers.iter().any(|paper| one.stands_in(&paper.title)));
     let mut meant: BTreeMap<&str, &str> = BTreeMap::new();
-    let mut found = BTreeSet::new();
+
     for paper in papers {
         let stands = |one: &&Candidate| !has_places || one.constituency.is_none() || one.stands_in(&paper.title);
         let own: Vec<&Candidate> = listed.iter().filter(stands).collect();
@@ -160,10 +157,7 @@ fn by_list(
                 .or_else(|| Some(bare_name(name)).filter(is_only).and_then(&by_name))
                 .or_else(|| own.iter().find(is_like).copied())
             {
-                Some(one) => {
-                    found.insert((&one.name, &one.code));
-                    meant.extend(paper.has_plain_names().then_some((*name, one.name.as_str())));
-                }
+                Some(one) => meant.extend(paper.has_plain_names().then_some((*name, one.name.as_str()))),
                 // Votes against all or for others need no list entry, and a candidate of another constituency has no
                 // votes in this one.
                 None if role(name) == Some("against-all") || request.hints.is_others(name) || paper.votes[at] == 0 => {}
@@ -174,20 +168,7 @@ fn by_list(
             }
         }
     }
-    // Some are rightly missing: a runoff has only two candidates, the list may cover both votes, and a withdrawn
-    // candidate may be struck from the protocol.
-    let is_missed = |one: &Candidate| {
-        !request.hints.is_runoff
-            && one.facts.withdrawal != Some(Withdrawal::BeforeTheVote)
-            && (one.constituency.is_some() == request.choices.splits()
-                || listed.iter().all(|other| other.constituency.is_some() == one.constituency.is_some()))
-    };
-    for one in listed.iter().filter(|one| is_missed(one) && !found.contains(&(&one.name, &one.code))) {
-        ledger.warn(
-            Check::MissingCandidate,
-            sanitized(&say!("“{}” is in the list of candidates, and no table has a figure for this name", one.name)),
-        );
-    }
+
     let mut spellings = BTreeMap::new();
     for (written, name) in meant.into_iter().filter(|(written, name)| written != name) {
         // Do not propose a replacement that was already requested but had no effect.

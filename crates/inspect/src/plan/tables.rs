@@ -22,7 +22,8 @@ use super::classify::{
 use super::reading::choose_reading;
 use super::{alternatives, ballot_sheets, ballots, cut, spellings};
 use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, are_parts, count_only, each_sheet_alone};
+use crate::ask::common::{add_up, count_only, each_sheet_alone};
+use crate::ask::doubt::Sign;
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Check, Remark};
@@ -30,11 +31,7 @@ use crate::check;
 use crate::check::law::Law;
 use crate::check::layout::Layout;
 use crate::check::totals::places::without_vote;
-use crate::check::totals::refuse_unusable;
-use crate::check::totals::rows::{formulas_question, lost_cells};
-use crate::check::totals::sheets::are_explained;
-use crate::check::totals::weights::weights_question;
-use crate::check::totals::{gaps, long};
+use crate::check::totals::{gaps, refuse_unusable};
 use crate::compile::figures::has_abstentions;
 use crate::compile::source::Source;
 use crate::compile::totals::contests::from_blank_form;
@@ -48,10 +45,13 @@ use crate::open::export::Export;
 use crate::open::grids::Grids;
 use crate::open::lists::List;
 use crate::open::register::Register;
+use crate::propose::totals::objections::{formulas_question, lost_cells};
 use crate::propose::totals::reading::{TableReading, TableRoles};
-use crate::propose::totals::sheets::{may_be_parts, papers};
+use crate::propose::totals::relation::are_explained;
+use crate::propose::totals::sheets::{self, may_be_parts, papers};
 use crate::propose::totals::stations::tell_stations_apart;
-use crate::propose::totals::{self, sheets};
+use crate::propose::totals::weights::weights_question;
+use crate::propose::totals::{self, long, workbooks};
 use crate::propose::typed_lists;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::request::opening::InspectOptions;
@@ -333,7 +333,7 @@ fn unread_sheets<'o>(
     }
     let apart = (!is_one_contest(&request.choices)).then(each_sheet_alone);
     let answers = [add_up()].into_iter().chain(apart).chain([count_only("sheet", names[0])]);
-    Err(DraftError::ask(Check::SeveralTables, first.called(), are_parts(&quoted_names(names)), answers))
+    Err(DraftError::ask(Check::SeveralTables, first.called(), Sign::Tables.question(&quoted_names(names)), answers))
 }
 
 /// Plans a table whose rows turned out to be ballots by the column of their choice. As a table, they would lose the
@@ -429,12 +429,13 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
             }
             // `--reading` cannot select a reading that exists only after names are merged. The ledger asks about those
             // names instead.
-            Err(TallyError::Draft(error)) if error.offers("reading") && hints.candidates.is_none() => {}
+            Err(TallyError::Draft(error)) if error.has_readings() && hints.candidates.is_none() => {}
             Err(error) => return Err(error),
         }
     }
     check::totals::check(&sorted.results, &papers, together, &sorted.unread(), request, &mut ledger);
-    let further_sheets = check::totals::workbooks::check(&sorted.results, &papers, request, &mut ledger);
+    let options = papers.iter().flat_map(|paper| paper.names.iter().copied().zip(paper.votes.iter().copied()));
+    let further_sheets = workbooks::find(&sorted.results, options, request, &mut ledger);
     // They hold every figure, and the count needs the room.
     drop(papers);
     if sorted.warning.is_none() || request.choices.kind != DraftKind::Custom {
@@ -567,7 +568,8 @@ fn count_classified(
         attempt.ensure_objection_shows()?;
     }
     // The header may mean something else, or the votes of a candidate may be missing from every row.
-    let unchecked = results.iter().filter_map(|taken| Some((Check::TotalDiffers.code(), taken.unchecked_warning()?)));
+    let unchecked =
+        results.iter().filter_map(|taken| Some((Check::UncheckedFigures.code(), taken.unchecked_warning()?)));
     let copied = results.iter().filter(|_| attempt.originals.is_some() && is_one_contest(choices));
     let empty = copied.filter_map(|taken| Some((Check::MissingFigure.code(), gaps::lost_in_copy(taken)?)));
     let apart = (is_apart && !are_sheets && may_be_parts(&results))

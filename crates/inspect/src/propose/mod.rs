@@ -6,6 +6,7 @@ pub(crate) mod runoff;
 pub(crate) mod sample;
 pub(crate) mod totals;
 pub(crate) mod typed_lists;
+pub(crate) mod vote_names;
 
 use std::collections::BTreeSet;
 

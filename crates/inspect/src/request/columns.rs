@@ -72,6 +72,16 @@ impl DraftChoices {
         self.columns.iter().filter_map(|text| ColumnOption::parse(text).ok())
     }
 
+    /// Whether `--column` gives the names of files or folders a role.
+    pub(crate) fn names_files(&self) -> bool {
+        self.told().any(|told| told.names_files())
+    }
+
+    /// Whether `--column` says how sheets or files belong together.
+    pub(crate) fn names_sheets(&self) -> bool {
+        self.told().any(|told| told.names_sheets())
+    }
+
     /// Whether the user says that each sheet of a workbook is a station.
     pub(crate) fn has_sheet_for_each_station(&self) -> bool {
         self.told().any(|told| told.names_sheets() && told.role == Role::Station)

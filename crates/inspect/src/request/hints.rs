@@ -67,6 +67,11 @@ impl Hints {
         if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
     }
 
+    /// Whether `--invalid` names this `word`.
+    pub(crate) fn is_invalid(&self, word: &str) -> bool {
+        self.invalid.iter().any(|own| own == word)
+    }
+
     /// Whether `--same` or `--others` says what a name means.
     pub(crate) fn explains(&self, name: &str) -> bool {
         self.same.iter().any(|(written, _)| key(written) == key(name)) || self.is_others(name)

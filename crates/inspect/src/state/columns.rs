@@ -1,8 +1,7 @@
 //! Applies the user's `--column` options to a table. A column gets the role that it is given, or the command fails and
 //! says why.
 
-use saylau_reading::column::Column;
-use saylau_reading::column::{Figure, Kind};
+use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::hints::{ColumnHints, Is};
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
@@ -13,10 +12,11 @@ use saylau_tally::message::{Message, say};
 use super::OpenTable;
 use super::headers::{holds_remarks, roles_from_headers};
 use crate::Role;
-use crate::ask::Check;
 use crate::ask::error::DraftError;
+use crate::ask::{Argument, Check};
 use crate::request::choices::DraftChoices;
 use crate::request::columns::ColumnOption;
+use crate::request::filters::RowFilter;
 use crate::words::is_address;
 
 /// One `--column` option, resolved to the columns of a table.
@@ -263,5 +263,22 @@ pub(crate) fn column_word(open: &OpenTable, at: usize) -> String {
         header.clone()
     } else {
         position(open, at)
+    }
+}
+
+impl OpenTable {
+    /// Whether no `--column` gives the column `at` a role.
+    pub(crate) fn is_unassigned(&self, at: usize) -> bool {
+        role_of(&self.given, at).is_none()
+    }
+
+    /// The option that gives the column `at` this `role`.
+    pub(crate) fn column_option(&self, role: &str, at: usize) -> Argument {
+        Argument::column(role, column_word(self, at))
+    }
+
+    /// The option that leaves out the rows with this `cell` in the column `at`.
+    pub(crate) fn skip_option(&self, at: usize, cell: &str) -> Argument {
+        RowFilter::skip(&column_word(self, at), cell).option()
     }
 }

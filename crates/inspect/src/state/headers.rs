@@ -19,10 +19,8 @@ use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::words::choices::{
     counts_invalid, counts_voting_method, has_yes, is_personal_name, is_protocol_line, may_count_votes, role,
 };
-use crate::words::header_role;
-use crate::words::place_key;
 use crate::words::votes::heads_motions;
-use crate::words::{consists_of, has, has_digit, is_all};
+use crate::words::{consists_of, has, has_any, has_digit, header_role, is_all, place_key};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
 const VOTES_PER_BLANK: u128 = 8;
@@ -198,7 +196,7 @@ fn counts_issued(column: &Column, says: Role) -> bool {
 pub(crate) fn is_flag(column: &Column) -> bool {
     column.kind == Kind::Figure
         && words::header_account(&column.name).is_none()
-        && ["state", "void", "admits"].iter().any(|meaning| has(&column.name, meaning))
+        && has_any(&column.name, &["state", "void", "admits"])
         && (0..column.cells.len()).all(|row| column.number(row) < 2)
 }
 

@@ -12,7 +12,7 @@ use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::choices::{counts_invalid, names_station};
 use crate::words::rounds::round_named;
 use crate::words::votes::may_name_vote;
-use crate::words::{Spoilt, has, is_all, suggested_role};
+use crate::words::{Spoilt, has, has_any, is_all, suggested_role};
 
 /// The columns of such a table.
 struct Nominees<'t> {
@@ -42,7 +42,7 @@ pub(super) fn roles(columns: &[&Column], parts: usize, choices: &DraftChoices) -
 }
 
 fn heads_names(header: &str) -> bool {
-    has(header, "candidates") || has(header, "nominee") || Word::Called.is(header)
+    has_any(header, &["candidates", "nominee"]) || Word::Called.is(header)
 }
 
 impl<'t> Nominees<'t> {

@@ -11,7 +11,7 @@ use saylau_statement::{Basis, DraftRule, Meaning, Paper, Role, Shape, Statement,
 use super::MAX_TYPED_ROWS;
 use super::columns::hint;
 use crate::request::choices::DraftChoices;
-use crate::words::{choices, is_all};
+use crate::words::{choices, is_all, is_any};
 
 /// Tells the guesser the documented headers that its own vocabulary takes for something else, and the open columns
 /// of ballots with `no_votes`.
@@ -67,8 +67,7 @@ pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftCh
         return Some((numbers.at, Is::Nothing));
     }
     let Some(party) = headed(Header::Party) else {
-        let has_surnames = headed(Header::Choice)
-            .is_some_and(|names| is_all(&names.name, "surname") || is_all(&names.name, "given-name"));
+        let has_surnames = headed(Header::Choice).is_some_and(|names| is_any(&names.name, &["surname", "given-name"]));
         let lists = headed(Header::List).filter(|lists| lists.kind == Kind::Text && !is_listed(lists))?;
         return (elects_people && has_surnames).then_some((lists.at, Is::Header(Header::Party)));
     };

@@ -7,16 +7,16 @@ use saylau_cvr::ballot::is_write_in;
 use saylau_cvr::words::is_abstention;
 use saylau_reading::words::{self, Word};
 use saylau_statement::compile::visible;
-use saylau_statement::says_total;
-use saylau_statement::{Meaning, documented};
+use saylau_statement::{Meaning, documented, says_total};
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::figures::is_nil;
 use super::near::in_brackets;
 use super::votes::names_place;
-use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all, is_marked, lines_of, repeated};
+use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all, is_marked, repeated};
 use crate::Role;
+use crate::words::{has_any, is_any};
 
 /// Whether the name of a choice means an abstention or a blank ballot.
 pub(crate) fn abstains(name: &str) -> bool {
@@ -25,9 +25,7 @@ pub(crate) fn abstains(name: &str) -> bool {
 
 /// Whether a cell says how a member voted, or that they were absent.
 pub(crate) fn is_position(cell: &str) -> bool {
-    super::answer(cell).is_some()
-        || abstains(cell)
-        || ["agrees", "disagrees", "absent"].iter().any(|meaning| is_all(cell, meaning))
+    super::answer(cell).is_some() || abstains(cell) || is_any(cell, &["agrees", "disagrees", "absent"])
 }
 
 /// Whether a cell of a roll call has one member's name, and nothing else.
@@ -42,7 +40,7 @@ pub(crate) fn is_one_name(cell: &str) -> bool {
 
 /// Whether a text says what became of a motion, or sums up its votes.
 pub(crate) fn says_outcome(text: &str) -> bool {
-    has(text, "outcome") || is_all(text, "of-outcome") || is_all(text, "summary") || says_total(text)
+    has(text, "outcome") || is_any(text, &["of-outcome", "summary"]) || says_total(text)
 }
 
 /// The name of the option for votes against a sole candidate.
@@ -54,9 +52,6 @@ const LONGEST_ID: usize = 40;
 const LONGEST_LINE: usize = 600;
 /// A text with so many words is a sentence, and no name or note.
 const SENTENCE_WORDS: usize = 4;
-
-/// Shorter words with the ending of a verb are mostly names: `Khaled`, `Морено`.
-const VERB_LETTERS: usize = 7;
 
 /// Returns `true` for a name such as "Others" or "Write-in", which stands for lists or candidates that are not named.
 pub(crate) fn stands_for_others(name: &str) -> bool {
@@ -154,7 +149,7 @@ pub(crate) fn counts_invalid(heading: &str) -> bool {
 pub(crate) fn counts_voting_method(heading: &str) -> bool {
     let is_surname =
         heading.is_ascii() && heading.starts_with(char::is_uppercase) && heading.chars().all(char::is_alphabetic);
-    let is_known = |word: &str| has(word, "way") || has(word, "of-lines");
+    let is_known = |word: &str| has_any(word, &["way", "of-lines"]);
     !is_surname && has(heading, "way") && words::norm(heading).split(' ').all(is_known)
 }
 
@@ -189,16 +184,6 @@ pub(crate) fn is_personal_name(text: &str) -> bool {
 pub(crate) fn are_people(cells: &[&str]) -> bool {
     let people = || cells.iter().copied().filter(|text| is_personal_name(text) && !names_place(text));
     2 * people().count() >= cells.len() && repeated(people()).is_empty()
-}
-
-/// Whether a word ends as those do that say what became of ballots or voters: `Printed`, `Изготовлено`, `Келмегендер`.
-pub(crate) fn is_verb_form(word: &str) -> bool {
-    let lower = word.to_lowercase();
-    let ends = |meaning| lines_of(meaning).flat_map(|line| &line.phrases).any(|ending| lower.ends_with(ending));
-    word.chars().all(char::is_alphabetic)
-        && word.chars().count() >= VERB_LETTERS
-        && ends("verb-ending")
-        && !ends("name-ending")
 }
 
 pub(crate) fn is_sentence(text: &str) -> bool {
@@ -265,7 +250,7 @@ pub(crate) fn account_named_by(text: &str, known: Option<words::Account>) -> Opt
 /// Whether a label is written as a phrase, without the further capitals or quotation marks of a name. One that is all in
 /// capitals shows nothing so, and has to have the words of a protocol.
 fn is_phrase(label: &str) -> bool {
-    let is_worded = || is_mostly_known(label) || ["how-many", "turnout"].iter().any(|meaning| has(label, meaning));
+    let is_worded = || is_mostly_known(label) || has_any(label, &["how-many", "turnout"]);
     label.split_once(' ').is_some_and(|(_, rest)| {
         !rest.contains(['»', '"', '”'])
             && (!rest.contains(char::is_uppercase) || (!label.contains(char::is_lowercase) && is_worded()))

@@ -11,6 +11,7 @@ use saylau_words::number_words::in_words;
 
 use super::times::names_day;
 use super::{has, has_digit, is, is_all, whole_number};
+use crate::words::has_any;
 use crate::words::near::in_brackets;
 
 /// A weight of 1 in thousandths.
@@ -102,7 +103,7 @@ pub(crate) fn spoilt_in_sentence(text: &str) -> impl Iterator<Item = u64> {
     clauses.filter(|clause| has(clause, "spoilt")).filter_map(|clause| {
         let words: Vec<&str> = clause.trim_end_matches('.').split_whitespace().filter(|word| *word != "and").collect();
         let at = words.iter().position(|word| has_digit(word))?;
-        let is_known = |word: &&str| ["of-lines", "spoilt", "unit"].iter().any(|meaning| has(word, meaning));
+        let is_known = |word: &&str| has_any(word, &["of-lines", "spoilt", "unit"]);
         let are_known = words[..at].iter().chain(&words[at + 1..]).all(is_known);
         whole_number(words[at]).filter(|_| are_known && (at == 0 || !has(words[at - 1], "papers")))
     })
@@ -203,4 +204,9 @@ pub(crate) fn opening_figure(cell: &str) -> Option<u64> {
 pub(crate) fn leading_figure(cell: &str) -> Option<u64> {
     let with_unit = || cell.split_once(' ').filter(|(_, unit)| unit.ends_with("%)") || super::is_all(unit, "of-votes"));
     super::whole_number(cell).or_else(|| super::whole_number(with_unit()?.0))
+}
+
+/// Adds numbers up, saturating at the maximum.
+pub(crate) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
+    numbers.into_iter().fold(0, u64::saturating_add)
 }

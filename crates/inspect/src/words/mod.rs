@@ -15,7 +15,8 @@ pub(crate) mod titles;
 pub(crate) mod votes;
 pub(crate) mod wording;
 
-pub(crate) use self::distinct::{are_distinct, count_distinct};
+pub(crate) use self::distinct::{are_distinct, count_distinct, pairs};
+pub(crate) use self::figures::sum;
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -220,7 +221,7 @@ pub(crate) fn is_unknown_name(label: &str) -> bool {
 pub(crate) fn is_flag(header: &str) -> bool {
     let words = norm(header);
     let words = words.split(' ').filter(|word| !is(word, "of-a-flag")).collect::<Vec<_>>().join(" ");
-    is_all(&words, "void") || is_all(&words, "flag")
+    is_any(&words, &["void", "flag"])
 }
 
 /// A key for comparing names or places that ignores case, spaces, Unicode form, look-alike letters and leading zeros.
@@ -271,7 +272,7 @@ pub(crate) fn heads_blank(header: &str) -> bool {
 
 /// Whether `header` may stand above the names of voters.
 pub(crate) fn heads_voters(header: &str) -> bool {
-    ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning))
+    has_any(header, &["voter", "attendee", "person"])
 }
 
 /// Whether `header` names the weight of a voter.
@@ -390,6 +391,20 @@ pub(crate) fn whole_number(text: &str) -> Option<u64> {
     whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
+/// Whether the `text` [`has`] any of these `meanings`.
+pub(crate) fn has_any(text: &str, meanings: &[&str]) -> bool {
+    meanings.iter().any(|meaning| has(text, meaning))
+}
+
+/// Whether the whole `text` has one of these `meanings`.
+pub(crate) fn is_any(text: &str, meanings: &[&str]) -> bool {
+    meanings.iter().any(|meaning| is_all(text, meaning))
+}
+
+/// Whether the `text` [`is_named`] by any of these `meanings`.
+pub(crate) fn is_named_any(text: &str, meanings: &[&str]) -> bool {
+    meanings.iter().any(|meaning| is_named(text, meaning))
+}
 #[cfg(test)]
 mod tests {
     use super::*;

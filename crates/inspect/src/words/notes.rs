@@ -7,6 +7,7 @@ use saylau_columns::words::{Word, is_signature, norm};
 use super::figures::digit_runs;
 use super::votes::names_place;
 use super::{has, has_digit, is, is_all};
+use crate::words::{has_any, is_any};
 
 /// The signs that refer to a footnote.
 const FOOTNOTE_MARKS: [char; 4] = ['*', '†', '¹', '²'];
@@ -69,7 +70,7 @@ pub(crate) fn heads_remarks(header: &str) -> bool {
 
 /// Whether a note has no words, or says only that a vote counts or how it was cast.
 pub(crate) fn is_trivial(note: &str) -> bool {
-    !note.contains(char::is_alphabetic) || ["counts", "manner", "proxy"].iter().any(|meaning| is_all(note, meaning))
+    !note.contains(char::is_alphabetic) || is_any(note, &["counts", "manner", "proxy"])
 }
 
 /// Whether a note only declares the outcome, describes a candidate, or says who signed or watched.
@@ -77,7 +78,7 @@ pub(crate) fn is_routine(note: &str) -> bool {
     is_trivial(note)
         || is_signature(note)
         || is_denial(note)
-        || ["elected", "outcome", "round", "teller", "unanimous", "routine"].iter().any(|meaning| has(note, meaning))
+        || has_any(note, &["elected", "outcome", "round", "teller", "unanimous", "routine"])
         || [Word::Winner, Word::Unopposed].iter().any(|word| word.is_in(note))
 }
 
@@ -92,7 +93,7 @@ pub(crate) fn is_about_unnamed(note: &str) -> bool {
     !has(note, "complaint")
         && (!note.contains(char::is_uppercase)
             || !note.contains(' ')
-            || ["motion", "question", "station", "elected"].iter().any(|meaning| has(note, meaning))
+            || has_any(note, &["motion", "question", "station", "elected"])
             || (has(note, "candidates") && (has(note, "serial") || !note.chars().skip(1).any(char::is_uppercase))))
 }
 

@@ -7,6 +7,7 @@ use super::{
     consists_of, has, has_digit, header_role, is_all, is_named, match_key, padded, whole_number, words_of_name,
 };
 use crate::Role;
+use crate::words::{has_any, is_any, is_named_any};
 
 /// The ending of an ordinal number has fewer letters, as in `2nd` and `2-ші`.
 const ENDING_LETTERS: usize = 3;
@@ -58,7 +59,7 @@ fn numbered_parts(clause: &str) -> Vec<String> {
     let parts = words.chunk_by(|one, next| !has_digit(if leads { next } else { one })).map(|part| part.join(" "));
     let parts: Vec<String> = parts.collect();
     // A serial number or a day would shift the numbers to the wrong words.
-    let is_known = |part: &String| ["station", "constituency", "round"].iter().any(|meaning| is_named(part, meaning));
+    let is_known = |part: &String| is_named_any(part, &["station", "constituency", "round"]);
     if parts.iter().all(is_known) { parts } else { vec![all] }
 }
 
@@ -137,7 +138,7 @@ pub(crate) fn heads_units(header: &str) -> bool {
 
 /// Whether a heading has a word for an office, a round, a motion or a constituency.
 pub(crate) fn may_name_vote(heading: &str) -> bool {
-    Word::Office.is_in(heading) || ["round", "motion", "constituency"].iter().any(|meaning| is_named(heading, meaning))
+    Word::Office.is_in(heading) || is_named_any(heading, &["round", "motion", "constituency"])
 }
 
 /// A name without its words for the stage of a count, and whether these call it final or preliminary.
@@ -190,7 +191,7 @@ pub(crate) fn is_unnamed(sheet: &str) -> bool {
 
 /// Whether a sheet is named as one box or way of voting, which any place may have: `Mobile box`, `Postal`.
 pub(crate) fn names_box(sheet: &str) -> bool {
-    !has_digit(sheet) && (is_way(sheet) || ["way", "remote", "in-person"].iter().any(|meaning| has(sheet, meaning)))
+    !has_digit(sheet) && (is_way(sheet) || has_any(sheet, &["way", "remote", "in-person"]))
 }
 
 /// Whether tables are named like `In person` and `Postal`. Beside any other name, `Proxies` may be a motion.
@@ -201,14 +202,14 @@ pub(crate) fn are_in_person_and_remote(names: &[String]) -> bool {
 
 /// Whether a header says only how votes were cast: `Hall`, `Postal`, `Proxy vote`.
 pub(crate) fn heads_way(header: &str) -> bool {
-    is_all(header, "manner") || is_all(header, "room") || is_remote_voting(header)
+    is_any(header, &["manner", "room"]) || is_remote_voting(header)
 }
 
 /// Whether columns with these titles hold one vote if no voter fills two: one is a way of voting, or all are numbered
 /// boxes or bundles.
 pub(crate) fn are_parts_of_vote(titles: &[String]) -> bool {
     titles.iter().any(|title| heads_way(title) && !is_all(title, "room"))
-        || titles.iter().all(|title| has_digit(title) && (is_named(title, "station") || is_named(title, "bundle")))
+        || titles.iter().all(|title| has_digit(title) && (is_named_any(title, &["station", "bundle"])))
 }
 
 /// The one body that a label names, as a meaning in `words.txt`: the parliament, a maslikhat, or the level of one.

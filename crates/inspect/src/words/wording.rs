@@ -1,9 +1,11 @@
 //! Puts names, cells and columns into messages.
 
+use saylau_reading::column::Column;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::is_control;
+use std::path::Path;
 
 /// A remark with the name of the sheet that it is about.
 pub(crate) fn in_sheet(name: &str, remark: Message) -> Message {
@@ -11,10 +13,10 @@ pub(crate) fn in_sheet(name: &str, remark: Message) -> Message {
 }
 
 /// Formats the first few names in quotes, with an ellipsis if there are more.
-pub(crate) fn quoted_names<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
+pub(crate) fn quoted_names(names: impl IntoIterator<Item: AsRef<str>>) -> Message {
     const SHOWN: usize = 4;
-    let names: Vec<&str> = names.into_iter().collect();
-    let shown = names.iter().take(SHOWN).map(|name| say!("“{}”", visible(name)));
+    let names = Vec::from_iter(names);
+    let shown = names.iter().take(SHOWN).map(|name| say!("“{}”", visible(name.as_ref())));
     joined(shown.chain((names.len() > SHOWN).then(|| Message::same("…"))), ", ")
 }
 
@@ -97,4 +99,20 @@ pub(crate) fn sanitized(message: &Message) -> Message {
 pub(crate) fn shell_word(text: &str) -> String {
     let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "=_-.".contains(letter));
     if is_plain && !text.is_empty() { text.to_owned() } else { saylau_tally::text::quoted_word(text) }
+}
+
+/// Quotes the first few values of a table's column.
+pub(crate) fn quoted_values(column: &Column) -> Message {
+    quoted_names(&column.texts[1..])
+}
+
+/// Formats a 0-based column index for `--column`, as a range if another column has its number for a header.
+pub(crate) fn position_among(headers: &[String], at: usize) -> String {
+    let position = (at + 1).to_string();
+    if headers.contains(&position) { format!("{position}-{position}") } else { position }
+}
+
+/// The last component of a `path`. A result must not name the folders above it.
+pub(crate) fn file_name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }

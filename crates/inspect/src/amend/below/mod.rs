@@ -43,7 +43,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let about = request.paths[0].display().to_string();
     if request.levels.lower_commissions.is_empty() {
         let meaning = say!("the members as published before the vote: part, name, role and key");
-        let answer = Answer::new([Argument::new("lower-commissions", "FILE").with_placeholder()], meaning);
+        let answer = Answer::new([Argument::placeholder("lower-commissions", "FILE")], meaning);
         return Err(DraftError::ask(
             Check::LowerResults,
             about,

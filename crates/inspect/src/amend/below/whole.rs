@@ -336,8 +336,7 @@ impl<'r> Whole<'r> {
                 "The parts disagree on the withdrawal, the registration or the list of “{}”. What holds?",
                 name(own)
             );
-            let answer =
-                Answer::new([Argument::new("candidates", "FILE").with_placeholder()], say!("what this table says"));
+            let answer = Answer::new([Argument::placeholder("candidates", "FILE")], say!("what this table says"));
             return Err(DraftError::ask(
                 Check::LowerResults,
                 received.part().unwrap_or_default().to_owned(),

@@ -14,13 +14,12 @@ use toml_edit::{Array, InlineTable, Table, Value, value};
 use crate::Role;
 use crate::amend::text::number;
 use crate::ask::ledger::Ledger;
-use crate::check::law::sum;
 use crate::open::lists::List;
 use crate::open::roll;
 use crate::words::choices::counts_invalid;
 use crate::words::votes::area_key;
 use crate::words::wording::quoted_names;
-use crate::words::{self, count_distinct, whole_number};
+use crate::words::{self, count_distinct, sum, whole_number};
 
 /// The `--voters` table, with its columns identified.
 pub(super) struct VoterTable {
@@ -89,7 +88,7 @@ impl VoterTable {
         let odd = table.rows().find(lacks).cloned();
         match odd {
             Some(row) => Err(table.list.wrong(
-                say!("this row has no whole number of voters: {}", quoted_names(row.iter().map(String::as_str))),
+                say!("this row has no whole number of voters: {}", quoted_names(&row)),
                 say!("write the number with digits alone"),
             )),
             None => table.check_totals().map(|()| table),

@@ -10,12 +10,13 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::{add_up, are_parts, each_sheet_alone, leave_out};
+use crate::ask::common::{add_up, each_sheet_alone, leave_out};
+use crate::ask::doubt::{Doubt, Sign};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Check};
+use crate::check::law::Tally;
 use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
-use crate::check::totals::sheets::kept_apart;
-use crate::check::uncounted::{Tally, Uncounted};
+use crate::check::uncounted::Uncounted;
 use crate::open::heads::Head;
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
@@ -25,8 +26,8 @@ use crate::propose::sample::questions::UNTITLED;
 use crate::request::Request;
 use crate::request::columns::ColumnOption;
 use crate::words::votes::{are_in_person_and_remote, is_way_of_voting};
-use crate::words::wording::quoted_names;
-use crate::words::{answer, choice_key, header_role, is_marked, whole_number};
+use crate::words::wording::{file_name, quoted_names};
+use crate::words::{answer, choice_key, header_role, is_marked, pairs, whole_number};
 
 fn choices(contest: &Contest) -> BTreeSet<String> {
     contest.papers.iter().flat_map(|paper| &paper.options).map(|option| choice_key(&option.name)).collect()
@@ -99,7 +100,7 @@ fn check_untitled(election: &Election, all: &[BallotSet], asking: &BallotContext
             && (is_untitled(contest) || is_way_of_voting(&contest.name))
     };
     let open: Vec<&Contest> = election.contests.iter().filter(is_open).collect();
-    let pairs = same_choices::pairs(&open).map(|pair| pair.map(|contest| *contest));
+    let pairs = pairs(&open).map(|pair| pair.map(|contest| *contest));
     let mut has_doubt = false;
     for pair in pairs.filter(|pair| pair[0].parts[0].table != pair[1].parts[0].table) {
         let [one, other] = pair.map(choices);
@@ -108,17 +109,15 @@ fn check_untitled(election: &Election, all: &[BallotSet], asking: &BallotContext
         }
         has_doubt = true;
         let labels = pair.map(files).map(label);
-        let names = quoted_names(labels.iter().map(String::as_str));
+        let names = quoted_names(&labels);
         let is_motion = pair[0].meanings.keys().any(|name| answer(name).is_some());
         let are_ways = if is_motion {
             are_in_person_and_remote(&labels)
         } else {
             labels.iter().any(|label| is_way_of_voting(label))
         };
-        if !are_ways || !pair.iter().copied().all(is_untitled) {
-            ledger.remark(Check::VoteSplit, kept_apart(&names));
-        } else {
-            ledger.ask(Check::VoteSplit, &asking.file, are_parts(&names), [add_up(), each_sheet_alone()]);
+        let sign = Sign::Tables.provided(are_ways && pair.iter().copied().all(is_untitled));
+        if ledger.report(&asking.file, Doubt::kept_apart(&names, sign, add_up(), [each_sheet_alone()])) {
             break;
         }
     }
@@ -150,13 +149,8 @@ pub(crate) fn check_unread(
 ) -> Result<(), Error> {
     let counted: BTreeSet<String> = election.contests.iter().flat_map(choices).collect();
     let laws: Vec<_> = election.contests.iter().map(|contest| contest.law(request, asking)).collect();
-    let mut tallies = Vec::new();
-    for (contest, law) in election.contests.iter().zip(&laws) {
-        for (own, invalid) in &contest.names.votes {
-            let (names, votes) = own.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
-            tallies.push(Tally { names, votes, invalid: *invalid, law });
-        }
-    }
+    let tallies: Vec<Tally> =
+        election.contests.iter().zip(&laws).flat_map(|(contest, law)| contest.tallies(law)).collect();
     for head in unread {
         let (rows, is_whole) = head.sample_of(|row| row.len() >= head.headers.len().min(2))?;
         let is_choice = |cell: &&String| cell.contains(char::is_alphabetic) && counted.contains(&choice_key(cell));
@@ -174,7 +168,7 @@ pub(crate) fn check_unread(
             ledger.ask(Check::UncountedTable, &head.path.display().to_string(), question, ways);
             continue;
         }
-        let file = head.path.file_name().unwrap_or_default().to_string_lossy();
+        let file = file_name(&head.path);
         let mut table = Uncounted {
             called: head.path.display().to_string(),
             file: &file,

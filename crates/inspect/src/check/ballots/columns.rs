@@ -14,6 +14,7 @@ use crate::Role;
 use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::check::column::LooseColumn;
+use crate::check::law::Tally;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Contest;
 use crate::propose::ballots::names::Meaning;
@@ -128,7 +129,11 @@ impl LooseEnds<'_> {
             LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
         let repeats_choice = || matches!(read.roles.choices[..], [only] if read.table.repeats_choice(at, only));
         let decides = |value: &str| {
-            !repeats_choice() && self.changes_outcome(table, &|group| column.values[column.code(group)] == value)
+            // Beside a status, a column may give the reason why a ballot is invalid.
+            !repeats_choice()
+                && self.changes_outcome(table, &|group| {
+                    column.values[column.code(group)] == value && !read.is_spoilt(group)
+                })
         };
         if used.is_empty() {
             self.check_unused(table, at, ledger);
@@ -166,47 +171,39 @@ impl LooseEnds<'_> {
         })
     }
 
+    /// Whether the test `decides` holds for any ballot paper, and no control figure would show the difference.
+    pub(crate) fn is_decided_by(&self, decides: impl Fn(Tally) -> bool) -> bool {
+        let has_it = |contest: &Contest| contest.tallies(&contest.law(self.request, self.asking)).any(&decides);
+        self.request.is_unreconciled() && self.election.contests.iter().any(has_it)
+    }
+
     /// Whether any contest would have another outcome if each group of each table had these `other` votes.
     pub(super) fn differs_with(&self, other: &dyn Fn(usize, usize) -> u64) -> bool {
         self.election.contests.iter().any(|contest| {
+            let mut papers: BTreeMap<&str, Vec<_>> = BTreeMap::new();
+            for part in &contest.parts {
+                let read @ BallotSet { table, .. } = &self.all[part.table];
+                let (choice, area) = (&table.columns[part.choice], part.area.map(|at| &table.columns[at]));
+                let mut sums: FxHashMap<_, [u64; 2]> = FxHashMap::default();
+                for group in part.groups() {
+                    let chosen = Some(choice.code(group)).filter(|_| !read.is_spoilt(group));
+                    let sum = sums.entry((area.map(|area| area.code(group)), chosen)).or_default();
+                    *sum = [sum[0].saturating_add(table.votes[group]), sum[1].saturating_add(other(part.table, group))];
+                }
+                for ((place, chosen), votes) in BTreeMap::from_iter(sums) {
+                    let name = match chosen.and_then(|code| contest.meanings.get(&choice.values[code])) {
+                        Some(Meaning::Name(name)) => Some(name.as_str()),
+                        _ => None,
+                    };
+                    papers
+                        .entry(area.zip(place).map_or("", |(area, code)| &area.values[code]))
+                        .or_default()
+                        .push((name, votes));
+                }
+            }
             let law = contest.law(self.request, self.asking);
-            self.votes(contest, other).into_values().any(|mut votes| {
-                let invalid = votes.remove(&None).unwrap_or_default();
-                let names: Vec<&str> = votes.keys().flatten().map(|name| name.as_str()).collect();
-                let [all, kept] = [0, 1].map(|at| votes.values().map(|votes| votes[at]).collect::<Vec<_>>());
-                kept.iter().any(|votes| *votes > 0) && law.differs(&names, (&all, invalid[0]), (&kept, invalid[1]))
-            })
+            papers.into_values().any(|ballots| law.differs(ballots))
         })
-    }
-
-    /// Sums a contest's votes by constituency and name, as they are and with the `other` votes of each group.
-    /// Spoilt ballots have no name.
-    fn votes<'c>(
-        &'c self,
-        contest: &'c Contest,
-        other: &dyn Fn(usize, usize) -> u64,
-    ) -> BTreeMap<&'c str, BTreeMap<Option<&'c String>, [u64; 2]>> {
-        let mut papers: BTreeMap<&str, BTreeMap<Option<&String>, [u64; 2]>> = BTreeMap::new();
-        for part in &contest.parts {
-            let read @ BallotSet { table, .. } = &self.all[part.table];
-            let (choice, area) = (&table.columns[part.choice], part.area.map(|at| &table.columns[at]));
-            let mut sums: FxHashMap<_, [u64; 2]> = FxHashMap::default();
-            for group in part.groups() {
-                let chosen = Some(choice.code(group)).filter(|_| !read.is_spoilt(group));
-                let sum = sums.entry((area.map(|area| area.code(group)), chosen)).or_default();
-                *sum = [sum[0].saturating_add(table.votes[group]), sum[1].saturating_add(other(part.table, group))];
-            }
-            for ((place, chosen), more) in BTreeMap::from_iter(sums) {
-                let name = match chosen.and_then(|code| contest.meanings.get(&choice.values[code])) {
-                    Some(Meaning::Name(name)) => Some(name),
-                    _ => None,
-                };
-                let constituency = area.zip(place).map_or("", |(area, code)| &area.values[code]);
-                let sum = papers.entry(constituency).or_default().entry(name).or_default();
-                *sum = [sum[0].saturating_add(more[0]), sum[1].saturating_add(more[1])];
-            }
-        }
-        papers
     }
 }
 

@@ -40,9 +40,7 @@ pub(crate) fn check(
             ));
         }
         if asking.choices.kind == DraftKind::Custom {
-            // Places seem to have different candidates until it is settled which names are the same.
-            check_society(contest, all, asking, ledger)
-                .map_err(|stop| ledger.ensure_settled().map_or_else(Stop::from, |()| stop))?;
+            check_society(contest, all, asking, ledger)?;
         } else {
             check_constituencies(contest, all, asking, ledger)?;
         }
@@ -92,14 +90,11 @@ fn check_constituencies(
         && contest.parts.iter().all(|part| part.area.is_none())
         && !files().any(|files| files.is_told);
     if let Some((sets, _)) = is_open.then(|| disjoint_name_sets(contest, all, true)).flatten() {
-        if roles.stations.is_none() && !files().flat_map(|files| &files.values).any(|name| rivals::may_be_part(name)) {
-            return Err(asking.ask(
-                Check::DifferentBallotPapers,
-                rivals::are_places(&sets),
-                [each_file_elects(), add_up()],
-            ));
+        let is_sure =
+            roles.stations.is_none() && !files().flat_map(|files| &files.values).any(|name| rivals::may_be_part(name));
+        if ledger.report(&asking.file, rivals::doubt(&sets, is_sure, [each_file_elects(), add_up()])) {
+            return Ok(ledger.ensure_settled()?);
         }
-        ledger.remark(Check::DifferentBallotPapers, rivals::warning(&sets));
     }
     let is_lists = |part: &&Part| {
         let read = &all[part.table];
@@ -160,15 +155,20 @@ fn check_society(
     let Some((names, same)) = &is_open.then(|| disjoint_name_sets(contest, all, false)).flatten() else {
         return Ok(());
     };
-    if has_stations {
-        ledger.remark(Check::DifferentBallotPapers, rivals::warning(names));
-        return Ok(());
-    }
+
     let sheets = sets().flat_map(|read| &read.files.dialects).filter_map(|dialect| dialect.sheet.as_deref());
     // Marks under different names cannot be added up.
     let together = same.clone().or_else(|| (!contest.is_closed).then(add_up));
     let ways = together.into_iter().chain([each_sheet_alone()]).chain(sheets.map(|sheet| count_only("sheet", sheet)));
-    Err(asking.ask(Check::DifferentBallotPapers, rivals::are_places(names), ways))
+    let doubt = rivals::doubt(names, !has_stations, ways);
+    // Places seem to have different candidates until it is settled which names are the same.
+    if doubt.is_question() {
+        ledger.ensure_settled()?;
+    }
+    if ledger.report(&asking.file, doubt) {
+        ledger.ensure_settled()?;
+    }
+    Ok(())
 }
 
 /// Fails if the user named a constituency column although every contest is counted nationwide.

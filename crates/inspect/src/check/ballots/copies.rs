@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_sheets::input::InputPath;
 use saylau_statement::compile::visible;
 
 use crate::ask::common::leave_out;
+use crate::ask::doubt::{Evidence, both_counted};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::copies::{self, Report, Suspicion};
+use crate::check::copies::{self, Report};
+use crate::open::files::are_the_same_bytes;
 use crate::propose::ballots::BallotSet;
 use crate::propose::sample::FileSet;
 
@@ -54,7 +55,11 @@ impl BallotSet {
                 && (roles.stations.is_some()
                     || (groups.len() > 1 && groups.values().map(|(ballots, _)| ballots).sum::<u64>() >= FEWEST_BALLOTS))
             {
-                return copies::ask(&files.display_name, &[[first, *input].map(file)], Suspicion::SameBallots, ledger);
+                ledger.report(
+                    &files.display_name,
+                    copies::doubt(&[[first, *input].map(file)], Evidence::Certain, false, false),
+                );
+                return;
             }
         }
         let Some(stations) = roles.stations.map(|at| &table.columns[at]) else { return };
@@ -75,9 +80,9 @@ impl BallotSet {
         if let Some(pair) =
             shared.values().next().filter(|_| reports.iter().any(|(codes, _)| !shared.contains_key(codes)))
         {
-            let [first, again] = pair
-                .map(|([.., station], input)| format!("“{}” ({})", stations.values[*station], file(*input).called()));
-            ledger.warn(Check::CountedTwice, copies::both_counted(&first, &again));
+            let [first, again] =
+                pair.map(|([.., station], input)| format!("“{}” ({})", stations.values[*station], file(*input).name()));
+            ledger.warn(Check::CountedTwice, both_counted([&first, &again]));
         }
     }
 }
@@ -102,10 +107,16 @@ struct BallotFile<'f> {
     at: usize,
 }
 
-impl Report for BallotFile<'_> {
-    fn called(&self) -> String {
+impl BallotFile<'_> {
+    fn name(&self) -> String {
         let file = self.files.paths[self.at].file_name().unwrap_or_default().to_string_lossy();
         visible(self.files.dialects[self.at].sheet.as_deref().unwrap_or(&file))
+    }
+}
+
+impl Report for BallotFile<'_> {
+    fn called(&self) -> String {
+        format!("“{}”", self.name())
     }
 
     fn without_source(&self) -> Option<Answer> {
@@ -119,9 +130,4 @@ impl Report for BallotFile<'_> {
     fn as_its_own(&self) -> Option<Argument> {
         Some(Argument::column("station", "file"))
     }
-}
-
-/// Whether two different paths have identical bytes. The count rejects such files whatever the user answers.
-pub(crate) fn are_the_same_bytes(one: &InputPath, other: &InputPath) -> bool {
-    one != other && one.length() == other.length() && one.read().ok() == other.read().ok()
 }

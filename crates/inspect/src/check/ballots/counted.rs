@@ -136,7 +136,7 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
     let may_join = all.iter().any(|read| read.files.form.as_ref().is_some_and(|guess| guess.may_join));
     let joined = may_join.then(|| {
         Answer::new(
-            [Argument::new("votes-each", "N").with_placeholder()],
+            [Argument::placeholder("votes-each", "N")],
             say!("the rows of a voter are one ballot with up to N votes"),
         )
     });
@@ -145,7 +145,7 @@ fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking
             let files = read.files.paths.iter().map(|path| path.file_stem());
             count_distinct(files.zip(read.files.dialects.iter().map(|dialect| &dialect.sheet))) > 1
         })
-        && !asking.choices.told().any(|told| told.names_files());
+        && !asking.choices.names_files();
     let apart =
         may_be_votes.then(|| Answer { meaning: say!("each file or sheet is a vote of its own"), ..each_sheet_alone() });
     let is_numbered = |read: &&BallotSet| {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use saylau_tally::message::say;
 
-use crate::ask::common::lack_contest;
+use crate::ask::common::{lack_contest, skip_rows};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
@@ -14,7 +14,6 @@ use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::Election;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::is_ditto;
-use crate::words::wording::sanitized;
 
 pub(crate) fn check(
     election: &Election,
@@ -47,11 +46,11 @@ pub(crate) fn check(
             let ways = [
                 Answer::advice(say!("If so, write the value out in each row.")),
                 other,
-                Answer::new([filter_option(&files.headers, at, cell, RowFilter::skip)], say!("leave these rows out")),
+                skip_rows([filter_option(&files.headers, at, cell, RowFilter::skip)]),
             ];
             let question =
                 say!("Some ballots have no value of their own under “{header}”. Does the one above hold for them?");
-            return Err(DraftError::ask(Check::MissingLabel, files.display_name.clone(), sanitized(&question), ways));
+            return Err(DraftError::ask(Check::MissingLabel, files.display_name.clone(), question, ways));
         } else if has_gaps && election.areas[set] != Some(at) && !asking.has_two_votes() {
             ledger.remark(Check::MissingLabel, lack_contest(header));
         }

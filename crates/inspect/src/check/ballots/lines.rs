@@ -8,11 +8,11 @@ use saylau_tally::message::say;
 use super::LooseEnds;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Check};
-use crate::check::law::sum;
+use crate::check::law::Tally;
 use crate::propose::ballots::BallotSet;
-use crate::propose::ballots::contests::Contest;
 use crate::state::protocol::lines::labelled;
 use crate::words::choices::{counts_invalid, role};
+use crate::words::sum;
 
 impl LooseEnds<'_> {
     pub(super) fn check_lines(&self, read @ BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
@@ -28,7 +28,7 @@ impl LooseEnds<'_> {
             (0..files.paths.len()).filter(has_line).filter_map(|at| read.notes(at, self.request)).flatten().collect();
         let has_no_rows = |label: &str| {
             let mut all = self.election.contests.iter().flat_map(|contest| &contest.names.votes);
-            if is_against(label) && !self.request.hints.invalid.iter().any(|word| word == label) {
+            if is_against(label) && !self.request.hints.is_invalid(label) {
                 all.all(|(names, _)| !names.iter().any(|(name, _)| is_against(name)))
             } else {
                 (counts_invalid(label) || is_against(label)) && all.all(|(_, invalid)| *invalid == 0)
@@ -39,16 +39,10 @@ impl LooseEnds<'_> {
         // A line may stand again as a total.
         let figures: BTreeSet<_> = lines().map(|(label, figure)| (is_against(label), figure)).collect();
         let ballots = sum(figures.into_iter().map(|(_, figure)| figure));
-        let decides = |contest: &Contest| {
-            contest.names.votes.iter().any(|(own, invalid)| {
-                let (names, votes): (Vec<&str>, Vec<u64>) = own.iter().map(|(name, votes)| (&name[..], *votes)).unzip();
-                let law = contest.law(self.request, self.asking);
-                // Votes against all may have rows that count as invalid.
-                *invalid < ballots && law.differs(&names, (&votes, *invalid), (&votes, sum([*invalid, ballots])))
-            })
-        };
+        // Votes against all may have rows that count as invalid.
+        let decides = |tally: Tally| tally.invalid < ballots && tally.depends_on_invalid(ballots);
         let doubt = say!("“{}” ({figure}) stands apart from the ballots, and is not counted", visible(label));
-        let decides = self.request.is_unreconciled() && self.election.contests.iter().any(decides);
+        let decides = self.is_decided_by(decides);
         ledger.doubt(
             Check::InvalidNotCounted,
             &files.display_name,

@@ -11,7 +11,6 @@ mod lines;
 pub(crate) mod names;
 mod namesakes;
 mod options;
-mod points;
 pub(crate) mod register;
 pub(crate) mod roll;
 mod rows;
@@ -25,10 +24,10 @@ use saylau_statement::{Assumed, DraftRule};
 use saylau_tally::message::say;
 
 use crate::Role;
-use crate::ask::common::{heads_several, may_be_runoff};
+use crate::ask::common::may_be_runoff;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign};
+use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, sign_of_answers};
 use crate::check::twins::{self, Titled};
 use crate::open::cut::MAX_BYTES;
 use crate::propose::ballots::BallotSet;
@@ -36,10 +35,10 @@ use crate::propose::ballots::contests::Election;
 use crate::propose::{BallotContext, Stop};
 use crate::request::Request;
 use crate::state::MAX_CATEGORIES;
-use crate::words::choices::{has_capitals, is_personal_name, names_the_choice};
+use crate::words::choices::{has_capitals, is_personal_name};
 use crate::words::figures::first_number;
-use crate::words::wording::{quoted_names, range, value_counts};
-use crate::words::{answer, has, repeated};
+use crate::words::wording::{file_name, quoted_names, range, value_counts};
+use crate::words::{answer, has};
 
 /// A workbook with more ballots may be short, and too long to be divided once it is unpacked.
 const MAX_TYPED_BALLOTS: u64 = 2000;
@@ -80,10 +79,10 @@ impl LooseEnds<'_> {
                 self.check_footnotes(table, ledger);
                 rulings::check_legends(read, ledger);
                 rulings::check_piles(read, self.asking.choices, ledger);
-                read.check_numbered_points(ledger);
+
                 super::transposed::check_points(read, self.request, ledger);
             }
-            self.check_repeated_headers(read, ledger);
+
             self.check_skipped_questions(read, ledger);
             if let (empty @ 1.., true) = (read.empty_rows(), self.asking.choices.decides()) {
                 ledger.remark(Check::BlankBallots, rows::empty_lines(&read.files.paths, empty));
@@ -95,7 +94,7 @@ impl LooseEnds<'_> {
             read.check_spelling_of_weights(ledger);
             read.check_total_rows(self.request, ledger);
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
-                let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
+                let name = visible(&file_name(&part.paths[0]));
                 part.doubts.iter().for_each(|doubt| ledger.warn(Check::ExportData, say!("in {name}, {doubt}")));
             }
         }
@@ -133,23 +132,6 @@ impl LooseEnds<'_> {
                     [option],
                 ),
             );
-        }
-    }
-
-    /// Warns where a voter has one vote, and several columns are headed as that: they are added up, or only one counts.
-    fn check_repeated_headers(&self, BallotSet { files, .. }: &BallotSet, ledger: &mut Ledger) {
-        let choices = self.asking.choices;
-        if self.election.contests.len() == 1
-            && choices.has_one_vote()
-            && !choices.counts_rounds()
-            && !choices.describe_votes()
-        {
-            let open = files.headers.iter().zip(&files.told).filter(|(_, told)| told.is_none());
-            for header in
-                repeated(open.map(|(header, _)| header.as_str())).into_iter().filter(|header| names_the_choice(header))
-            {
-                ledger.remark(Check::FurtherTable, heads_several(header));
-            }
         }
     }
 
@@ -232,7 +214,7 @@ impl LooseEnds<'_> {
         let is_one = matches!(&self.election.contests[..], [only] if only.papers.len() == 1);
         let options =
             self.election.contests.iter().flat_map(|contest| &contest.papers).flat_map(|paper| &paper.options);
-        let sign = Sign::of_answers(options.map(|option| option.name.as_str()).filter(|_| is_one), self.asking.choices);
+        let sign = sign_of_answers(options.map(|option| option.name.as_str()).filter(|_| is_one), self.asking.choices);
         let added = Added { parts: parts.collect(), is_one, has_stations: false, are_totals: false, sign };
         if added.check(&self.asking.file, self.request, ledger) {
             return;
@@ -264,10 +246,7 @@ impl LooseEnds<'_> {
         let columns = (0..files.headers.len()).chain(files.are_sheets.then(|| table.file()));
         if let Some(name) = columns.filter(|at| is_long && is_open(at) && !roles.choices.contains(at)).find_map(runoff)
         {
-            ledger.remark(
-                Check::PossibleRunoff,
-                may_be_runoff(&name, Argument::new("second-date", "DAY").with_placeholder()),
-            );
+            ledger.remark(Check::PossibleRunoff, may_be_runoff(&name, Argument::placeholder("second-date", "DAY")));
         }
     }
 }

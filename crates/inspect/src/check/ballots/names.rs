@@ -8,13 +8,12 @@ use saylau_sheets::form::Question;
 use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
-use crate::ask::common::counted_as_blank;
-use crate::ask::common::is_not_counted;
+use crate::ask::common::{counted_as_blank, is_not_counted, no_votes, skip_rows};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::law::Law;
-use crate::check::names::{Figures, Names, Origin, Rows};
+use crate::check::law::{Law, Tally};
+use crate::check::names::{Names, Origin, Rows};
 use crate::check::strays::taken_for_heading;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Part, Vote};
@@ -26,7 +25,7 @@ use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::words::choices::{is_written_as_name, may_be_nominee, role};
 use crate::words::near::meant_by;
-use crate::words::wording::{range, sanitized};
+use crate::words::wording::range;
 use crate::words::{answer, is_all, suggested_role};
 
 /// The ballots of one contest.
@@ -41,6 +40,13 @@ impl Contest {
     pub(crate) fn law<'l>(&self, request: &'l Request, asking: &BallotContext) -> Law<'l> {
         Law::new(request, self.vote == Vote::List || asking.elects_lists(), self.follows.is_some())
     }
+
+    /// The figures of each of its ballot papers.
+    pub(crate) fn tallies<'c>(&'c self, law: &'c Law) -> impl Iterator<Item = Tally<'c>> {
+        self.names.votes.iter().map(|(votes, invalid)| {
+            Tally::new(votes.iter().map(|(name, votes)| (name.as_str(), *votes)), *invalid, law)
+        })
+    }
 }
 
 impl ContestBallots<'_> {
@@ -53,12 +59,9 @@ impl ContestBallots<'_> {
             .iter()
             .flat_map(|(names, _)| names)
             .for_each(|(name, votes)| *ballots.entry(name).or_default() += votes);
-        let papers = found.votes.iter().map(|(all, invalid)| {
-            let (names, votes) = all.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
-            Figures { names, votes, invalid: *invalid }
-        });
+
         let origin = if contest.in_file.is_some() { Origin::Form } else { Origin::Ballots };
-        let mut names = Names::new(asking.file.clone(), papers.collect(), origin, self, &law);
+        let mut names = Names::new(asking.file.clone(), contest.tallies(&law).collect(), origin, self, &law);
         let allowed: Vec<&str> = found.allowed.iter().flatten().map(String::as_str).collect();
         let known = BTreeSet::from_iter(&allowed);
         let is_off_the_paper = || {
@@ -75,7 +78,7 @@ impl ContestBallots<'_> {
                 Answer::new([option], say!("no, leave it out")),
                 Answer::advice(say!("If so, add its candidates to the list.")),
             ];
-            ledger.ask_about_name(Check::UnlistedName, header, asking.file.clone(), sanitized(&question), ways);
+            ledger.ask_about_name(Check::UnlistedName, header, asking.file.clone(), question, ways);
             return Ok(());
         }
         names.are_typed = contest.parts.iter().any(|part| !self.all[part.table].is_from_system());
@@ -120,7 +123,7 @@ impl ContestBallots<'_> {
     /// Warns of a word for spoilt ballots that would be elected or reach the runoff as a name.
     fn warn_of_spoilt_names(&self, law: &Law, ledger: &mut Ledger) {
         let Self { contest, all, asking, .. } = *self;
-        let is_doubtful = |word: &str| may_be_nominee(word) && !asking.hints.invalid.iter().any(|own| own == word);
+        let is_doubtful = |word: &str| may_be_nominee(word) && !asking.hints.is_invalid(word);
         let has_doubtful = |part: &&Part| {
             let column = &all[part.table].table.columns[part.choice];
             column.values.iter().zip(&column.spoilt).any(|(word, spoilt)| spoilt.is_some() && is_doubtful(word))
@@ -135,15 +138,13 @@ impl ContestBallots<'_> {
                 }
             }
         }
-        for (paper, (rivals, invalid)) in contest.papers.iter().zip(&contest.names.votes) {
+        for (paper, tally) in contest.papers.iter().zip(contest.tallies(law)) {
             let area = if contest.papers.len() > 1 { paper.constituency.as_str() } else { "" };
             for (word, own) in words.get(area).into_iter().flatten() {
-                let (names, votes): (Vec<_>, Vec<_>) =
-                    rivals.iter().map(|(name, votes)| (name.as_str(), *votes)).unzip();
-                if law.advances(&names, (&votes, invalid.saturating_sub(*own)), (word, *own)) {
+                if tally.advances(word, *own, true) {
                     ledger.warn(
                         Check::NameNotCounted,
-                        is_not_counted(word, Some(&names[..]).filter(|_| contest.papers.len() == 1)),
+                        is_not_counted(word, Some(&tally.names[..]).filter(|_| contest.papers.len() == 1)),
                     );
                 }
             }
@@ -243,7 +244,7 @@ impl Rows for ContestBallots<'_> {
             let read = &self.all[part.table];
             let choice = &read.table.columns[part.choice];
             if let Some(at) = read.column_of_candidate(name, self.contest) {
-                return Some(Answer::new([Argument::column("none", at + 1)], say!("no votes of its own")));
+                return Some(no_votes(Argument::column("none", at + 1)));
             }
             let is_it =
                 |cell: &&str| matches!(self.contest.meanings.get(*cell), Some(Meaning::Name(own)) if own == name);
@@ -257,7 +258,7 @@ impl Rows for ContestBallots<'_> {
                 );
             }
         }
-        (!options.is_empty()).then(|| Answer::new(options, say!("leave these rows out")))
+        (!options.is_empty()).then(|| skip_rows(options))
     }
 
     fn location(&self, name: &str) -> Option<String> {

@@ -8,9 +8,8 @@ use saylau_tally::message::say;
 use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::open::heads::Head;
+use crate::open::members::weights;
 use crate::propose::sample::FileSet;
-use crate::words::figures::could_weigh;
-use crate::words::{has, suggested_role};
 
 /// Warns if a `list` has most of those who cast the unweighted `ballots`, with numbers after them that nothing explains.
 pub(crate) fn check_weights(list: &Head, ballots: &FileSet, ledger: &mut Ledger) {
@@ -28,21 +27,4 @@ pub(crate) fn check_weights(list: &Head, ballots: &FileSet, ledger: &mut Ledger)
             visible(header)
         ));
     }
-}
-
-/// Whether some column of a `list` may have weights.
-pub(crate) fn has_numbers(list: &Head) -> bool {
-    list.sample().is_ok_and(|(rows, _)| weights(list, &Vec::from_iter(&rows), 1).is_some())
-}
-
-/// The header of the first column after so many `others` whose numbers in these `rows` nothing explains.
-fn weights<'l>(list: &'l Head, rows: &[&Vec<String>], others: usize) -> Option<&'l String> {
-    let may_weigh = |(at, header): &(usize, &String)| {
-        let cells: Vec<&str> = rows.iter().map(|row| row[*at].as_str()).collect();
-        let is_explained = has(header, "clerical") || has(header, "attendee") || suggested_role(header).is_some();
-        (!is_explained || ["weight", "portion", "of-votes"].iter().any(|meaning| has(header, meaning)))
-            && cells.iter().any(|cell| *cell != cells[0])
-            && could_weigh(header, &cells)
-    };
-    Some(list.headers.iter().enumerate().skip(others).find(may_weigh)?.1)
 }

@@ -7,6 +7,7 @@ use saylau_sheets::form::{self, Position};
 use saylau_sheets::sheet::text;
 use saylau_tally::message::say;
 
+use crate::ask::common::skip_rows;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
 use crate::open::lists::List;
@@ -72,10 +73,7 @@ pub(crate) fn check_voters(
                 Check::NotOnRoll,
                 &files.display_name,
                 question,
-                [
-                    Answer::new(skips, say!("leave these rows out")),
-                    Answer::advice(say!("If they do, add them to the roll.")),
-                ],
+                [skip_rows(skips), Answer::advice(say!("If they do, add them to the roll."))],
             );
         }
     }

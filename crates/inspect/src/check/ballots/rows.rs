@@ -19,6 +19,7 @@ use crate::open;
 use crate::propose::ballots::BallotSet;
 use crate::request::Request;
 use crate::request::opening::InspectOptions;
+use crate::words::wording::file_name;
 
 const BLOCK_BYTES: usize = 1 << 20;
 
@@ -47,7 +48,7 @@ fn cell(record: &Record, at: usize) -> &[u8] {
 }
 
 pub(super) fn empty_lines(paths: &[InputPath], empty: u64) -> Message {
-    let names: Vec<_> = paths.iter().map(|path| path.file_name().unwrap_or_default().to_string_lossy()).collect();
+    let names: Vec<_> = paths.iter().map(|path| file_name(&path)).collect();
     let name = visible(&names.join(", "));
     say!("the empty lines of {name} are not counted ({empty}); if they are blank ballots, write “blank” in each")
 }

@@ -8,7 +8,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::LooseEnds;
-use crate::ask::common::counted_in_favour;
+use crate::ask::common::{counted_in_favour, skip_rows};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::notes::{Notes, not_applied};
@@ -19,6 +19,7 @@ use crate::request::filters::{RowFilter, filter_option};
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::{heads_status, is_sentence};
 use crate::words::notes::{Ruling, heads_remarks, is_trivial};
+use crate::words::wording::file_name;
 use crate::words::{self, Spoilt};
 
 impl LooseEnds<'_> {
@@ -88,10 +89,7 @@ impl LooseEnds<'_> {
         if column.is_told && read.table.groups().any(is_disputed) {
             let values = column.values.iter().zip(&invalid).filter(|(_, is_invalid)| **is_invalid);
             let skips = values.map(|(value, _)| filter_option(&read.files.headers, position, value, RowFilter::skip));
-            let ways = [
-                Answer::advice(say!("If so, write “invalid” in place of their choices.")),
-                Answer::new(skips, say!("leave these rows out")),
-            ];
+            let ways = [Answer::advice(say!("If so, write “invalid” in place of their choices.")), skip_rows(skips)];
             ledger.ask(
                 Check::RowStatus,
                 &read.files.display_name,
@@ -223,7 +221,7 @@ pub(super) fn check_legends(read @ BallotSet { files, table, .. }: &BallotSet, l
 /// The first and the last of these files, without the folders, which must not appear in a result.
 fn file_names(paths: &[InputPath]) -> String {
     let ends = paths.iter().take(1).chain(paths.iter().skip(1).next_back());
-    ends.map(|path| path.file_name().unwrap_or_default().to_string_lossy()).collect::<Vec<_>>().join(" … ")
+    ends.map(|path| file_name(&path)).collect::<Vec<_>>().join(" … ")
 }
 
 impl BallotSet {

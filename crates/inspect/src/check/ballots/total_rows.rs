@@ -3,11 +3,12 @@
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
-use crate::ask::common::as_counted;
+use crate::ask::Check;
+use crate::ask::common::{as_counted, correct_file};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Check};
 use crate::propose::ballots::BallotSet;
 use crate::request::Request;
+use crate::words::wording::file_name;
 
 impl BallotSet {
     /// Asks about a total that is neither the ballots of its file, nor the valid ones, nor those of all files.
@@ -36,10 +37,10 @@ impl BallotSet {
             if request.is_unreconciled() {
                 let question =
                     say!("The total is {total}, and the file has {ballots} {ballots|ballot|ballots}. Which is right?");
-                let ways = [Answer::advice(say!("Correct the file.")), as_counted()];
+                let ways = [correct_file(), as_counted()];
                 ledger.ask(Check::TotalDiffers, &path.display().to_string(), question, ways);
             } else {
-                let name = visible(&path.file_name().unwrap_or_default().to_string_lossy());
+                let name = visible(&file_name(&path));
                 ledger.remark(
                     Check::TotalDiffers,
                     say!("the total in {name} is {total}, and the file has {ballots} {ballots|ballot|ballots}"),

@@ -12,7 +12,6 @@ use saylau_tally::message::say;
 use crate::ask::common::{counted_as_vote, parts_ballots};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::law::sum;
 use crate::propose::BallotContext;
 use crate::propose::ballots::BallotSet;
 use crate::propose::ballots::contests::{Contest, Election};
@@ -22,7 +21,7 @@ use crate::words::address::{addresses_voter, asks_what_voter_does, is_said_by_vo
 use crate::words::choices::{is_personal_name, is_written_as_name, names_the_choice};
 use crate::words::votes::may_name_vote;
 use crate::words::wording::range;
-use crate::words::{has, has_digit, is_all, is_marked, suggested_role};
+use crate::words::{has, has_digit, is_all, is_marked, suggested_role, sum};
 
 /// A column that fewer than one voter in this many fills may hold comments.
 const SPARSE_ONE_IN: u64 = 3;

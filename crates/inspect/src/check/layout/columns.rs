@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 
 use super::Layout;
 use crate::Role;
-use crate::ask::common::{counted_as_vote, counted_in_favour, may_be_weights};
+use crate::ask::common::{counted_as_vote, counted_in_favour, keep_apart, may_be_weights};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
@@ -23,8 +23,8 @@ use crate::words::notes::heads_remarks;
 use crate::words::votes::{heads_rejection, heads_units};
 use crate::words::wording::{quoted_names, range};
 use crate::words::{
-    has, has_digit, heads_voters, is, is_address, is_all, is_flag, is_marked, is_unknown_name, suggested_role,
-    whole_number,
+    has, has_any, has_digit, heads_voters, is, is_address, is_all, is_any, is_flag, is_marked, is_unknown_name,
+    suggested_role, whole_number,
 };
 
 impl Layout<'_> {
@@ -32,7 +32,7 @@ impl Layout<'_> {
     pub(super) fn check_marks(&self, choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
         let may_be_mark = |cell: &&str| {
             !(has_digit(cell) || is_answer(cell))
-                && (!is_written_as_name(cell) || has(cell, "ticked") || has(cell, "unticked"))
+                && (!is_written_as_name(cell) || has_any(cell, &["ticked", "unticked"]))
         };
         let signs = |at: usize| {
             let header = &self.headers[at];
@@ -54,8 +54,7 @@ impl Layout<'_> {
         if columns.len() < 2 {
             return Ok(());
         }
-        let (names, signs) =
-            (quoted_names(columns.iter().map(|at| self.headers[*at].as_str())), quoted_names(own.iter().copied()));
+        let (names, signs) = (quoted_names(columns.iter().map(|at| self.headers[*at].as_str())), quoted_names(&own));
         // Several polls may have the options `A` and `B`.
         if own.len() > 1 && own.iter().filter(|cell| is_marked(cell) == Some(true)).count() != 1 {
             ledger.remark(Check::Marks, say!("{signs} are counted as choices; if {names} are the candidates, mark each vote with x and leave the other cells empty"));
@@ -64,7 +63,7 @@ impl Layout<'_> {
         let all: BTreeSet<usize> = self.single_votes().chain(columns).collect();
         let ways = [
             Answer::advice(say!("If so, mark each vote with x and leave the other cells empty.")),
-            Answer::new(all.iter().map(|at| Argument::column("choice", at + 1)), say!("no, each stands alone")),
+            keep_apart(all.iter().map(|at| Argument::column("choice", at + 1))),
         ];
         Err(DraftError::ask(Check::Marks, self.file.clone(), say!("Are {names} the candidates of one vote?"), ways))
     }
@@ -103,15 +102,12 @@ impl Layout<'_> {
         let has_bare = self.single_votes().any(is_bare);
         let is_unexplained = |header: &str| {
             self.votes.iter().any(is_untitled)
-                && !(header.ends_with('?')
-                    || Word::Office.is_in(header)
-                    || has(header, "opinion")
-                    || has(header, "agenda"))
+                && !(header.ends_with('?') || Word::Office.is_in(header) || has_any(header, &["opinion", "agenda"]))
         };
         let further: BTreeSet<usize> =
             self.single_votes().filter(|at| !is_bare(*at) && !self.settled.contains(at)).collect();
         for at in further.into_iter().filter(|at| self.votes.iter().any(|own| !own.contains(at))) {
-            let describes_voter = ["admits", "proxy", "signs"].iter().any(|meaning| is_all(&self.headers[at], meaning));
+            let describes_voter = is_any(&self.headers[at], &["admits", "proxy", "signs"]);
             if has_bare || is_unexplained(&self.headers[at]) || describes_voter {
                 ledger.remark(Check::NotAVote, counted_as_vote(&self.headers[at], &range(&[at])));
             }
@@ -144,7 +140,7 @@ impl Layout<'_> {
             !self.settled.contains(at)
                 && shared.count() > 1
                 && !self.cells(*at).eq(self.cells(counted))
-                && !["teller", "proxy", "shown-order", "person"].iter().any(|meaning| has(&self.headers[*at], meaning))
+                && !has_any(&self.headers[*at], &["teller", "proxy", "shown-order", "person"])
                 && 2 * own.difference(&names).count() < own.len()
         };
         if let Some(at) = (0..self.headers.len()).find(has_names) {
@@ -245,8 +241,7 @@ impl Layout<'_> {
             let (header, role) = (&self.headers[*at], suggested_role(&self.headers[*at]));
             let heads_office = || {
                 (heads_vote(header) || has(header, "attendee"))
-                    && !(documented(header).is_some()
-                        || ["teller", "proxy", "shown-order"].iter().any(|meaning| has(header, meaning)))
+                    && !(documented(header).is_some() || has_any(header, &["teller", "proxy", "shown-order"]))
             };
             !(self.is_counted(*at) || self.settled.contains(at) || is_flag(header) || role == Some(Role::Status))
                 && ((role.is_some() && !is_all(header, "manner") && titled().any(has_answers) && has_answers(*at))
@@ -293,6 +288,5 @@ fn asks_for_choice(header: &str) -> bool {
         .rsplit_once(' ')
         .is_some_and(|(_, last)| Word::Office.is(last.trim_end_matches(['ы', 'і']).trim_end_matches('с')));
     ends_in_office
-        || (has(header, "opinion")
-            && !["part-beside", "free-text", "shown-order", "person"].iter().any(|meaning| has(header, meaning)))
+        || (has(header, "opinion") && !has_any(header, &["part-beside", "free-text", "shown-order", "person"]))
 }

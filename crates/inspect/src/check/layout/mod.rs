@@ -16,6 +16,7 @@ use saylau_cvr::describe::FileContest;
 use saylau_sheets::opening::Wanted;
 use saylau_statement::compile::ColumnSource;
 
+use crate::ask::doubt::Doubt;
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
 use crate::open;
@@ -27,7 +28,6 @@ use crate::propose::sample::questions::UNTITLED;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::state::columns::role_of;
 use crate::words::choices::names_the_choice;
 use crate::words::is_marked;
 
@@ -133,7 +133,7 @@ impl<'l> Layout<'l> {
             files: open.files.len(),
             votes: vec![reading.roles.choices.clone()],
             contests: reading.contests.len(),
-            settled: (0..table.columns.len()).filter(|at| role_of(&open.given, *at).is_some()).collect(),
+            settled: (0..table.columns.len()).filter(|at| !open.is_unassigned(*at)).collect(),
             weight: None,
         })
     }
@@ -173,6 +173,15 @@ impl<'l> Layout<'l> {
         self.check_memberships(ledger);
         self.check_negations(choices, ledger);
         self.check_beside_motions(request, ledger);
+        Ok(())
+    }
+
+    /// Records a warning, or fails with the question.
+    fn report(&self, doubt: Doubt, ledger: &mut Ledger) -> Result<(), DraftError> {
+        if doubt.is_question() {
+            return Err(DraftError::ask(doubt.check, self.file.clone(), doubt.question, doubt.answers));
+        }
+        ledger.report(&self.file, doubt);
         Ok(())
     }
 

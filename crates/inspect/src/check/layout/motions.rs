@@ -22,13 +22,12 @@ impl Layout<'_> {
         {
             let rows = |value| (value, self.cells(at).filter(|cell| *cell == value).count() as u64);
             let values: Vec<_> = self.values(at).into_iter().flatten().map(rows).collect();
-            let votes_without = |vote: usize, value: Option<&str>| {
-                let kept = || self.rows.iter().filter(|row| Some(row[at].as_str()) != value);
-                [true, false].map(|is_yes| kept().filter(|row| answer(&row[vote]) == Some(is_yes)).count() as u64)
-            };
             let decides = |value: &&str| {
                 self.single_votes().any(|vote| {
-                    law.differs(&["Yes", "No"], (&votes_without(vote, None), 0), (&votes_without(vote, Some(value)), 0))
+                    let side = |row: &Vec<String>| Some(if answer(&row[vote])? { "Yes" } else { "No" });
+                    law.differs(
+                        self.rows.iter().filter_map(|row| Some((Some(side(row)?), [1, u64::from(row[at] != *value)]))),
+                    )
                 })
             };
             // The warning quotes them, so none may be the name of a voter or a proxy.

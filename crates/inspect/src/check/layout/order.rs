@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_statement::Vote;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::Layout;
 use crate::Role;
-use crate::ask::common::as_counted;
+use crate::ask::common::{as_counted, skip_rows};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Check};
 use crate::check::law::Law;
@@ -18,7 +19,6 @@ use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_CATEGORIES;
 use crate::words::choices::role;
 use crate::words::{Spoilt, count_distinct, has_digit, is_named, suggested_role};
-use saylau_statement::Vote;
 
 /// Ballots that were sorted into piles change their name less often than once in so many.
 const BALLOTS_PER_RUN: usize = 6;
@@ -44,19 +44,14 @@ impl Layout<'_> {
             if request.is_unreconciled() && decides() {
                 let skips = tests.iter().map(|cell| filter_option(self.headers, at, cell, RowFilter::skip));
                 let skip = if tests.len() <= MAX_CATEGORIES {
-                    Answer::new(skips, say!("leave these rows out"))
+                    skip_rows(skips)
                 } else {
                     Answer::advice(say!("If so, take such rows out."))
                 };
-                ledger.ask(
-                    Check::TestBallots,
-                    &self.file,
-                    say!("Is the ballot “{cell}” a test?"),
-                    [skip, as_counted()],
-                );
+                ledger.ask(Check::StrayRows, &self.file, say!("Is the ballot “{cell}” a test?"), [skip, as_counted()]);
             } else {
                 ledger.remark(
-                    Check::TestBallots,
+                    Check::StrayRows,
                     say!("the ballot “{}” is counted; if it is a test, take such rows out", cell),
                 );
             }

@@ -7,13 +7,15 @@ use saylau_statement::DraftRule;
 use saylau_tally::message::say;
 
 use super::{Layout, MAX_ROWS};
+use crate::ask::common::{add_parts, keep_apart};
+use crate::ask::doubt::{Doubt, Sign};
 use crate::ask::error::DraftError;
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::named_votes::name_different_votes;
+use crate::ask::{Answer, Argument};
 use crate::propose::sample::cells::{is_answer, is_one_name};
 use crate::propose::sample::header::titled_names;
 use crate::propose::sample::questions::numbers_vote;
+use crate::propose::vote_names::name_different_votes;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::votes::{are_parts_of_vote, may_name_vote};
 use crate::words::wording::{quoted_names, range};
@@ -87,13 +89,8 @@ impl Layout<'_> {
 
     fn doubt_parts(&self, parts: &[&Block], choices: &DraftChoices, ledger: &mut Ledger) -> Result<(), DraftError> {
         let titles: Vec<String> = parts.iter().map(|part| part.title.clone()).collect();
-        let names = quoted_names(titles.iter().map(String::as_str));
-        if !are_parts_of_vote(&titles) || parts.iter().any(|part| part.names.len() < 2) {
-            ledger.remark(Check::VoteSplit, say!(
-                "{names} have the same choices from different voters, and are not added up; if they are one vote, move the votes under one heading"
-            ));
-            return Ok(());
-        }
+        let names = quoted_names(&titles);
+        let is_sure = are_parts_of_vote(&titles) && parts.iter().all(|part| part.names.len() > 1);
         let columns: Vec<usize> = parts.iter().flat_map(|part| part.columns.clone()).collect();
         let others = self.votes.iter().filter(|own| own.iter().all(|at| !columns.contains(at)));
         let are_names =
@@ -101,17 +98,16 @@ impl Layout<'_> {
         // Only the reader of forms joins columns, and to name these would leave out any further vote.
         let together =
             if are_names && choices.kind == DraftKind::Custom && choices.reading.is_none() && others.count() == 0 {
-                Answer::new([Argument::column("choice", range(&columns))], say!("yes, add them up"))
+                add_parts([Argument::column("choice", range(&columns))])
             } else {
                 Answer::advice(say!("If so, move the votes under one heading, and delete the other columns."))
             };
         let apart = Answer::advice(say!("If not, head each with its motion or office."));
-        Err(DraftError::ask(
-            Check::VoteSplit,
-            self.file.clone(),
-            say!("Are {names} parts of one vote?"),
-            [together, apart],
-        ))
+        let warning = say!(
+            "{names} have the same choices from different voters, and are not added up; if they are one vote, move the votes under one heading"
+        );
+        let doubt = Doubt::kept_apart(&names, Sign::Columns.provided(is_sure), together, [apart]);
+        self.report(Doubt { warning: warning.into(), ..doubt }, ledger)
     }
 
     /// Doubts columns that would each fill all seats, although a voter's names differ. Numbered ones that have different
@@ -146,21 +142,12 @@ impl Layout<'_> {
         if columns.len() < 2 || Some(columns.len() as u64) > choices.seats || self.votes.len() > columns.len() {
             return Ok(());
         }
-        let together = [Argument::column("choice", range(&columns)), Argument::new("votes-each", columns.len())];
+        let joined =
+            add_parts([Argument::column("choice", range(&columns)), Argument::new("votes-each", columns.len())]);
         let may_be_apart =
             !columns.iter().all(shares_names) && columns.iter().all(|at| Some(names(*at).len() as u64) > choices.seats);
         let names = quoted_names(columns.iter().map(|at| self.headers[*at].as_str()));
-        if may_be_apart {
-            let text =
-                say!("{names} are not added up; if they are parts of one vote, add {}", Argument::typed(&together));
-            ledger.remark(Check::VoteSplit, Remark::new(&text, together));
-            return Ok(());
-        }
-        let ways = [
-            Answer::new(together, say!("yes, add them up")),
-            Answer::new(columns.iter().map(|at| Argument::column("choice", at + 1)), say!("no, each stands alone")),
-        ];
-
-        Err(DraftError::ask(Check::VoteSplit, self.file.clone(), say!("Are {names} parts of one vote?"), ways))
+        let each = keep_apart(columns.iter().map(|at| Argument::column("choice", at + 1)));
+        self.report(Doubt::kept_apart(&names, Sign::Columns.provided(!may_be_apart), joined, [each]), ledger)
     }
 }

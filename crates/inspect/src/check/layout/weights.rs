@@ -1,6 +1,6 @@
 //! Finds numbers beside a society's ballots that would give another outcome as their weights, and weights that count twice.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
@@ -10,18 +10,18 @@ use crate::Role;
 use crate::ask::common::may_be_weights;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Argument, Check, Remark};
-use crate::check::law::{Law, sum};
+use crate::check::law::Law;
 use crate::propose::sample::cells::takes_no_side;
 use crate::request::Request;
 use crate::words::figures::{ONE_VOTE, could_weigh, weight_in, without_common_unit};
 use crate::words::votes::heads_motions;
-use crate::words::{Spoilt, consists_of, has, heads_voters, heads_weight, suggested_role};
+use crate::words::{Spoilt, consists_of, has, has_any, heads_voters, heads_weight, suggested_role};
 
 /// Runs of numbers that skip some are no boxes unless they are this long on average.
 const BALLOTS_PER_BOX: usize = 3;
 
 fn is_headed(header: &str) -> bool {
-    heads_weight(header) || has(header, "portion") || has(header, "of-votes")
+    heads_weight(header) || has_any(header, &["portion", "of-votes"])
 }
 
 /// Whether numbers rise as those of flats do, or are close to each other and come in runs as those of boxes do.
@@ -42,7 +42,7 @@ impl Layout<'_> {
             let is_open = (matches!(suggested_role(header), None | Some(Role::Beside))
                 && !has(header, "aside")
                 && !heads_voters(header))
-                || ["portion", "district-or-area", "of-votes"].iter().any(|meaning| has(header, meaning));
+                || has_any(header, &["portion", "district-or-area", "of-votes"]);
             let bare = without_common_unit(self.cells(at));
             let cells: Vec<&str> = bare.clone().unwrap_or_else(|| self.cells(at).collect());
             let with_unit = || -> Remark {
@@ -163,15 +163,12 @@ impl Layout<'_> {
         columns: &'r [usize],
         rows: impl Iterator<Item = (&'r Vec<String>, [u64; 2])>,
     ) -> bool {
-        let (mut votes, mut spoilt) = (BTreeMap::<&str, [u64; 2]>::new(), [0; 2]);
-        for (row, weights) in rows.filter(|(_, weights)| *weights != [0, 0]) {
-            for choice in self.choices(columns, row) {
-                let is_spoilt = takes_no_side(choice) || Spoilt::from_cell(choice).is_some();
-                let own = if is_spoilt { &mut spoilt } else { votes.entry(choice).or_default() };
-                *own = [sum([own[0], weights[0]]), sum([own[1], weights[1]])];
-            }
-        }
-        let [one, other] = [0, 1].map(|at| votes.values().map(|own| own[at]).collect::<Vec<_>>());
-        law.differs(&votes.into_keys().collect::<Vec<_>>(), (&one, spoilt[0]), (&other, spoilt[1]))
+        let name = |choice: &'r str| {
+            Some(choice).filter(|choice| !takes_no_side(choice) && Spoilt::from_cell(choice).is_none())
+        };
+        let counted = rows.filter(|(_, weights)| *weights != [0, 0]);
+        law.differs(
+            counted.flat_map(|(row, weights)| self.choices(columns, row).map(move |choice| (name(choice), weights))),
+        )
     }
 }

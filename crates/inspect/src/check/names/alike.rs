@@ -9,7 +9,7 @@ use saylau_tally::message::say;
 use super::{Doubt, Names, Origin, ask_if_same, counted_apart, list_pairs};
 use crate::ask::Check;
 use crate::ask::ledger::Ledger;
-use crate::words::choices::role;
+use crate::words::choices::{is_personal_name, role};
 use crate::words::near::{
     differ_by_initials, differ_by_label, folded_words, in_brackets, is_cut, is_one_slip, may_be_local_spelling,
     may_be_rivals,
@@ -30,6 +30,9 @@ const STRAY_BALLOTS: u64 = 2;
 const STRAY_RARITY: u64 = 3;
 /// A name on a single ballot is odd beside one with this many.
 const LONE_RARITY: u64 = 10;
+
+/// Among more names, many share a word or a beginning by chance, as local lists do.
+const MAX_LOOSELY_COMPARED: usize = 100;
 
 impl Names<'_> {
     /// The names that end in brackets, by the key of what stands before those.
@@ -91,7 +94,11 @@ impl Names<'_> {
                 return true;
             }
             let length = folded.chars().count();
-            let is_part = !mine.is_empty() && (only_mine.is_empty() || only_theirs.is_empty());
+            // A person's name may lack any of its words. An option with as many new words as old ones is another option.
+            let is_near = is_personal_name(name)
+                || is_personal_name(other)
+                || only_mine.len() + only_theirs.len() < mine.intersection(&theirs).count();
+            let is_part = is_near && !mine.is_empty() && (only_mine.is_empty() || only_theirs.is_empty());
             let times = match distance(&folded, &fold(other)) {
                 // The last line of a file may be cut off in a name.
                 _ if own == 1 && most > 1 && is_cut(name, other) => return true,
@@ -130,6 +137,7 @@ impl Names<'_> {
                 meant.contains_key(**other)
                     && self.stand_together(name, other)
                     && may_be_local_spelling(name, other)
+                    && (self.people.len() <= MAX_LOOSELY_COMPARED || distance(&fold(name), &fold(other)) < 2)
                     && self.rows.never_meet(name, other)
             };
             let usual = near[name].iter().find(is_like).map_or(name, |other| meant[other]);

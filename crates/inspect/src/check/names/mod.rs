@@ -12,15 +12,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_statement::DraftRule;
 use saylau_tally::message::{Message, say};
 
-use super::law::{Law, sum};
+use super::law::Law;
+use crate::ask::common::{add_parts, keep_apart};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
+use crate::check::law::Tally;
 use crate::request::choices::{DraftChoices, DraftKind};
-use crate::words::choices::{AGAINST_ALL, is_account_name, role, stands_for_others};
+use crate::words::choices::{AGAINST_ALL, is_account_name, is_personal_name, role, stands_for_others};
 use crate::words::near::{is_short_for, meant_by};
 use crate::words::neighbours::near_names;
 use crate::words::wording::{joined, sanitized};
-use crate::words::{abbreviates, answer};
+use crate::words::{abbreviates, answer, sum};
 
 /// The most doubtful names that are reported at once.
 const MAX_REPORTED: usize = 8;
@@ -46,19 +48,11 @@ pub(crate) trait Rows {
     fn location(&self, name: &str) -> Option<String>;
 }
 
-/// The figures of one constituency.
-#[derive(Default)]
-pub(crate) struct Figures<'n> {
-    pub names: Vec<&'n str>,
-    pub votes: Vec<u64>,
-    pub invalid: u64,
-}
-
 /// The names of a contest with their votes.
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub(crate) struct Names<'n> {
     file: String,
-    papers: Vec<Figures<'n>>,
+    papers: Vec<Tally<'n>>,
     /// The votes of each name, by the index of its constituency.
     votes: BTreeMap<&'n str, BTreeMap<usize, u64>>,
     /// The names that are neither answers nor lines such as "against all".
@@ -96,13 +90,7 @@ impl Doubt<'_> {
 }
 
 impl<'n> Names<'n> {
-    pub(crate) fn new(
-        file: String,
-        papers: Vec<Figures<'n>>,
-        origin: Origin,
-        rows: &'n dyn Rows,
-        law: &'n Law,
-    ) -> Self {
+    pub(crate) fn new(file: String, papers: Vec<Tally<'n>>, origin: Origin, rows: &'n dyn Rows, law: &'n Law) -> Self {
         let mut votes: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
         for (at, paper) in papers.iter().enumerate() {
             for (name, own) in paper.names.iter().zip(&paper.votes) {
@@ -142,8 +130,15 @@ impl<'n> Names<'n> {
             self.variant(name, near, &bracketed).or_else(|| self.typo(name, near)).or_else(|| self.oddity(name, &usual))
         });
         let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| {
-            let decides =
-                |meant| self.may_ask_if_typo(doubt.name, meant) && self.depends_on_joining(&[(doubt.name, meant)]);
+            // Further words may make another option of a poll, so there it stays a warning.
+            let is_spelling = |meant: &str| {
+                self.firsts.is_some() || is_personal_name(meant) || is_personal_name(doubt.name) && !meant.contains(' ')
+            };
+            let decides = |meant| {
+                is_spelling(meant)
+                    && self.may_ask_if_typo(doubt.name, meant)
+                    && self.depends_on_joining(&[(doubt.name, meant)])
+            };
             doubt.is_slight && !doubt.meant.is_some_and(decides)
         });
         let short = self.short_names(&near);
@@ -237,7 +232,7 @@ impl<'n> Names<'n> {
         };
         // Finding a line takes another pass through the ballots.
         let line = (!ledger.has_unknown_names()).then(|| self.rows.location(name)).flatten();
-        ledger.ask_about_name(check, name, line.unwrap_or_else(|| self.file.clone()), sanitized(&question), ways);
+        ledger.ask_about_name(check, name, line.unwrap_or_else(|| self.file.clone()), question, ways);
     }
 
     fn choices(&self) -> &DraftChoices {
@@ -272,15 +267,13 @@ impl<'n> Names<'n> {
                 let to = to.map_or(&mut invalid, |to| &mut votes[at(to).unwrap_or(from)]);
                 *to = to.saturating_add(own);
             }
-            self.law.differs(&paper.names, (&paper.votes, paper.invalid), (&votes, invalid))
+            paper.changes_outcome(&votes, invalid)
         })
     }
 
     /// Whether one vote for a further `name` changes the outcome.
     pub(crate) fn depends_on_vote_for(&self, name: &str) -> bool {
-        self.papers
-            .iter()
-            .any(|Figures { names, votes, invalid }| self.law.differs_with_rival(names, (votes, *invalid), (name, 1)))
+        self.papers.iter().any(|paper| paper.depends_on_rival(name, 1))
     }
 
     /// Whether the outcome changes if the names of each pair are one.
@@ -290,10 +283,10 @@ impl<'n> Names<'n> {
 
     /// Whether the outcome changes if the figures of a name are no ballots at all.
     fn depends_on_figures_of(&self, name: &str) -> bool {
-        self.votes[name].keys().map(|at| &self.papers[*at]).any(|Figures { names, votes, invalid }| {
-            let others: Vec<u64> =
-                names.iter().zip(votes).map(|(other, votes)| if *other == name { 0 } else { *votes }).collect();
-            self.law.differs(names, (votes, *invalid), (&others, *invalid))
+        self.votes[name].keys().map(|at| &self.papers[*at]).any(|paper| {
+            let others =
+                paper.names.iter().zip(&paper.votes).map(|(other, votes)| if *other == name { 0 } else { *votes });
+            paper.changes_outcome(&others.collect::<Vec<_>>(), paper.invalid)
         })
     }
 }
@@ -311,8 +304,8 @@ pub(crate) fn ask_if_same(file: &str, pairs: &[(&str, &str)], ledger: &mut Ledge
 
 pub(super) fn same_or_apart(pairs: &[(&str, &str)]) -> [Answer; 2] {
     [
-        Answer::new(pairs.iter().map(|(one, other)| Argument::same(one, other)), say!("yes, add them up")),
-        Answer::new(pairs.iter().map(|(one, _)| Argument::same(one, one)), say!("no, each stands alone")),
+        add_parts(pairs.iter().map(|(one, other)| Argument::same(one, other))),
+        keep_apart(pairs.iter().map(|(one, _)| Argument::same(one, one))),
     ]
 }
 

@@ -5,11 +5,10 @@ use saylau_columns::words::{Word, account, has_total, hints_at_account};
 use saylau_tally::message::{Message, say};
 
 use super::{Doubt, Names, Origin};
-use crate::check::law::sum;
 use crate::request::choices::DraftKind;
 use crate::words::choices::{has_capitals, is_account_name, is_full_name, is_mostly_known, is_sentence, role};
 use crate::words::votes::{may_name_vote, names_part};
-use crate::words::{self, abbreviates};
+use crate::words::{self, abbreviates, has_any, is_any, sum};
 
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.
 const WIDESPREAD_ONE_IN: usize = 4;
@@ -51,19 +50,18 @@ fn is_heading(name: &str) -> bool {
 /// Whether a label has words for voters or ballots.
 fn speaks_of_turnout(label: &str) -> bool {
     is_mostly_known(label)
-        || ["members", "of-ballots"].iter().any(|meaning| words::has(label, meaning))
+        || has_any(label, &["members", "of-ballots"])
         || words::header_role(label).is_some_and(|role| role.account().is_some())
 }
 
 /// Whether a label says only who was absent, or sent a proxy.
 fn counts_absentees(label: &str) -> bool {
-    words::is_all(label, "absent") || words::is_all(label, "proxy")
+    is_any(label, &["absent", "proxy"])
 }
 
 /// Whether a cell may be what a teller or a voter writes for no vote. In a poll it may be an option too.
 fn may_choose_nobody(cell: &str) -> bool {
-    ["no-choice", "doubtful", "absent"].iter().any(|meaning| words::is_all(cell, meaning))
-        || abbreviates(cell, "abstains")
+    is_any(cell, &["no-choice", "doubtful", "absent"]) || abbreviates(cell, "abstains")
 }
 
 impl Names<'_> {
@@ -183,7 +181,8 @@ impl Names<'_> {
     /// The phrases among the people of a table, which may be lines of the protocol.
     pub(crate) fn phrases(&self) -> Vec<&str> {
         let usual = self.usual();
-        let is_phrase = |name: &&str| self.is_phrase_among_people(name, &usual) && !is_account_name(name);
+        let is_phrase =
+            |name: &&str| self.people.len() > 2 && self.is_phrase_among_people(name, &usual) && !is_account_name(name);
         self.people.iter().copied().filter(is_phrase).filter(|name| self.total(name) > 0).collect()
     }
 

@@ -6,14 +6,13 @@ use saylau_statement::{DraftRule, Vote};
 use saylau_tally::message::say;
 
 use super::{Names, Origin, same_or_apart};
+use crate::ask::common::keep_apart;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::law::sum;
 use crate::request::choices::DraftKind;
 use crate::words::choices::{bare_name, is_personal_name};
 use crate::words::figures::first_number;
-use crate::words::wording::sanitized;
-use crate::words::{has, repeated};
+use crate::words::{has, repeated, sum};
 
 /// What people put between names, and what occurs within a name too.
 const JOINERS: [&str; 9] = [",", ";", "/", "+", "&", "=", " and ", " и ", " және "];
@@ -37,13 +36,13 @@ impl Names<'_> {
         let Some(first) = lists.first() else { return allowed.is_empty() && self.ask_about_numbers(ledger) };
         let ways = [
             Answer::advice(say!("If so, put | between them in the file.")),
-            Answer::new(lists.iter().map(|name| Argument::same(name, name)), say!("no, each stands alone")),
+            keep_apart(lists.iter().map(|name| Argument::same(name, name))),
         ];
         ledger.ask_about_name(
             Check::SeveralNames,
             first,
             self.file.clone(),
-            sanitized(&say!("Is “{}” several names?", first)),
+            say!("Is “{}” several names?", first),
             ways,
         );
         true
@@ -62,7 +61,7 @@ impl Names<'_> {
         ledger.ask(
             Check::NearNames,
             &self.file,
-            sanitized(&say!("“{name}” has several numbers. Is it one name?")),
+            say!("“{name}” has several numbers. Is it one name?"),
             same_or_apart(&pairs),
         );
         true

@@ -9,15 +9,17 @@ use saylau_tally::count::Account;
 
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
+use crate::ask::doubt::Sign;
 use crate::ask::ledger::Ledger;
-use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, Sign, names_vote};
+use crate::check::named_votes::{Added, AddedColumn, AddedRows, Part, sign_of_answers};
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::are_places;
 use crate::propose::totals::stations::{titles_above, titles_of_file};
+use crate::propose::vote_names::names_vote;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::MAX_CATEGORIES;
-use crate::state::columns::{column_word, role_of};
+use crate::state::columns::column_word;
 use crate::state::rows::values;
 use crate::words::choices::has_yes;
 use crate::words::header_role;
@@ -76,7 +78,7 @@ fn added_column<'t>(
     let TableReading { open, table, reading, .. } = taken;
     let (roles, are_titles) = (&reading.roles, table.title_column().is_some_and(|titles| titles.at == column.at));
     let is_open = ![&roles.contests, &roles.choices].iter().any(|used| used.contains(&column.at))
-        && role_of(&open.given, column.at).is_none()
+        && open.is_unassigned(column.at)
         && table.file_column().is_none_or(|file| file.at != column.at);
     let paper =
         paper.filter(|_| is_open && request.choices.decides() && (2..=MAX_CATEGORIES).contains(&column.distinct));
@@ -86,7 +88,7 @@ fn added_column<'t>(
         if !is_place {
             return (is_filled && has_own_ballots(taken, column)).then_some(Sign::OwnBallots);
         }
-        let is_own = paper.places.iter().all(|place| std::ptr::eq(place.taken, taken));
+        let is_own = paper.places.iter().all(|place| place.is_of(taken));
         let sign = (is_own && (are_titles || is_question(paper)))
             .then(|| sign_of_places(paper, |place| column.name_code(place.row), request))?;
         // Other titles have a warning of their own.
@@ -154,7 +156,7 @@ fn sign_of_places<'p, P: Ord>(
     {
         Some(Sign::SameVoters)
     } else if voters == 0 || parts.is_empty() || parts.values().any(|other| *other != voters) {
-        Sign::of_answers(paper.names.iter().copied(), choices)
+        sign_of_answers(paper.names.iter().copied(), choices)
     } else if choices.kind == DraftKind::Custom || choices.reading.is_some() || (voters % 10 == 0 && !are_protocols) {
         Some(Sign::Faint)
     } else {

@@ -2,28 +2,25 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::Contest;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::tolerance::Tolerance;
-use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
 use crate::Role;
-use crate::ask::common::{add_constituencies, count_apart};
+use crate::ask::Check;
+use crate::ask::common::{add_constituencies, add_parts, count_apart, keep_apart};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
 use crate::check::column::is_other_day;
+use crate::check::rivals;
 use crate::check::same_choices::{self, Counted, MAX_CONTESTS};
-use crate::check::{rivals, twins};
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::are_sheets;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::state::MAX_CATEGORIES;
-use crate::state::columns::{column_word, role_of};
+use crate::state::columns::role_of;
 use crate::words::choices::role;
-use crate::words::near::is_short_for;
 use crate::words::times::days_in;
+use crate::words::wording::quoted_values;
 
 /// Asks about places that fall into sets with no candidate in common. Under a rule, voters may have spent their votes on
 /// rival slates, so it is a warning unless a column tells the sets apart.
@@ -44,30 +41,29 @@ pub(super) fn check_rivals(paper: &Paper, request: &Request, ledger: &mut Ledger
     if column.is_some_and(|(column, _)| role_of(&taken.open.given, column.at) == Some(Role::Place)) {
         return;
     }
-    let answer = |role, meaning| {
-        column.map(|(column, _)| Answer::new([Argument::column(role, column_word(taken.open, column.at))], meaning))
-    };
-    let (alone, together) = (say!("no, each stands alone"), answer("place", say!("yes, add them up")));
+    let option = |role| column.map(|(column, _)| [taken.open.column_option(role, column.at)]);
     let quoted = &rivals::quoted([one, other], |name| paper.names[name]);
-    let question = rivals::are_places(quoted);
-    match choices.kind {
-        DraftKind::Custom if column.is_some_and(|(_, values)| values <= sets.len()) && !taken.is_chosen => {
-            let apart = answer("contest", alone).filter(|_| choices.splits()).unwrap_or_else(count_apart);
-            ledger.ask(Check::DifferentBallotPapers, &paper.file(), question, [apart].into_iter().chain(together));
-        }
-        DraftKind::Custom => ledger.remark(Check::DifferentBallotPapers, rivals::warning(quoted)),
-        _ if !is_sure => ledger.remark(Check::DifferentBallotPapers, rivals::warning(quoted)),
-        _ if in_constituencies => {
-            let apart = answer("constituency", alone).unwrap_or_else(add_constituencies);
-            ledger.ask(Check::DifferentBallotPapers, &paper.file(), question, [apart].into_iter().chain(together));
-        }
-        _ => ledger.ask(
-            Check::DifferentBallotPapers,
-            &paper.file(),
-            rivals::question(quoted, false),
-            rivals::other_kinds(),
+    let (is_sure, first) = match choices.kind {
+        DraftKind::Custom => (
+            column.is_some_and(|(_, values)| values <= sets.len()) && !taken.is_chosen,
+            option("contest").filter(|_| choices.splits()).map_or_else(count_apart, keep_apart),
         ),
-    }
+        _ if in_constituencies || !is_sure => {
+            (is_sure, option("constituency").map_or_else(add_constituencies, keep_apart))
+        }
+        _ => {
+            return ledger.ask(
+                Check::DifferentBallotPapers,
+                &paper.file(),
+                rivals::question(quoted, false),
+                rivals::other_kinds(),
+            );
+        }
+    };
+    ledger.report(
+        &paper.file(),
+        rivals::doubt(quoted, is_sure, [first].into_iter().chain(option("place").map(add_parts))),
+    );
 }
 
 /// The sets of names that have votes in different places, if there are several, and whether that deserves a question.
@@ -101,35 +97,12 @@ fn coarsest_column<'p>(places: &[(&PlaceResult<'p>, usize)]) -> Option<(&'p Colu
     let values = |column: &'p Column| {
         let mut sets = BTreeMap::new();
         let stays = |(place, set): &(&PlaceResult, usize)| {
-            std::ptr::eq(place.taken, taken) && *sets.entry(column.name_code(place.row)).or_insert(*set) == *set
+            place.is_of(taken) && *sets.entry(column.name_code(place.row)).or_insert(*set) == *set
         };
         places.iter().all(stays).then_some((column, sets.len()))
     };
     let all = taken.table.columns.iter().filter(may_name).filter_map(values);
     all.min_by_key(|(column, values)| (*values, !roles.places.contains(&column.at)))
-}
-
-/// Doubts stations that each have a result. It is a question if two only write the same people differently.
-pub(super) fn check_stations(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
-    let option = |role| Argument::column(role, column_word(taken.open, column.at));
-    let firsts = || taken.contests().take(MAX_CATEGORIES);
-    let pairs = firsts().flat_map(|full| firsts().map(move |short| ([full, short], full_names(short, full))));
-    let (twins, same): (Vec<_>, Vec<_>) = pairs.filter(|(_, same)| same.len() > 1).unzip();
-    if let Some([one, other]) = twins.first().map(|pair| pair.map(|contest| &contest.title)) {
-        let same: BTreeSet<Argument> = same.into_iter().flatten().collect();
-        let all = taken.reading.roles.contests.iter().map(|at| column_word(taken.open, *at));
-        let ways = [
-            Answer::new([option("station")].into_iter().chain(same), say!("yes, add them up")),
-            Answer::new(
-                [Argument::column("contest", all.collect::<Vec<_>>().join(","))],
-                say!("no, each stands alone"),
-            ),
-        ];
-        return ledger.ask(Check::VoteSplit, &taken.open.called(), twins::question(one, other), ways);
-    }
-    let option = option("station");
-    let text = say!("each station has a result of its own; if they vote together, add {option}");
-    ledger.suggest(Check::VoteSplit, &text, option);
 }
 
 /// Warns if the days of one vote each have a result.
@@ -141,20 +114,8 @@ pub(super) fn check_days(taken: &TableReading, column: &Column, request: &Reques
         !Groups::by(&others, taken.table.rows()).determines(column, Tolerance::Exactly)
     };
     if column.time && divides() && column.texts[1..].iter().all(|cell| is_voting_day(cell)) {
-        let option = Argument::column("place", column_word(taken.open, column.at));
-        let text = say!("each day has a result of its own; if one vote took several days, add {option}");
-        ledger.suggest(Check::VoteSplit, &text, option);
+        ledger.kept_apart(&quoted_values(column), &[taken.open.column_option("place", column.at)]);
     }
-}
-
-/// The options that give the names of one contest as another writes them in `full`.
-fn full_names(short: &Contest, full: &Contest) -> Vec<Argument> {
-    let same = |(_, name, _): &(_, String, _)| {
-        let mut all = full.options.iter().map(|(_, own, _)| own).filter(|own| is_short_for(name, own));
-        let only = all.next().filter(|own| all.next().is_none() && (own.len(), *own) > (name.len(), name))?;
-        Some(Argument::same(name, only))
-    };
-    short.options.iter().filter_map(same).collect()
 }
 
 /// Warns of files with the same choices that each get a result. Sheets have their own check, and in files with the same

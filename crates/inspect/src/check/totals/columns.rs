@@ -12,27 +12,27 @@ use saylau_tally::message::say;
 use super::papers::{Figure, Paper, PlaceResult};
 use super::{apart, dropped, slips, titles};
 use crate::Role;
-use crate::ask::common::counted_in_favour;
+use crate::ask::common::{add_parts, correct_file, counted_in_favour, keep_apart, no_votes};
+use crate::ask::doubt::{Doubt, Sign};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
+use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::column::LooseColumn;
-use crate::check::law::sum;
 use crate::check::options::check_left_out;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::state::MAX_CATEGORIES;
 use crate::state::areas::is_added;
-use crate::state::columns::{column_word, role_of};
+use crate::state::columns::column_word;
 use crate::state::headers::is_flag;
 use crate::state::rows::values;
+use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::{abstains, heads_status};
-use crate::words::header_role;
 use crate::words::rounds::round_named;
 use crate::words::votes::{heads_rejection, heads_units};
-
-use crate::words::wording::{sanitized, value_counts};
-use crate::words::{answer, has, has_digit, is_address, is_all, is_marked, is_unknown_name};
+use crate::words::wording::{quoted_values, value_counts};
+use crate::words::{
+    answer, has, has_any, has_digit, header_role, is_address, is_all, is_any, is_marked, is_unknown_name, sum,
+};
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
 /// rows count.
@@ -48,7 +48,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         }
     }
     for (column, (role, _)) in table.columns.iter().zip(taken.roles().columns) {
-        if Some(column.at) == file && role_of(&open.given, column.at).is_none() {
+        if Some(column.at) == file && open.is_unassigned(column.at) {
             titles::check_files(column, role, request, ledger);
         }
         if request.choices.decides() && !open.applied.filtered.contains(&column.at) && role != Role::Beside {
@@ -57,10 +57,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if role == Role::Beside && open.applied.filtered.contains(&column.at) {
             check_rulings(column, request, ledger);
         }
-        if role_of(&open.given, column.at).is_some()
-            || Some(column.at) == file
-            || open.applied.filtered.contains(&column.at)
-        {
+        if !open.is_unassigned(column.at) || Some(column.at) == file || open.applied.filtered.contains(&column.at) {
             continue;
         }
         let stated = open.statement.as_ref().and_then(|statement| statement.stated(column.at));
@@ -82,7 +79,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
 /// Warns of invalid rows that `--skip` and `--only` leave in a column. Only ballots can be ruled invalid by their status.
 fn check_rulings(column: &Column, request: &Request, ledger: &mut Ledger) {
     let mut left = values(column);
-    left.retain(|(value, _)| is_all(value, "spoilt") || request.hints.invalid.iter().any(|word| word == value));
+    left.retain(|(value, _)| is_all(value, "spoilt") || request.hints.is_invalid(value));
     if !left.is_empty() {
         let (header, values) = (visible(&column.name), value_counts(&left));
         ledger.remark(Check::RowStatus, say!("all rows are counted, although “{header}” has {values}"));
@@ -115,13 +112,13 @@ fn check_role(
     let is_sum = matches!(role.account(), Some(Account::Valid | Account::InBoxes));
     if !is_sum && lacks_header(taken, column) {
         let question = say!("Column {} has figures and no header. Whose are they?", column.at + 1);
-        let unused = Answer::new([Argument::column("none", column_word(open, column.at))], say!("no votes of its own"));
+        let unused = no_votes(open.column_option("none", column.at));
         let (_, line) = table.place(table.head_line.unwrap_or(1));
         ledger.ask(
             Check::UncountedColumn,
             &format!("{}:{line}", open.files[0].path.display()),
             question,
-            [Answer::advice(say!("Correct the file.")), unused],
+            [correct_file(), unused],
         );
     }
     if stated.is_none() {
@@ -158,7 +155,9 @@ fn check_role(
         }
     }
     match (role, stated) {
-        (Role::Contest, Some(Role::Station)) => apart::check_stations(taken, column, ledger),
+        (Role::Contest, Some(Role::Station)) => {
+            ledger.kept_apart(&quoted_values(column), &[open.column_option("station", column.at)])
+        }
         (Role::Contest, _) => apart::check_days(taken, column, request, ledger),
         _ => {}
     }
@@ -181,11 +180,11 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
         && facts.iter().any(|fact| fact.row != facts[0].row)
         && answer(name).is_none();
     if role == Role::Option && may_name_rows {
-        let option = Argument::column("station", column_word(taken.open, column.at));
+        let option = taken.open.column_option("station", column.at);
         let text = say!("“{name}” is counted as votes; if it has the numbers of the places, add {option}");
         ledger.suggest(Check::CodesAsVotes, &text, option);
     } else if role == Role::Option && is_code {
-        let option = Argument::column("none", column_word(taken.open, column.at));
+        let option = taken.open.column_option("none", column.at);
         let text = say!("“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out");
         ledger.suggest(Check::CodesAsVotes, &text, option);
     } else if has_statement
@@ -196,9 +195,7 @@ fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mu
     {
         ledger.remark(
             Check::NameNotCounted,
-            sanitized(&say!(
-                "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
-            )),
+            say!("“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"),
         );
     }
 }
@@ -239,7 +236,7 @@ fn check_votes(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
     if let Some(other) = others().find(|other| is_whole(other) || has_lines(other)).or_else(own) {
         let only = |(column, unused): (&Column, &Column)| {
             let options = [("choice", names), ("votes", column), ("none", unused)];
-            let options = options.map(|(role, column)| Argument::column(role, column_word(taken.open, column.at)));
+            let options = options.map(|(role, column)| taken.open.column_option(role, column.at));
             Answer::new(options, say!("only “{}” counts", column.name))
         };
         ledger.ask(
@@ -267,22 +264,20 @@ fn check_occupations(taken: &TableReading, column: &Column, request: &Request, l
     {
         return;
     }
-    let [unused, used] = ["none", "contest"].map(|role| Argument::column(role, column_word(taken.open, column.at)));
+    let [unused, used] = ["none", "contest"].map(|role| taken.open.column_option(role, column.at));
     let name = &column.name;
     let are_titles = column.texts.iter().any(|text| text.starts_with(char::is_uppercase));
     let fewest = if request.choices.kind == DraftKind::Custom { request.choices.seats } else { Some(2) };
-    if !are_titles && taken.contests().any(|contest| Some(contest.options.len() as u64) < fewest) {
-        ledger.ask(
-            Check::VoteSplit,
-            &taken.open.called(),
-            sanitized(&say!("Does “{name}” say what each candidate stands for?")),
-            [Answer::new([unused], say!("no, all of them stand in one vote")), Answer::new([used], say!("yes"))],
-        );
-    } else {
-        let text =
-            say!("each “{name}” has a result of its own; if this column only describes the candidates, add {unused}");
-        ledger.suggest(Check::VoteSplit, &text, unused);
-    }
+    let is_sure = !are_titles && taken.contests().any(|contest| Some(contest.options.len() as u64) < fewest);
+    let warning =
+        say!("each “{name}” has a result of its own; if this column only describes the candidates, add {unused}");
+    let doubt = Doubt::kept_apart(
+        &quoted_values(column),
+        Sign::Columns.provided(is_sure),
+        add_parts([unused.clone()]),
+        [keep_apart([used])],
+    );
+    ledger.report(&taken.open.called(), Doubt { warning: Remark::new(&warning, [unused]), ..doubt });
 }
 
 /// Whether a column has counts where the candidates of a stated table have theirs, and no name above them.
@@ -339,14 +334,13 @@ fn namesakes(taken: &TableReading, ids: &Column) -> Vec<usize> {
 }
 
 fn ask_about_namesakes(taken: &TableReading, ids: &Column, rows: &[usize], papers: &[Paper], ledger: &mut Ledger) {
-    let is_namesake = |place: &PlaceResult, figure: &Figure| {
-        std::ptr::eq(place.taken, taken) && rows.binary_search(&figure.row).is_ok()
-    };
+    let is_namesake =
+        |place: &PlaceResult, figure: &Figure| place.is_of(taken) && rows.binary_search(&figure.row).is_ok();
     if !papers.iter().any(|paper| paper.depends_on(is_namesake)) {
         let name = taken.table.columns[taken.reading.roles.choices[0]].name_of(rows[0]);
         return ledger.warn(
             Check::Namesakes,
-            sanitized(&say!("“{name}” has two numbers under “{}”, and their votes are added up", ids.name)),
+            say!("“{name}” has two numbers under “{}”, and their votes are added up", ids.name),
         );
     }
     let word = |at: &usize| column_word(taken.open, *at);
@@ -360,7 +354,7 @@ fn ask_about_namesakes(taken: &TableReading, ids: &Column, rows: &[usize], paper
         Answer::new([Argument::column("none", word(&ids.at))], say!("no, add them up")),
     ];
     let question = say!("One name has two numbers under “{}”. Are they two of one name?", ids.name);
-    ledger.ask(Check::Namesakes, &taken.open.called(), sanitized(&question), ways);
+    ledger.ask(Check::Namesakes, &taken.open.called(), question, ways);
 }
 
 /// Passes a column to the ledger if it may say which rows count, such as a status, date or remark.
@@ -376,11 +370,10 @@ fn check_column(
     let is_day = header_role(header) == Some(Role::Time) || documented(header) == Some(Role::Time) || column.time;
     // A column headed "state" is a region, unless its cells are status values.
     let is_region = words::norm(header).split(' ').any(|word| word == "state")
-        && !column.texts.iter().any(|text| is_all(text, "counts") || is_all(text, "void"));
+        && !column.texts.iter().any(|text| is_any(text, &["counts", "void"]));
     let is_remark = column.header.is_none()
         && !is_region
-        && (Word::Notes.heads(header)
-            || ["state", "void", "admits", "remarks"].iter().any(|meaning| has(header, meaning)));
+        && (Word::Notes.heads(header) || has_any(header, &["state", "void", "admits", "remarks"]));
     // Columns of parties, winners and the like may contain any word.
     if matches!(column.header, Some(Header::Party | Header::Choice | Header::List))
         || (!is_remark && has(header, "party"))
@@ -421,16 +414,18 @@ fn check_column(
         let named = [&taken.reading.roles.contests[..], &taken.reading.roles.choices].concat();
         Groups::by(&table.at(&named), table.rows()).determines(column, Tolerance::Exactly)
     };
-    // A name or remark that differs in every row is no category either.
-    let sorts = role.is_none()
-        && !of_choices
-        && (is_remark || 2 * values.len() <= Groups::by(&table.at(&taken.station), table.rows()).count());
+    // A name or remark that differs in every row is no category either, and a program exports many that only describe.
+    let is_category = || {
+        table.rows() <= MAX_TYPED_ROWS
+            && 2 * values.len() <= Groups::by(&table.at(&taken.station), table.rows()).count()
+    };
+    let sorts = role.is_none() && !of_choices && (is_remark || is_category());
     let decides = |value: &str| {
         sorts
             && !(is_remark && value.is_empty())
-            && papers.iter().any(|paper| {
-                paper.depends_on(|place, figure| std::ptr::eq(place.taken, taken) && column.text(figure.row) == value)
-            })
+            && papers
+                .iter()
+                .any(|paper| paper.depends_on(|place, figure| place.is_of(taken) && column.text(figure.row) == value))
     };
     let (file, headers) = (&taken.open.called(), &taken.open.headers);
     ledger.column(

@@ -17,10 +17,10 @@ use crate::ask::{Argument, Check};
 use crate::propose::totals::columns::has_long_codes;
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::Request;
-use crate::state::columns::column_word;
 use crate::state::series::Series;
 use crate::words::wording::range;
-use crate::words::{has_digit, is_unknown_name};
+use crate::words::{has, has_digit, is_unknown_name};
+use saylau_columns::words::Account;
 
 /// Warns of figures that are not counted, although they are headed like the votes beside them.
 pub(super) fn check_column(taken: &TableReading, column: &Column, request: &Request, ledger: &mut Ledger) {
@@ -37,7 +37,9 @@ pub(super) fn check_column(taken: &TableReading, column: &Column, request: &Requ
                 || has_long_codes(column, table.at(counted).whole()))
     };
     let is_next = counted.iter().any(|at| at.abs_diff(column.at) == 1 && is_fellow(at));
-    if is_next && !is_stated && !taken.is_chosen && column.whole() > 0 && !is_unlike() {
+    // A counted name may have a further column, such as its votes in the last election.
+    let is_other = has(&column.name, "serial") || table.at(counted).iter().any(|own| own.name == column.name);
+    if is_next && !is_other && !is_stated && !taken.is_chosen && column.whole() > 0 && !is_unlike() {
         let all: Vec<usize> = (0..table.columns.len()).filter(|at| counted.contains(at) || is_fellow(at)).collect();
         let (name, option) = (&column.name, Argument::column(role, range(&all)));
         let text = say!("“{name}” is not counted as votes, though it is headed like them; to count it, add {option}");
@@ -86,7 +88,8 @@ pub(super) fn check_copies(taken @ TableReading { open, table, reading, .. }: &T
     let roles = &reading.roles;
     let may_have_places = |column: &&Column| {
         let used = [&roles.places, &roles.contests, &roles.regions, &roles.votes];
-        roles.choices.iter().all(|names| column.at < *names)
+        column.account != Some(Account::Electors)
+            && roles.choices.iter().all(|names| column.at < *names)
             && used.iter().all(|used| !used.contains(&column.at))
             && (2..table.rows()).contains(&column.distinct)
     };
@@ -94,7 +97,7 @@ pub(super) fn check_copies(taken @ TableReading { open, table, reading, .. }: &T
         && !taken.is_chosen
         && let Some(places) = table.columns.iter().find(may_have_places)
     {
-        let (name, option) = (&places.name, Argument::column("station", column_word(open, places.at)));
+        let (name, option) = (&places.name, open.column_option("station", places.at));
         let text = say!("rows with the same figures count once, whatever their “{name}”; to add them up, add {option}");
         ledger.suggest(Check::TakenForRepeat, &text, option);
     }
@@ -112,7 +115,9 @@ pub(super) fn check_places(taken: &TableReading, ledger: &mut Ledger) {
             && !says_total(label)
             && if has_numbers { has_digit(label) && !is_numbered } else { is_name(label) }
     };
-    if let Some(label) = taken.total_rows().filter(is_unlabelled).map(|row| place.text(row)).find(is_place) {
+    // Several such sums are no coincidence.
+    let unlabelled = taken.total_rows().filter(is_unlabelled).map(|row| place.text(row));
+    if let [label] = unlabelled.filter(is_place).take(2).collect::<Vec<_>>()[..] {
         let option = Argument::same(label, label);
         let text =
             say!("“{label}” is the sum of other places and is not counted; if it is a place of its own, add {option}");

@@ -9,19 +9,17 @@ use saylau_tally::message::{Message, say};
 
 use super::papers::{Paper, PlaceResult};
 use crate::Role;
-use crate::ask::common::may_be_further_voters;
+use crate::ask::common::{add_parts, may_be_further_voters};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::state::columns::column_word;
 use crate::state::protocol::lines::{
     counts_absent, counts_voters, labelled, may_count_people, of_voters, voters_in_parts,
 };
-use crate::words::has;
 use crate::words::votes::names_box;
 use crate::words::wording::{quoted_names, range};
+use crate::words::{has, has_any, sum};
 
 /// A figure that is this many times the voters is that of a larger area.
 const MAX_VOTERS_PER_ARRIVAL: u64 = 5;
@@ -91,10 +89,7 @@ fn check_lines(taken: &TableReading, request: &Request, ledger: &mut Ledger) -> 
     match &parts[..] {
         [_, ..] if is_open && request.has_quorum() => {
             let ways = [
-                Answer::new(
-                    [Argument::new("voters", sum(parts.iter().map(|(_, own)| *own)))],
-                    say!("yes, add them up"),
-                ),
+                add_parts([Argument::new("voters", sum(parts.iter().map(|(_, own)| *own)))]),
                 Answer::new([all_voters()], say!("all who may vote")),
             ];
             let names = quoted_names(parts.iter().map(|(line, _)| *line));
@@ -120,9 +115,7 @@ fn check_further_list(taken: &TableReading, notes: &[Vec<String>], papers: &[Pap
         .filter(|(label, figure)| has(label, "supplementary") && is_unused(*figure));
     let sentences = notes.iter().flatten().map(String::as_str).filter(|text| may_count_people(text));
     let is_further = |text: &&str| {
-        has(text, "supplementary")
-            && !has(text, "of-which")
-            && ["voters", "lists", "unit"].iter().any(|meaning| has(text, meaning))
+        has(text, "supplementary") && !has(text, "of-which") && has_any(text, &["voters", "lists", "unit"])
     };
     if let Some(text) = lines.map(|(label, _)| label).chain(sentences).find(is_further) {
         ledger.remark(Check::EligibleVoters, may_be_further_voters(&visible(text)));
@@ -132,7 +125,7 @@ fn check_further_list(taken: &TableReading, notes: &[Vec<String>], papers: &[Pap
 /// Doubts a supplementary list of voters that is left out. Unless the other is called the main one, it may include them.
 pub(super) fn check_further_column(taken: &TableReading, column: &Column, ledger: &mut Ledger) {
     let (name, Some(listed)) = (&column.name, taken.accounts.get(&Account::OnList)) else { return };
-    let is_list = has(name, "supplementary") && (has(name, "voters") || has(name, "lists")) && !has(name, "of-which");
+    let is_list = has(name, "supplementary") && (has_any(name, &["voters", "lists"])) && !has(name, "of-which");
     if !is_list
         || column.whole() == 0
         || taken.table.at(listed).iter().any(|own| has(&own.name, "in-all") && !has(&own.name, "main"))
@@ -149,7 +142,7 @@ pub(super) fn check_further_column(taken: &TableReading, column: &Column, ledger
             Check::EligibleVoters,
             &taken.open.called(),
             say!("Are the voters the sum of {names}?"),
-            [Answer::new([option], say!("yes, add them up")), unused],
+            [add_parts([option]), unused],
         );
     } else {
         ledger.remark(Check::EligibleVoters, may_be_further_voters(&visible(name)));
@@ -197,8 +190,7 @@ pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &m
         [(at, Some(Basis::Header))]
             if norm(&taken.table.columns[at].name) == "voters" && !has_line(Account::InBoxes) =>
         {
-            let (header, as_is) =
-                (&taken.table.columns[at].name, Argument::column("on_list", column_word(taken.open, at)));
+            let (header, as_is) = (&taken.table.columns[at].name, taken.open.column_option("on_list", at));
             let ways = [
                 Answer::new(
                     [all_voters()],
@@ -215,5 +207,5 @@ pub(super) fn check_full_turnout(papers: &[Paper], request: &Request, ledger: &m
 }
 
 fn all_voters() -> Argument {
-    Argument::new("voters", "NUMBER").with_placeholder()
+    Argument::placeholder("voters", "NUMBER")
 }

@@ -17,25 +17,23 @@ use super::papers::{Paper, PlaceResult};
 use crate::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::law::sum;
-use crate::check::uncounted::{Tally, Uncounted};
+use crate::check::law::Tally;
+use crate::check::uncounted::Uncounted;
 use crate::open::File;
 use crate::propose::runoff::ByPlace;
 use crate::propose::totals::reading::{self, TableReading};
+use crate::propose::totals::relation::MAX_OFFERED;
 use crate::propose::totals::sheets::is_summary;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::columns::column_word;
 use crate::state::{MAX_ROWS, OpenTable};
 use crate::words::choices::{has_capitals, role};
-use crate::words::whole_number;
-use crate::words::wording::sanitized;
+use crate::words::wording::{file_name, sanitized};
+use crate::words::{sum, whole_number};
 
 /// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
 const TRUNCATION_FACTOR: u64 = 5;
-
-/// The most contests that a question offers.
-pub(super) const MAX_OFFERED: usize = 8;
 
 /// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
 pub(super) fn check(
@@ -75,7 +73,7 @@ pub(super) fn check(
             );
             let correct = Answer::advice(say!("If so, correct it. If not, count without it."));
             let skip = open.files[0].sheet().map(|sheet| leave_out("sheet", sheet));
-            ledger.ask(Check::UncountedTable, &open.called(), sanitized(&question), [correct].into_iter().chain(skip));
+            ledger.ask(Check::UncountedTable, &open.called(), question, [correct].into_iter().chain(skip));
         } else if decides && has_figures_below_names(table) {
             let advice =
                 Answer::advice(say!("If these are votes, give them one header row. If not, count without it."));
@@ -88,9 +86,9 @@ pub(super) fn check(
                 [advice],
             );
         } else if decides && results.iter().any(|taken| is_blank_twin(open, taken)) {
-            ledger.warn(Check::EmptyFile, sanitized(&say!(
+            ledger.warn(Check::EmptyFile, say!(
                 "“{name}” has the headers of the other tables, and no votes; if it should have some, they are missing from this result"
-            )));
+            ));
         } else {
             check_votes(open, results, papers, ledger);
         }
@@ -113,10 +111,10 @@ pub(super) fn check(
             }
             check_zero_formulas(taken, at, ledger);
             if let Some(cell) = decides.then(|| file.unseen().commented()).flatten() {
-                ledger.remark(Check::WorkbookContent, sanitized(&say!(
+                ledger.remark(Check::WorkbookContent, say!(
                     "the figure in {cell} of {} has a comment, which is not read; if that corrects it, write the right figure in the cell",
                     file.public_name()
-                )));
+                ));
             }
         }
     }
@@ -133,7 +131,7 @@ fn check_votes(
     let rows = (0..table.rows().min(MAX_ROWS)).map(|row| table.columns.iter().map(|column| column.text(row)).collect());
     let mut uncounted = Uncounted {
         called: open.called(),
-        file: &files[0].path.file_name().unwrap_or_default().to_string_lossy(),
+        file: &file_name(&files[0].path),
         sheet: files[0].sheet().filter(|_| results.iter().any(|taken| taken.open.files[0].path == files[0].path)),
         rows: [header].into_iter().chain(rows).collect(),
         is_whole: table.rows() <= MAX_ROWS,
@@ -144,23 +142,14 @@ fn check_votes(
     if let Some(taken) = results.iter().find(|taken| lacks_header && own(taken.table) == own(table)) {
         uncounted.borrow_header(&taken.open.headers);
     }
-    let tallies = papers.iter().map(|paper| Tally {
-        names: paper.names.clone(),
-        votes: paper.votes.clone(),
-        invalid: paper.invalid(),
-        law: paper.law,
-    });
+    let tallies: Vec<Tally> = papers.iter().map(|paper| Tally::clone(paper)).collect();
     let columns = results.iter().flat_map(|taken| &taken.table.columns);
     let labels = columns.flat_map(|column| {
         let cells = column.texts.iter().filter(|_| column.kind == Kind::Text || column.header == Some(Header::Place));
         cells.map(AsRef::as_ref).chain([column.name.as_str()])
     });
     let has_all = results.iter().map(reading::label).any(|label| is_summary(&label) || Word::Stage.is_in(&label));
-    uncounted.check(
-        &tallies.collect::<Vec<_>>(),
-        |name| has_all || labels.clone().any(|label| fold(label) == fold(name)),
-        ledger,
-    );
+    uncounted.check(&tallies, |name| has_all || labels.clone().any(|label| fold(label) == fold(name)), ledger);
 }
 
 /// Whether several figures stand right below names, as they do in stacked tables that each have their own header.
@@ -179,7 +168,7 @@ fn has_deciding_invalid(OpenTable { table, .. }: &OpenTable, papers: &[Paper]) -
     let is_total = |row: &usize| table.columns.iter().any(|column| says_total(column.text(*row)));
     let places = || (0..table.rows()).filter(|row| !is_total(row));
     let invalid = sum(table.counting(Account::Invalid).flat_map(|column| places().map(|row| column.number(row))));
-    papers.iter().any(|paper| paper.invalid() == 0 && paper.changes_outcome(&paper.votes, invalid))
+    papers.iter().any(|paper| paper.invalid == 0 && paper.depends_on_invalid(invalid))
 }
 
 /// Asks about a sheet whose only choice is "against all". Its candidates are on another one.
@@ -191,12 +180,7 @@ fn ask_about_lines(taken: &TableReading, ledger: &mut Ledger) {
         let question = say!("The sheet “{sheet}” has “{only}” and no candidates. Do its figures count?");
         let advice =
             Answer::advice(say!("If so, move this line below the candidates, with its figure under their votes."));
-        ledger.ask(
-            Check::UncountedTable,
-            &taken.open.called(),
-            sanitized(&question),
-            [advice, leave_out("sheet", sheet)],
-        );
+        ledger.ask(Check::UncountedTable, &taken.open.called(), question, [advice, leave_out("sheet", sheet)]);
     }
 }
 
@@ -223,7 +207,7 @@ fn is_blank_twin(open: &OpenTable, taken: &TableReading) -> bool {
 
 fn report_no_rows(file: &File, ledger: &mut Ledger) {
     if let Some(sheet) = file.sheet() {
-        ledger.warn(Check::EmptyFile, sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
+        ledger.warn(Check::EmptyFile, say!("the sheet “{sheet}” has a header and no rows"));
     } else {
         let way = Answer::advice(say!("If so, get the whole file. If not, count without it."));
         let skip = leave_out("file", &file.path.file_stem().unwrap_or_default().to_string_lossy());

@@ -8,12 +8,11 @@ use saylau_tally::message::say;
 use super::papers::Paper;
 use crate::ask::Check;
 use crate::ask::ledger::Ledger;
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::protocol::lines;
 use crate::words::choices::{is_head_count, may_be_line, role};
-use crate::words::{has, has_digit, header_role, is_all, whole_number};
+use crate::words::{has, has_any, has_digit, header_role, is_all, sum, whole_number};
 
 /// More files than this are not kept by hand.
 const MAX_FILES: usize = 200;
@@ -31,7 +30,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     let is_whole = taken.open.files.len() == 1
         && taken.elsewhere.is_empty()
         && request.filters.is_empty()
-        && papers.iter().flat_map(|paper| &paper.places).all(|place| std::ptr::eq(place.taken, taken));
+        && papers.iter().flat_map(|paper| &paper.places).all(|place| place.is_of(taken));
     if !is_whole || !request.choices.has_one_vote() {
         return;
     }
@@ -49,7 +48,7 @@ fn check_stations(notes: &[Vec<String>], papers: &[&Paper], ledger: &mut Ledger)
     let [paper] = papers else { return };
     let counts_stations = |(label, _): &(&str, u64)| {
         has(label, "stations")
-            && (has(label, "in-all") || has(label, "how-many"))
+            && (has_any(label, &["in-all", "how-many"]))
             && !has(label, "voters")
             && !has(label, "papers")
     };
@@ -68,9 +67,7 @@ fn check_unknown(notes: &[Vec<String>], papers: &[&Paper], request: &Request, le
         may_be_line(label)
             || is_head_count(label)
             || (header_role(label).is_some() && role(label).is_none())
-            || ["members", "present", "rate", "lead", "how-many", "row-number", "teller"]
-                .iter()
-                .any(|what| has(label, what))
+            || has_any(label, &["members", "present", "rate", "lead", "how-many", "row-number", "teller"])
             || request.filters.iter().any(|filter| filter.fits(label))
     };
     // A single cell is a title, which may end in a number.
@@ -109,7 +106,7 @@ fn clauses(notes: &[Vec<String>], wanted: Says) -> impl Iterator<Item = (&str, u
 /// Warns if the notes give another number of ballots than the table has. Without its invalid ballots it has fewer
 /// anyway, so a quorum or the outcome then has to depend on the difference.
 fn check_ballots(notes: &[Vec<String>], papers: &[&Paper], request: &Request, ledger: &mut Ledger) {
-    let invalid = sum(papers.iter().map(|paper| paper.invalid()));
+    let invalid = sum(papers.iter().map(|paper| paper.invalid));
     let votes = sum(papers.iter().flat_map(|paper| paper.votes.iter().copied()));
     let counted = sum([votes, invalid]);
     // A sentence with a smaller figure speaks of some of the voters.

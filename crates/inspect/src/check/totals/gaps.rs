@@ -2,26 +2,24 @@
 
 use std::collections::BTreeSet;
 
-use saylau_reading::Contest;
 use saylau_reading::column::Figure;
 use saylau_reading::grid::Class;
-use saylau_reading::words;
+use saylau_reading::{Contest, words};
 use saylau_tally::message::{Message, say};
 
 use super::papers::{Paper, PlaceResult};
 use super::places::has_ballots;
-use crate::ask::common::lack_contest;
+use crate::ask::common::{correct_file, lack_contest};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::law::sum;
+use crate::ask::{Argument, Check, Remark};
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
-use crate::words::has_digit;
 use crate::words::wording::sanitized;
+use crate::words::{has_digit, sum};
 
 /// Warns of the first candidate without a figure. The engine does so only if the same table has one for another place.
 pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: &mut Ledger) {
@@ -61,6 +59,9 @@ pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: 
             && table.lines[**row] > table.lines[*row - 1] + 1
     };
     if let Some(&row) = headings.iter().find(follows_gap) {
+        if ledger.has_warning(Check::VotesAddedUp) {
+            return;
+        }
         let (name, place) = (names.name_of(row), taken.open.line_called(table.lines[row]));
         let skip = |row: &usize| filter_option(&taken.open.headers, names.at, names.text(*row), RowFilter::skip);
         let options: Vec<Argument> = headings.iter().map(skip).collect();
@@ -88,7 +89,7 @@ pub(super) fn check_empty(taken: &TableReading, choices: &DraftChoices, ledger: 
         let doubt = no_figure(&name, &taken.open.line_called(line));
         // The law's protocol is signed with a figure in every line.
         if choices.kind != DraftKind::Custom && !taken.elsewhere.is_empty() {
-            ledger.ask(Check::MissingFigure, &taken.open.called(), doubt, [Answer::advice(say!("Correct the file."))]);
+            ledger.ask(Check::MissingFigure, &taken.open.called(), doubt, [correct_file()]);
         } else {
             ledger.remark(Check::MissingFigure, doubt);
         }

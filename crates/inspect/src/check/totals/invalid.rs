@@ -13,11 +13,9 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::request::filters::RowFilter;
-use crate::state::columns::{column_word, role_of};
 use crate::words::choices::is_sentence;
 use crate::words::wording::sanitized;
-use crate::words::{Spoilt, has, is_all};
+use crate::words::{has, is_all};
 
 /// A row or a column of invalid or blank ballots, with the option that leaves it out.
 struct Line<'t> {
@@ -34,17 +32,8 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if taken.accounts.keys().chain(taken.account_rows.values()).all(|line| *line != Account::Invalid) {
             check_uncounted(taken, ledger);
         }
-        if Paper::of_table(papers, taken).any(|paper| paper.invalid() > 0) {
+        if Paper::of_table(papers, taken).any(|paper| paper.invalid > 0) {
             check_absentees(&lines, request, ledger);
-        }
-    }
-    for (written, meant) in &request.hints.same {
-        let is_choice =
-            !request.hints.invalid.contains(meant) && (written == meant || Spoilt::from_cell(meant).is_none());
-        if is_choice && lines.iter().any(|line| line.label == meant) {
-            ledger.remark(Check::OptionEffect, sanitized(&say!(
-                "“{written}” counts as invalid ballots in spite of --same; if these are votes, write the name of their choice in full in the file"
-            )));
         }
     }
 }
@@ -67,7 +56,7 @@ fn check_overlap(file: &str, lines: &[Line], ledger: &mut Ledger) {
             ledger.ask(Check::InvalidOverlap, file, question, ways);
         } else {
             let text = say!("“{label}” may count the same ballots as “{}”; if so, {option} leaves it out", part.label);
-            ledger.remark(Check::InvalidOverlap, Remark::new(&sanitized(&text), [option]));
+            ledger.remark(Check::InvalidOverlap, Remark::new(&text, [option]));
         }
     }
 }
@@ -78,7 +67,7 @@ fn check_uncounted(TableReading { open, table, reading, .. }: &TableReading, led
     let headers = table
         .columns
         .iter()
-        .filter(|column| says_so(&column.name) && column.whole() > 0 && role_of(&open.given, column.at).is_none());
+        .filter(|column| says_so(&column.name) && column.whole() > 0 && open.is_unassigned(column.at));
     let lines = (0..).zip(&reading.facts.choices).filter(|(at, line)| {
         line.account.is_some()
             && says_so(&line.text)
@@ -87,14 +76,13 @@ fn check_uncounted(TableReading { open, table, reading, .. }: &TableReading, led
     for label in headers.map(|column| &column.name).chain(lines.map(|(_, line)| &line.text)) {
         let option = Argument::invalid(label);
         let text = say!("“{label}” is not taken for invalid ballots; if they are, add {option}");
-        ledger.remark(Check::InvalidNotCounted, Remark::new(&sanitized(&text), [option]));
+        ledger.remark(Check::InvalidNotCounted, Remark::new(&text, [option]));
     }
 }
 
 /// Warns of absent members among the invalid ballots. They could make up a quorum or raise a majority.
 fn check_absentees(lines: &[Line], request: &Request, ledger: &mut Ledger) {
-    let is_open =
-        |line: &&Line| is_all(line.label, "absent") && !request.hints.invalid.iter().any(|word| word == line.label);
+    let is_open = |line: &&Line| is_all(line.label, "absent") && !request.hints.is_invalid(line.label);
     for Line { label, option, .. } in lines.iter().filter(is_open) {
         ledger.remark(Check::BlankBallots, counted_as_blank(label, option.clone()));
     }
@@ -107,15 +95,15 @@ fn lines<'t>(taken: &'t TableReading) -> Vec<Line<'t>> {
     let of_column = |at: &usize| Line {
         label: &table.columns[*at].name,
         ballots: table.columns[*at].whole(),
-        option: Argument::column("none", column_word(open, *at)),
+        option: open.column_option("none", *at),
     };
-    let mut lines: Vec<Line> = columns.filter(|at| role_of(&open.given, **at).is_none()).map(of_column).collect();
+    let mut lines: Vec<Line> = columns.filter(|at| open.is_unassigned(**at)).map(of_column).collect();
     let rows = || taken.account_rows.iter().filter(|(_, account)| matches!(account, Account::Invalid | Account::Blank));
     if let [names] = reading.roles.choices[..] {
         for (label, _) in rows() {
             let facts =
                 reading.facts.list.iter().filter(|fact| reading.facts.choices[fact.choice as usize].text == *label);
-            let option = RowFilter::skip(&column_word(open, names), label).option();
+            let option = open.skip_option(names, label);
             lines.push(Line { label, ballots: facts.map(|fact| u128::from(fact.figure)).sum(), option });
         }
     }

@@ -1,13 +1,13 @@
 //! Checks whether the label of a place says that its figures are no further votes.
 
 use saylau_reading::column::Kind;
-use saylau_reading::words::{self};
+use saylau_reading::words;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
 use super::places::{has_ballots, place_option, skip_option};
-use crate::ask::common::as_counted;
+use crate::ask::common::{as_counted, correct_file};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
 use crate::check::notes::not_applied;
@@ -16,7 +16,7 @@ use crate::request::filters::RowFilter;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::notes::split_remark;
 use crate::words::times::days_in;
-use crate::words::{count_distinct, has, has_digit, is_all};
+use crate::words::{count_distinct, has, has_any, has_digit, is_all, is_any};
 
 /// More labels unlike the others are no exceptions.
 pub(super) const MAX_EXCEPTIONS: usize = 2;
@@ -39,9 +39,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         // A further number is a further station, and so is an amended protocol whose original is left out.
         let repeats = |(other, _): &(&str, _)| label.strip_prefix(other).is_some_and(|rest| rest.starts_with(' '));
         let is_known = || {
-            (has_digit(label) && !all.iter().any(repeats))
-                || words::is_way(label)
-                || ["way", "remote"].iter().any(|meaning| has(label, meaning))
+            (has_digit(label) && !all.iter().any(repeats)) || words::is_way(label) || has_any(label, &["way", "remote"])
         };
         (are_exceptions || all.len() <= MAX_TYPED_ROWS)
             && request.is_unreconciled()
@@ -75,10 +73,7 @@ pub(super) fn doubt_station(
     let label = visible(label);
     match (skip, counts.filter(|_| paper.law.request.is_unreconciled())) {
         (skip, Some(counts)) => {
-            let skip = skip.map_or_else(
-                || Answer::advice(say!("Correct the file.")),
-                |skip| Answer::new([skip], say!("leave it out")),
-            );
+            let skip = skip.map_or_else(|| correct_file(), |skip| Answer::new([skip], say!("leave it out")));
             let question = say!("“{label}” may be no station, and the outcome depends on it. Does it count?");
             ledger.ask(Check::DoubtfulStation, &paper.file(), question, [skip, counts]);
         }
@@ -112,9 +107,7 @@ fn wording(label: &str) -> impl Iterator<Item = char> {
 }
 
 fn is_annulled(label: &str, place: &PlaceResult) -> bool {
-    let says_so = |text: &str| {
-        has(text, "annulled") || has(text, "uncounted") || is_all(text, "void") || is_all(text, "practice")
-    };
+    let says_so = |text: &str| has_any(text, &["annulled", "uncounted"]) || is_any(text, &["void", "practice"]);
     has(label, "reference")
         || is_all(label, "example")
         || readings(label).any(|(_, remark)| {
@@ -130,7 +123,7 @@ fn describes_candidates(label: &str, place: &PlaceResult, paper: &Paper) -> bool
     !has_digit(label)
         && ((figures.len() > 2 && figures.iter().zip(1..).all(|(figure, rank)| *figure == rank) && is_tiny())
             || words::is_before(label)
-            || ["of-person", "onlookers", "of-which", "statistic"].iter().any(|meaning| is_all(label, meaning)))
+            || is_any(label, &["of-person", "onlookers", "of-which", "statistic"]))
 }
 
 /// A label up to its last digit, and the remark after that.

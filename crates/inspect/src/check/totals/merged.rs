@@ -9,9 +9,10 @@ use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper};
 use crate::Role;
-use crate::ask::common::may_name_votes;
+use crate::ask::common::{add_parts, each_sheet_alone, may_name_votes};
+use crate::ask::doubt::{Doubt, Sign};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
+use crate::ask::{Argument, Check};
 use crate::check::column::is_harmless;
 use crate::open::cut;
 use crate::propose::totals::reading::TableReading;
@@ -20,7 +21,6 @@ use crate::request::choices::DraftKind;
 use crate::request::filters::{RowFilter, filter_option};
 use crate::state::MAX_CATEGORIES;
 use crate::state::areas::is_added;
-use crate::state::columns::role_of;
 use crate::words::choices::{has_yes, role};
 use crate::words::votes::{heads_units, is_way_of_voting, names_place};
 use crate::words::wording::{quoted_names, range};
@@ -47,7 +47,7 @@ fn check_columns(taken: &TableReading, paper: &Paper, kind: DraftKind, ledger: &
         (reading.roles.choices.first().map_or(0, |at| *at), has_yes(paper.names.iter().copied()));
     for (column, (role, _)) in table.columns[..names].iter().zip(taken.roles().columns) {
         let labels = || column.texts[1..].iter().map(AsRef::as_ref);
-        let is_open = role_of(&open.given, column.at).is_none()
+        let is_open = open.is_unassigned(column.at)
             && !is_added(table, column.at)
             && (2..=MAX_CATEGORIES.min(table.rows() / 2)).contains(&column.distinct)
             && header_role(&column.name).is_none_or(|role| matches!(role, Role::Contest | Role::Choice))
@@ -81,8 +81,7 @@ fn check_headings(
 ) {
     // `--column none=title` leaves that column without its name.
     let has_titles = table.title_column().is_some() || open.headers.last().is_some_and(|header| header == "title");
-    let is_open =
-        !(has_titles || table.turned || open.is_cut_out() || request.choices.told().any(|told| told.names_sheets()));
+    let is_open = !(has_titles || table.turned || open.is_cut_out() || request.choices.names_sheets());
     let ([file], true) = (&open.files[..], is_open) else { return };
     let sections = cut::tables(file).filter(|tables| cut::are_sections(tables)).unwrap_or_default();
     let sections: Vec<_> = sections.iter().filter_map(|file| file.cut.as_ref()).filter(|own| own.is_titled).collect();
@@ -99,21 +98,13 @@ fn check_headings(
         return;
     }
     let (names, are_shared) = (quoted_names(titles()), share_names(taken, paper, section));
-    if request.choices.kind != DraftKind::Custom && !are_shared {
+    let is_by_law = request.choices.kind != DraftKind::Custom;
+    if !are_shared || !(is_by_law || titles().any(|title| names_place(title) || is_way_of_voting(title))) {
+        let skips =
+            titles().map(|title| filter_option(&open.headers, taken.reading.roles.choices[0], title, RowFilter::skip));
         // The ballot paper of a constituency has no headings.
-        let column = taken.reading.roles.choices[0];
-        let skips = titles().map(|title| filter_option(&open.headers, column, title, RowFilter::skip));
-        let ways = [
-            Answer::new([Argument::column("contest", "file")], say!("yes")),
-            Answer::new(skips, say!("no, all of them stand in one vote")),
-        ];
-        ledger.ask(Check::VotesAddedUp, &open.called(), say!("Do {names} each head a constituency?"), ways);
-    } else if request.choices.kind == DraftKind::Custom
-        && !(are_shared && titles().any(|title| names_place(title) || is_way_of_voting(title)))
-    {
-        let option = Argument::column("contest", "file");
-        let text = say!("the rows below {names} count as one vote; if each heads a vote of its own, add {option}");
-        ledger.suggest(Check::VotesAddedUp, &text, option);
+        let sign = Sign::Tables.provided(is_by_law);
+        ledger.report(&open.called(), Doubt::added_up(&names, sign, Some(add_parts(skips)), [each_sheet_alone()]));
     }
 }
 

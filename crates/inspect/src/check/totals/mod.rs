@@ -10,9 +10,7 @@ mod frame;
 pub(crate) mod further_tables;
 pub(crate) mod gaps;
 mod invalid;
-pub(crate) mod joined;
 mod labels;
-pub(crate) mod long;
 mod merged;
 mod motions;
 mod names;
@@ -33,10 +31,8 @@ mod titles;
 mod unplaced;
 mod unused;
 mod ways;
-pub(crate) mod weights;
 pub(crate) mod wholes;
 mod worded;
-pub(crate) mod workbooks;
 
 use saylau_tally::message::say;
 
@@ -97,7 +93,7 @@ pub(crate) fn check(
             ways::check_columns(taken, papers, request, ledger);
             super::transposed::check_totals(taken, request, ledger);
             invalid::check(taken, papers, request, ledger);
-            long::tell_of_unchecked(taken, ledger);
+            rows::tell_of_unchecked(taken, ledger);
             rows::check_second_reports(taken, ledger);
             rows::check_notes(taken, papers, request, ledger);
             notes::check(taken, papers, request, ledger);
@@ -134,22 +130,23 @@ pub(crate) fn check(
         files::check_single_contest(results, together, &request.choices, ledger);
     }
     let are_apart = has_runoff || added::check(results, papers, request, ledger);
+    let everywhere = outsiders::on_every_paper(papers);
     for paper in papers {
         if !are_apart {
             apart::check_rivals(paper, request, ledger);
         }
         places::check(paper, request, ledger);
-        outsiders::check_leader(paper, request, ledger);
-        outsiders::check_lines(paper, request, ledger);
+        outsiders::check_leader(paper, &everywhere, request, ledger);
+        outsiders::check_lines(paper, &everywhere, request, ledger);
         outsiders::check_left_out(paper, request, ledger);
         outsiders::check_stations(paper, request, ledger);
         outsiders::check_people_as_places(paper, request, ledger);
         wholes::check_counted_totals(paper, ledger);
         if request.choices.decides() {
             wholes::check_last_place(paper, ledger);
+            sums::check_column_numbers(paper, ledger);
+            sums::check_blank(paper, ledger);
         }
-        sums::check_column_numbers(paper, ledger);
-        sums::check_blank(paper, ledger);
     }
 }
 

@@ -11,21 +11,20 @@ use saylau_tally::message::say;
 
 use super::papers::Paper;
 use super::wholes::ask_if_total;
-use crate::ask::common::{add_up, are_parts, count_apart};
+use crate::ask::common::{add_parts, add_up, correct_file, count_apart, keep_apart};
+use crate::ask::doubt::{Doubt, Evidence, Sign};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::copies::both_counted;
-use crate::check::law::sum;
+use crate::check::law::Tally;
 use crate::propose::totals::reading::TableReading;
 use crate::propose::totals::sheets::are_places;
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
-use crate::state::columns::{column_word, role_of};
 use crate::state::protocol::lines;
 use crate::words::tallies::outcome;
 use crate::words::votes::{heads_motions, is_way_of_voting};
-use crate::words::wording::{quoted_names, range};
-use crate::words::{answer, count_distinct, has};
+use crate::words::wording::{quoted_names, quoted_values, range};
+use crate::words::{answer, count_distinct, has, has_any, sum};
 
 pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     if !request.choices.answers() {
@@ -71,16 +70,13 @@ fn check_repeated(TableReading { open, table, reading, .. }: &TableReading, pape
         }
         let [one, other] = [first, again].map(|row| visible(&open.line_called(table.lines[row])));
         let decides = || [first, again].iter().any(|row| paper.depends_on(|_, figure| figure.row == *row));
-        if role_of(&open.given, reading.roles.choices[0]).is_none() && (table.columns.iter().all(is_alike) || decides())
-        {
-            let ways = [
-                Answer::advice(say!("If so, take the row that does not count out of the file.")),
-                Answer::new([Argument::column("option", range(&reading.roles.choices))], say!("no, add them up")),
-            ];
-            ledger.ask(Check::CountedTwice, &open.called(), say!("{} may be {} once more. Is it?", other, one), ways);
-        } else {
-            ledger.remark(Check::CountedTwice, both_counted(&one, &other));
-        }
+        let is_open = open.is_unassigned(reading.roles.choices[0]);
+        let evidence = Evidence::certain_if(is_open && (table.columns.iter().all(is_alike) || decides()));
+        let ways = [
+            Answer::advice(say!("If so, take the row that does not count out of the file.")),
+            Answer::new([Argument::column("option", range(&reading.roles.choices))], say!("no, add them up")),
+        ];
+        ledger.report(&open.called(), Doubt::repeated([&one, &other], evidence, false, ways));
     }
 }
 
@@ -104,7 +100,7 @@ fn check_total(taken: &TableReading, papers: &[&Paper], ledger: &mut Ledger) {
 fn check_unread(taken: &TableReading, ledger: &mut Ledger) {
     let mut notes = taken.open.rows(taken.table.others.iter().map(|(line, _)| *line)).into_iter();
     if let Some((line, _)) =
-        notes.find(|(_, row)| row.cells.iter().any(|cell| has(cell, "outcome") || has(cell, "unanimous")))
+        notes.find(|(_, row)| row.cells.iter().any(|cell| has_any(cell, &["outcome", "unanimous"])))
     {
         let place = visible(&taken.open.line_called(line));
         ledger.remark(
@@ -128,13 +124,8 @@ fn check_attendance(taken: &TableReading, request: &Request, ledger: &mut Ledger
     let Some((title, votes)) = all.find(|(_, votes)| *votes > people) else { return };
     let doubt = say!("“{title}” has more votes ({votes}) than the file has voters ({people}); check both figures");
     if taken.open.is_minutes() {
-        let entitled = Answer::new([Argument::new("voters", "N").with_placeholder()], say!("how many may vote"));
-        ledger.ask(
-            Check::TooManyBallots,
-            &taken.open.called(),
-            doubt,
-            [Answer::advice(say!("Correct the file.")), entitled],
-        );
+        let entitled = Answer::new([Argument::placeholder("voters", "N")], say!("how many may vote"));
+        ledger.ask(Check::TooManyBallots, &taken.open.called(), doubt, [correct_file(), entitled]);
     } else {
         ledger.remark(Check::TooManyBallots, doubt);
     }
@@ -152,9 +143,9 @@ fn check_outcome(paper: &Paper, ledger: &mut Ledger) {
     let [(is_carried, said)] = Vec::from_iter(stated)[..] else { return };
     let (answers, others): (Vec<_>, Vec<_>) =
         paper.names.iter().copied().zip(paper.votes.iter().copied()).partition(|(name, _)| answer(name).is_some());
-    let (names, votes): (Vec<_>, Vec<_>) = answers.into_iter().unzip();
-    let no_votes = sum(others.iter().map(|(_, votes)| *votes).chain([paper.invalid()]));
-    if paper.law.adopts(&names, (&votes, no_votes)) == Some(!is_carried) {
+
+    let no_votes = sum(others.iter().map(|(_, votes)| *votes).chain([paper.invalid]));
+    if Tally::new(answers, no_votes, paper.law).adopts() == Some(!is_carried) {
         let (title, said) = (visible(&paper.title), visible(said));
         ledger.remark(Check::OutcomeDiffers, say!("the file says “{said}” of “{title}”, and its votes say otherwise; check its figures and the majority that it needs"));
     }
@@ -182,21 +173,18 @@ fn check_added_up(taken: &TableReading, ledger: &mut Ledger) {
     let is_added = |column: &&Column| {
         (2..column.filled).contains(&column.distinct)
             && heads_motions(&column.name)
-            && role_of(&open.given, column.at).is_none()
+            && open.is_unassigned(column.at)
             && !Groups::by(&table.at(&reading.roles.contests), table.rows()).determines(column, Tolerance::Exactly)
     };
     let mut labels = table.columns[..reading.roles.choices.first().copied().unwrap_or(0)]
         .iter()
         .filter(|column| column.kind == Kind::Text && taken.is_wide() && !taken.is_chosen);
     if let Some(column) = labels.find(is_added) {
-        let names = quoted_names(column.texts[1..].iter().map(AsRef::as_ref));
-        let answer = |role, meaning| Answer::new([Argument::column(role, column_word(open, column.at))], meaning);
-        let ways = [answer("contest", say!("no, each stands alone")), answer("place", say!("yes, add them up"))];
-        ledger.ask(
-            Check::VotesAddedUp,
+        let names = quoted_values(column);
+        let [place, contest] = ["place", "contest"].map(|role| [open.column_option(role, column.at)]);
+        ledger.report(
             &open.called(),
-            say!("{names} are different votes by their names. Are they places of one vote?"),
-            ways,
+            Doubt::added_up(&names, Sign::Names, Some(add_parts(place)), [keep_apart(contest)]),
         );
     }
 }
@@ -205,18 +193,11 @@ fn check_added_up(taken: &TableReading, ledger: &mut Ledger) {
 fn check_files(TableReading { open, table, reading, .. }: &TableReading, request: &Request, ledger: &mut Ledger) {
     let files = || open.files.iter().map(|file| file.name.as_str());
     let are_added = open.has_motions && table.file_column().is_some_and(|file| reading.roles.places.contains(&file.at));
-    if !are_added || request.choices.told().any(|told| told.names_files()) || files().all(is_way_of_voting) {
+    if !are_added || request.choices.names_files() || files().all(is_way_of_voting) {
         return;
     }
-    let names = quoted_names(files());
-    if open.is_minutes() {
-        ledger.ask(Check::VotesAddedUp, &open.called(), are_parts(&names), [add_up(), count_apart()]);
-    } else {
-        ledger.remark(
-            Check::VotesAddedUp,
-            say!("{names} are added up as places; if they are different votes, count each by itself"),
-        );
-    }
+    let sign = Sign::Tables.provided(open.is_minutes());
+    ledger.report(&open.called(), Doubt::added_up(&quoted_names(files()), sign, Some(add_up()), [count_apart()]));
 }
 
 /// Warns of the first motion that some of the places lack. It may be spelt otherwise there.

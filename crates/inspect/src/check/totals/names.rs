@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_columns::cell::is_spreadsheet_error;
 use saylau_reading::words::{self, Header};
 use saylau_sheets::alike::fold;
 use saylau_statement::Statement;
@@ -10,18 +9,18 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
+use crate::ask::common::no_votes;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::names::{Figures, Names, Origin, Rows, ask_if_same};
+use crate::check::law::Tally;
+use crate::check::names::{Names, Origin, Rows, ask_if_same};
+use crate::propose::totals::long::are_plain;
 use crate::propose::totals::reading::TableReading;
-use crate::request::filters::RowFilter;
 use crate::request::{Purpose, Request};
-use crate::state::columns::column_word;
 use crate::state::headers::sole_candidate;
 use crate::words::answer;
-use crate::words::choices::{abstains, is_account_name};
-use crate::words::near::{folded_words, may_be_local_spelling, may_be_same_name};
-use crate::words::neighbours::near_names;
+use crate::words::choices::abstains;
+use crate::words::near::{folded_words, may_be_same_name};
 
 impl Rows for Paper<'_> {
     fn never_meet(&self, one: &str, other: &str) -> bool {
@@ -37,7 +36,7 @@ impl Rows for Paper<'_> {
 
     fn leave_out(&self, name: &str) -> Option<Answer> {
         let option = exclude_option(self, self.names.iter().position(|other| *other == name)?)?;
-        Some(Answer::new([option], say!("no votes of its own")))
+        Some(no_votes(option))
     }
 
     fn location(&self, name: &str) -> Option<String> {
@@ -51,9 +50,8 @@ impl Rows for Paper<'_> {
 
 impl Paper<'_> {
     pub(crate) fn to_names(&self) -> Names<'_> {
-        let figures = Figures { names: self.names.clone(), votes: self.votes.clone(), invalid: self.invalid() };
         let (mut names, first) =
-            (Names::new(self.file(), vec![figures], Origin::Totals, self, self.law), self.places[0].taken);
+            (Names::new(self.file(), vec![Tally::clone(self)], Origin::Totals, self, self.law), self.places[0].taken);
         names.is_about_one = first.is_wide() && sole_candidate(first.table).is_some();
         names.is_protocol = self.is_protocol();
         names.are_typed = first.reading.facts.ballots && !first.is_wide();
@@ -161,21 +159,10 @@ pub(super) fn exclude_option(paper: &Paper, name: usize) -> Option<Argument> {
     let columns = taken.table.at(&taken.reading.roles.choices);
     if taken.is_wide() {
         let column = columns.iter().find(|column| column.name == paper.names[name])?;
-        return Some(Argument::column("none", column_word(taken.open, column.at)));
+        return Some(taken.open.column_option("none", column.at));
     }
     let (column, figure) = (columns.last()?, figures.iter().find(|figure| figure.name == name)?);
-    Some(RowFilter::skip(&column_word(taken.open, column.at), &visible(column.text(figure.row))).option())
-}
-
-/// Whether no check has anything to say of these names. Alike ones are two candidates if they `meet` in a place.
-pub(super) fn are_plain(names: &BTreeSet<&str>, meet: impl Fn(&str, &str) -> bool) -> bool {
-    near_names(names.iter().copied()).iter().all(|(name, near)| {
-        !is_spreadsheet_error(name)
-            && !is_account_name(name)
-            && !near
-                .iter()
-                .any(|other| fold(name) == fold(other) || (may_be_local_spelling(name, other) && !meet(name, other)))
-    })
+    Some(taken.open.skip_option(column.at, &visible(column.text(figure.row))))
 }
 
 /// Whether the names of these tables [are plain](are_plain), as far as the first place of each contest shows.

@@ -16,7 +16,6 @@ use crate::check::notes::{Notes, not_applied};
 use crate::open::Row;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::state::columns::role_of;
 use crate::state::protocol::lines::may_count_people;
 use crate::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use crate::words::choices::is_sentence;
@@ -37,7 +36,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     for column in others.map(|(column, _)| column).chain(&taken.open.remarks) {
         let may_have_notes =
             taken.table.rows() <= MAX_TYPED_ROWS || column.filled < taken.table.rows() || heads_notes(column);
-        if column.kind == Kind::Text && may_have_notes && role_of(&taken.open.given, column.at).is_none() {
+        if column.kind == Kind::Text && may_have_notes && taken.open.is_unassigned(column.at) {
             annotated.check_column(column, ledger);
         }
     }
@@ -130,7 +129,7 @@ impl Annotated<'_> {
 
     /// Whether an outcome is another without the votes of the file with this index.
     fn depends_on_file(&self, file: usize) -> bool {
-        let is_own = |place: &PlaceResult| std::ptr::eq(place.taken, self.taken) && place.line().0 == file;
+        let is_own = |place: &PlaceResult| place.is_of(self.taken) && place.line().0 == file;
         self.papers.iter().any(|paper| paper.depends_on(|place, _| is_own(place)))
     }
 
@@ -138,7 +137,7 @@ impl Annotated<'_> {
         let TableReading { open, table, .. } = self.taken;
         let (mut noted, mut unknown) = (BTreeMap::new(), BTreeSet::new());
         for paper in &self.papers {
-            let places = paper.places.iter().filter(|place| std::ptr::eq(place.taken, self.taken));
+            let places = paper.places.iter().filter(|place| place.is_of(self.taken));
             for figure in
                 places.flat_map(|place| &place.figures).filter(|own| own.votes > 0 && column.cells[own.row] > 0)
             {
@@ -161,9 +160,8 @@ impl Annotated<'_> {
             }
         }
         let decides = |code: &u32| {
-            let has_note = |place: &PlaceResult, figure: &Figure| {
-                std::ptr::eq(place.taken, self.taken) && column.cells[figure.row] == *code
-            };
+            let has_note =
+                |place: &PlaceResult, figure: &Figure| place.is_of(self.taken) && column.cells[figure.row] == *code;
             self.papers.iter().any(|paper| paper.depends_on(has_note))
         };
         let is_exception = 2 * column.cells.iter().filter(|code| unknown.contains(code)).count() <= table.rows();

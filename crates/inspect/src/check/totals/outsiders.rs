@@ -1,7 +1,6 @@
 //! Checks whether a candidate may be a total, or a number of voters or ballots in words that nobody listed, and
 //! whether what is taken for the voters may be a list.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::Column;
@@ -11,26 +10,32 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::names::exclude_option;
-use super::papers::{Figure, Paper, PlaceResult};
+use super::papers::{Paper, PlaceResult};
 use super::places::has_ballots;
-use crate::ask::common::{is_not_counted, is_on_the_paper};
+use crate::ask::common::{is_not_counted, is_on_the_paper, no_votes};
+use crate::ask::doubt::{Doubt, Evidence};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::law::sum;
 use crate::check::names::Names;
-use crate::check::same_choices::pairs;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::request::filters::RowFilter;
-use crate::state::columns::{column_word, role_of};
 use crate::words::choices::{
-    abstains, has_capitals, is_full_name, is_personal_name, is_verb_form, names_station, role,
+    abstains, has_capitals, is_full_name, is_mostly_known, is_personal_name, names_station, role,
 };
-use crate::words::wording::{range, sanitized};
-use crate::words::{answer, has, header_role, is_all};
+use crate::words::wording::range;
+use crate::words::{answer, has, has_any, header_role, sum};
 
-/// Warns of a leader whose figures, wording or position suit a line of the protocol.
-pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+/// With more names than this, an odd one is reported only if the outcome depends on it.
+const FEW_NAMES: usize = 12;
+
+/// The names that all `papers` have. Only these can be lines of the protocol, whose form is the same everywhere.
+pub(super) fn on_every_paper<'p>(papers: &[Paper<'p>]) -> BTreeSet<&'p str> {
+    let all = papers.iter().map(|paper| paper.names.iter().copied().collect::<BTreeSet<_>>());
+    all.reduce(|shared, own| &shared & &own).unwrap_or_default()
+}
+
+/// Warns of a leader who has the figures of a total, or of the voters.
+pub(super) fn check_leader(paper: &Paper, everywhere: &BTreeSet<&str>, request: &Request, ledger: &mut Ledger) {
     let leader = (0..paper.names.len()).max_by_key(|name| paper.votes[*name]);
     let has_rivals = paper.votes.iter().filter(|votes| **votes > 0).count() > 2;
     let is_stated = paper.places[0].taken.open.statement.is_some();
@@ -46,119 +51,71 @@ pub(super) fn check_leader(paper: &Paper, request: &Request, ledger: &mut Ledger
         );
         ledger.suggest(Check::CandidateMayBeTotal, &text, option);
     } else if paper.places.iter().any(|place| place.taken.has_doubtful_leader)
-        || (is_open && may_be_voters(paper, at, request))
+        || (is_open && everywhere.contains(name) && may_be_voters(paper, at, request))
     {
         let text = say!(
             "“{name}” leads by far in every place; if this column counts voters or ballots, {option} leaves it out"
         );
         ledger.warn(Check::CandidateMayBeTotal, Remark::new(&text, [option]));
-    } else if is_open && leads_from_outside(paper, at, request) {
-        let text = say!(
-            "“{name}” leads in every place and is unlike the other candidates; if it counts voters or ballots, {option} leaves it out"
-        );
-        ledger.suggest(Check::ProtocolLine, &text, option);
     }
 }
 
-/// Warns of names that may be lines of the protocol: a phrase among people, a bare word beside them, and a first or last
-/// name that is unlike the others and, without leading everywhere, takes a seat or denies a majority.
-pub(super) fn check_lines(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    if request.hints.candidates.is_some() {
+/// Doubts the names that may be lines of the protocol, because of their wording or their position.
+pub(super) fn check_lines(paper: &Paper, everywhere: &BTreeSet<&str>, request: &Request, ledger: &mut Ledger) {
+    if request.hints.candidates.is_some() || !request.choices.decides() {
         return;
     }
-    let names =
-        (request.choices.decides() && !paper.names.iter().all(|name| has_capitals(name))).then(|| paper.to_names());
+    let names = (!paper.names.iter().all(|name| has_capitals(name))).then(|| paper.to_names());
     let phrases = names.as_ref().map(Names::phrases).unwrap_or_default();
     let is_reconciled = request.choices.has_one_vote() && has_ballots(&paper.places[0]);
-    let is_odd_end = |at: usize| {
-        [0, paper.names.len() - 1].contains(&at)
-            && !is_reconciled
-            && !paper.places.iter().all(|place| leads(place, at))
-            && (is_outside(paper, at, is_full_name) || is_outside(paper, at, has_capitals) || stands_apart(paper, at))
-            && role(paper.names[at]).is_none()
-            && paper.depends_on(|_, figure| figure.name == at)
+    let is_person = |name: &str| {
+        role(name).is_none()
+            && !Word::Rest.is(name)
+            && !Word::Unnamed.is(name)
+            && !(request.choices.answers() && abstains(name))
     };
-    let is_person =
-        |name: &&str| role(name).is_none() && !Word::Rest.is(name) && !(request.choices.answers() && abstains(name));
     let (full, bare): (Vec<&str>, Vec<&str>) =
-        paper.names.iter().copied().filter(is_person).partition(|name| is_full_name(name));
-    // Blank ballots under an unknown word add up as votes do, and the number of tellers hardly shows in the sum.
-    let is_odd_word = |at: usize| {
-        request.choices.decides()
-            && !paper.law.are_lists
-            && full.len() > 1
-            && bare == [paper.names[at]]
-            && (at + 1 == paper.names.len() || (at == 0 && !is_reconciled))
-            && paper.votes[at] > 0
-    };
-    // Such lines stand before or after all candidates.
-    let is_odd_term = |at: usize| {
-        let is_term = |name: &str| is_verb_form(name) || is_all(name, "stock");
-        let beside = |names: &[&str]| names.iter().all(|name| is_term(name) || !is_person(name));
-        request.choices.decides()
-            && !paper.law.are_lists
-            && paper.votes[at] > 0
-            && is_person(&paper.names[at])
-            && is_term(paper.names[at])
-            && beside(&paper.names[..at]) != beside(&paper.names[at..])
-    };
-    // Under the law every candidate has a full name, but a society may vote on anything.
-    let is_asked = |at: usize| {
-        let is_open = !request.choices.describe_votes();
-        let is_first_and_least = at == 0 && paper.votes.iter().all(|votes| *votes >= paper.votes[at]);
-        !is_reconciled
-            && (stands_apart(paper, at)
-                || lacks_total(paper, at)
-                || (is_open && (is_sum(paper, at) || is_lead(paper, at)))
-                || (is_open && has(paper.names[at], "members") && may_be_voters(paper, at, request))
-                || (is_first_and_least && (request.choices.kind != DraftKind::Custom || is_odd_end(at))))
-    };
+        paper.names.iter().copied().filter(|name| is_person(name)).partition(|name| is_full_name(name));
     let has_sides = [true, false].map(Some).iter().all(|side| paper.names.iter().any(|name| answer(name) == *side));
-    // A third choice stands next to yes and no.
-    let is_far_from_sides =
-        |at: usize| has_sides && !request.choices.answers() && is_person(&paper.names[at]) && stands_apart(paper, at);
-    for (at, name) in paper.names.iter().enumerate() {
-        let is_far = is_far_from_sides(at);
-        if (phrases.contains(name) || is_far || is_odd_word(at) || is_odd_end(at) || is_odd_term(at))
-            && !request.hints.explains(name)
-            && let Some(option) = exclude_option(paper, at)
-        {
-            if (is_odd_word(at) && is_asked(at)) || is_far || follows_spoilt_heading(paper, at) {
-                let ways = [
-                    Answer::new([option], say!("no votes of its own")),
-                    Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
-                    Answer::new([Argument::same(name, name)], say!("a candidate or list of this name")),
-                ];
-                let question = say!("“{name}” is unlike the candidates. What is it?");
-                ledger.ask(Check::ProtocolLine, &paper.file(), sanitized(&question), ways);
-            } else {
-                let text = say!(
-                    "“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out",
-                    option
-                );
-                ledger.suggest(Check::ProtocolLine, &text, option);
-            }
+    // Among many names, some look odd by chance. The engine checks a stated sum of valid votes.
+    let is_telling = paper.names.len() <= FEW_NAMES && !paper.places[0].taken.accounts.contains_key(&Account::Valid);
+    for (at, name) in paper.names.iter().copied().enumerate() {
+        if !everywhere.contains(name) || !is_person(name) || request.hints.explains(name) || paper.votes[at] == 0 {
+            continue;
+        }
+        // Blank ballots under an unknown word add up as votes do, and the number of tellers hardly shows in the sum.
+        let is_odd_word = !paper.law.are_lists
+            && full.len() > 1
+            && bare == [name]
+            && (at + 1 == paper.names.len() || (at == 0 && !is_reconciled));
+        let is_apart = stands_apart(paper, at);
+        let traits: [fn(&str) -> bool; 3] = [is_full_name, has_capitals, |name| !is_mostly_known(name)];
+        let is_unlike = || is_apart || traits.into_iter().any(|is_usual| is_outside(paper, at, is_usual));
+        let evidence = if is_apart && ((is_odd_word && !is_reconciled) || (has_sides && !request.choices.answers())) {
+            Evidence::Certain
+        } else {
+            Evidence::Weak
+        };
+        let is_odd = is_odd_word || phrases.contains(&name);
+        let decides = || paper.depends_on(|_, figure| figure.name == at);
+        let is_doubted = evidence == Evidence::Certain
+            || (is_odd && is_telling)
+            || ((is_odd || (!is_reconciled && is_unlike())) && decides());
+        if is_doubted && let Some(option) = exclude_option(paper, at) {
+            let warning =
+                say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option);
+            let ways = [
+                no_votes(option.clone()),
+                Answer::new([Argument::invalid(name)], say!("a spoilt ballot")),
+                Answer::new([Argument::same(name, name)], say!("a candidate or list of this name")),
+            ];
+            let question = say!("“{name}” is unlike the candidates. What is it?");
+            ledger.report(
+                &paper.file(),
+                Doubt::new(Check::ProtocolLine, evidence, Remark::new(&warning, [option]), question, ways),
+            );
         }
     }
-}
-
-/// Whether a name stands below a heading such as `Rejected as follows:`, and no person's name does.
-fn follows_spoilt_heading(paper: &Paper, name: usize) -> bool {
-    let PlaceResult { taken, figures, .. } = &paper.places[0];
-    let line = |one: &Figure| taken.table.lines[one.row];
-    let Some(own) = figures.iter().find(|one| one.name == name).map(line) else { return false };
-    let people = figures.iter().filter(|one| has_capitals(paper.names[one.name])).map(line);
-    let Some(last) = people.max().filter(|last| *last < own && taken.table.files.len() == 1) else { return false };
-    let heads = |cell: &String| cell.ends_with(':') && has(cell, "spoilt");
-    taken.open.rows(last + 1..own).values().any(|row| row.cells.iter().any(heads))
-}
-
-/// Whether a row of totals leaves the column of a name empty.
-fn lacks_total(paper: &Paper, name: usize) -> bool {
-    let taken = paper.places[0].taken;
-    let column =
-        taken.table.at(&taken.reading.roles.choices).into_iter().find(|column| column.name == paper.names[name]);
-    column.is_some_and(|column| taken.total_rows().any(|row| column.text(row).is_empty()))
 }
 
 /// Warns if every candidate is named like a polling station: then the table was read the wrong way round.
@@ -167,9 +124,9 @@ pub(super) fn check_stations(paper: &Paper, request: &Request, ledger: &mut Ledg
         && request.hints.candidates.is_none()
         && paper.names.iter().all(|name| names_station(name))
     {
-        ledger.remark(Check::Transposed, sanitized(&say!(
+        ledger.remark(Check::Transposed, say!(
             "the choices, such as “{name}”, are named like stations; name the columns of the candidates and their votes with --column"
-        )));
+        ));
     }
 }
 
@@ -179,7 +136,7 @@ pub(super) fn check_people_as_places(paper: &Paper, request: &Request, ledger: &
     let (table, choices) = (taken.table, &request.choices);
     let has_people = |column: &&Column| {
         let is_person = |place: &PlaceResult| is_personal_name(column.text(place.row));
-        let is_headed = has(&column.name, "candidates") || has(&column.name, "person");
+        let is_headed = has_any(&column.name, &["candidates", "person"]);
         is_headed && paper.places_of(taken).all(is_person)
     };
     let is_yes = |column: &&Column| answer(&column.name) == Some(true);
@@ -193,18 +150,15 @@ pub(super) fn check_people_as_places(paper: &Paper, request: &Request, ledger: &
         let columns = [("choice", people), ("votes", yes)];
         let unused = (0..table.columns.len()).filter(|at| columns.iter().all(|(_, column)| column.at != *at));
         let unused = Argument::column("none", range(&unused.collect::<Vec<_>>()));
-        let options = columns.map(|(role, column)| Argument::column(role, column_word(taken.open, column.at)));
+        let options = columns.map(|(role, column)| taken.open.column_option(role, column.at));
         let each = [
-            Argument::column("contest", column_word(taken.open, people.at)),
+            taken.open.column_option("contest", people.at),
             Argument::column("option", range(&taken.reading.roles.choices)),
         ];
         ledger.ask(
             Check::YesAndNo,
             &paper.file(),
-            sanitized(&say!(
-                "Each row has the votes for and against somebody under “{}”. How are they elected?",
-                people.name
-            )),
+            say!("Each row has the votes for and against somebody under “{}”. How are they elected?", people.name),
             [
                 Answer::new(options.into_iter().chain([unused]), say!("only “{}” counts", yes.name)),
                 Answer::new(each, say!("each by a vote of their own")),
@@ -225,7 +179,7 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
     let speaks_of_voters = |label: &str| {
         header_role(label) == Some(Role::Account(Account::OnList))
             && words::account(label).is_none()
-            && !["how-many", "of-which", "way", "summary"].iter().any(|meaning| has(label, meaning))
+            && !has_any(label, &["how-many", "of-which", "way", "summary"])
     };
     let may_be_choice =
         |label: &str| !taken.is_wide() && has(label, "lead") && !names.iter().any(|name| is_full_name(name));
@@ -235,11 +189,11 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
     let place = &paper.places[0];
     let mut candidates = roles.choices.clone();
     if taken.is_wide() {
-        let is_open = |column: &&Column| role_of(&taken.open.given, column.at).is_none() && may_be_name(&column.name);
+        let is_open = |column: &&Column| taken.open.is_unassigned(column.at) && may_be_name(&column.name);
         for column in table.columns.iter().filter(is_open) {
             let own = paper.places_of(taken);
             let all = sum(own.map(|place| column.number(place.row)));
-            let unused = Argument::column("none", column_word(taken.open, column.at));
+            let unused = taken.open.column_option("none", column.at);
             labels.insert(&column.name, (column.number(place.row), all, unused, column.at));
         }
     } else if let (&[names], &[votes, ..]) = (&table.at(&roles.choices)[..], &table.at(&roles.votes)[..]) {
@@ -247,7 +201,7 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
         let beside = candidates.iter().flat_map(|row| [row.saturating_sub(1), row + 1]);
         for row in beside.filter(|row| *row < table.rows() && may_be_name(names.name_of(*row))) {
             let own = (0..table.rows()).filter(|other| names.cells[*other] == names.cells[row]);
-            let skip = RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option();
+            let skip = taken.open.skip_option(names.at, names.text(row));
             labels.insert(names.name_of(row), (votes.number(row), sum(own.map(|row| votes.number(row))), skip, row));
         }
     }
@@ -260,8 +214,8 @@ pub(super) fn check_left_out(paper: &Paper, request: &Request, ledger: &mut Ledg
             ledger.ask(
                 Check::NameNotCounted,
                 &paper.file(),
-                sanitized(&say!("“{label}” stands among the candidates, and speaks of voters. What is it?")),
-                [is_on_the_paper(), Answer::new([unused], say!("no votes of its own"))],
+                say!("“{label}” stands among the candidates, and speaks of voters. What is it?"),
+                [is_on_the_paper(), no_votes(unused)],
             );
         } else {
             ledger.remark(Check::NameNotCounted, is_not_counted(label, None));
@@ -299,43 +253,8 @@ fn is_sum(paper: &Paper, name: usize) -> bool {
     })
 }
 
-/// Whether a name has the difference between the same two others, or between the leaders, in each of at least three places.
-fn is_lead(paper: &Paper, name: usize) -> bool {
-    let split = |place| {
-        let mut others = paper.votes_in(place);
-        (others.remove(name), others)
-    };
-    let mut all: Vec<_> = paper.places.iter().map(split).collect();
-    let rivals: Vec<usize> = (0..paper.names.len() - 1).collect();
-    let is_between = |all: &[(u64, Vec<u64>)], [one, other]: [&usize; 2]| {
-        all.len() > 2 && all.iter().all(|(own, others)| others[*one].abs_diff(others[*other]) == *own)
-    };
-    pairs(&rivals).any(|pair| is_between(&all, pair)) || {
-        for (_, others) in &mut all {
-            others.sort_unstable_by_key(|votes| Reverse(*votes));
-        }
-        pairs(&rivals).take(1).any(|leaders| is_between(&all, leaders))
-    }
-}
-
 fn votes_of(place: &PlaceResult, name: usize) -> u64 {
     sum(place.figures.iter().filter(|one| one.name == name).map(|one| one.votes))
-}
-
-fn leads(place: &PlaceResult, name: usize) -> bool {
-    let own = votes_of(place, name);
-    place.figures.iter().all(|one| one.votes <= own)
-}
-
-/// Whether a name leads everywhere from outside the block of candidates, by its wording or its position. No sum gives
-/// away a number of ballots where voters have several votes, or where a second such line stands beside it.
-fn leads_from_outside(paper: &Paper, name: usize, request: &Request) -> bool {
-    let lacks_keywords =
-        |name: &str| !["of-ballots", "handled", "members", "voters", "present"].iter().any(|words| has(name, words));
-    let traits: [fn(&str) -> bool; 4] = [lacks_keywords, is_full_name, has_capitals, |name| !name.contains(' ')];
-    let is_reconciled = |place: &PlaceResult| request.choices.has_one_vote() && has_ballots(place);
-    paper.places.iter().all(|place| leads(place, name) && !is_reconciled(place))
-        && (traits.into_iter().any(|is_usual| is_outside(paper, name, is_usual)) || stands_apart(paper, name))
 }
 
 /// Whether most candidates have a trait, and a name stands before or after all of those. Lists are named in any way.

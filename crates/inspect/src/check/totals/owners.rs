@@ -12,11 +12,12 @@ use saylau_tally::message::say;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
 use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::weights::as_read;
 use crate::request::choices::DraftChoices;
 use crate::words::choices::is_personal_name;
 use crate::words::has;
 use crate::words::votes::{may_name_vote, names_place};
-use crate::words::wording::{quoted_names, range};
+use crate::words::wording::{quoted_names, quoted_values};
 
 pub(super) fn check(taken: &TableReading, choices: &DraftChoices, ledger: &mut Ledger) {
     if !(choices.describe_votes() || taken.table.turned || taken.reading.facts.ballots) {
@@ -59,10 +60,7 @@ fn check_names_beside(taken @ TableReading { open, table, reading, .. }: &TableR
         && roles.choices.iter().all(|at| *at > votes.at)
     {
         let own = [Argument::column("choice", winners.at + 1), Argument::column("votes", votes.at + 1)];
-        let own = Answer::new(
-            own,
-            say!("the votes are those of {}", quoted_names(winners.texts[1..].iter().map(AsRef::as_ref))),
-        );
+        let own = Answer::new(own, say!("the votes are those of {}", quoted_values(winners)));
         ledger.ask(
             Check::WhoseVotes,
             &open.called(),
@@ -97,21 +95,8 @@ fn check_names_above(taken @ TableReading { open, table, reading, .. }: &TableRe
     };
     let is_doubled = is_whole && taken.contests().all(|contest| contest.options.len() == counted.len());
     if is_doubled || (above.iter().all(is_person) && !are_choices) {
-        let question =
-            say!("The same headers stand below {}. Whose votes are these?", quoted_names(above.iter().copied()));
+        let question = say!("The same headers stand below {}. Whose votes are these?", quoted_names(above));
         let advice = say!("Give the table one header row, with one column for all the votes of each candidate.");
         ledger.ask(Check::WhoseVotes, &open.called(), question, [Answer::advice(advice), as_read(taken)]);
     }
-}
-
-/// The answer that states the proposed columns.
-pub(super) fn as_read(taken: &TableReading) -> Answer {
-    let roles = &taken.reading.roles;
-    let names = Argument::column(if taken.is_wide() { "option" } else { "choice" }, range(&roles.choices));
-    let votes = (!taken.is_wide()).then(|| Argument::column("votes", range(&roles.votes)));
-    let options = taken.reading.names();
-    Answer::new(
-        [names].into_iter().chain(votes),
-        say!("the votes are those of {}", quoted_names(options.collect::<BTreeSet<_>>())),
-    )
 }

@@ -1,6 +1,7 @@
 //! Collects the figures of each ballot paper by place, to test whether a loose end would change the outcome.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Deref;
 
 use rustc_hash::FxHashMap;
 use saylau_reading::facts::Fact;
@@ -8,9 +9,10 @@ use saylau_reading::words;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 
-use crate::check::law::{Law, sum};
+use crate::check::law::{Law, Tally};
 use crate::propose::totals::accounts;
 use crate::propose::totals::reading::TableReading;
+use crate::words::sum;
 
 /// Figures with a slip or two differ from the true ones by no more than one vote in this many.
 pub(super) const SLIP_ONE_IN: u64 = 20;
@@ -27,10 +29,16 @@ pub(super) fn differ_by_slips(votes: &[u64], others: &[u64]) -> bool {
 /// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.
 pub(crate) struct Paper<'p> {
     pub title: String,
-    pub names: Vec<&'p str>,
-    pub votes: Vec<u64>,
+    tally: Tally<'p>,
     pub places: Vec<PlaceResult<'p>>,
-    pub law: &'p Law<'p>,
+}
+
+impl<'p> Deref for Paper<'p> {
+    type Target = Tally<'p>;
+
+    fn deref(&self) -> &Tally<'p> {
+        &self.tally
+    }
 }
 
 /// The figures that one place reports for a ballot paper.
@@ -86,7 +94,7 @@ impl<'p> Paper<'p> {
                         let (table, contest) = if is_one { (0, 0) } else { (number, contest.number) };
                         *titled.entry((table, contest, words::key(&title))).or_insert_with(|| {
                             let title = title.trim().to_owned();
-                            all.push(Self { title, names: Vec::new(), votes: Vec::new(), places: Vec::new(), law });
+                            all.push(Self { title, tally: Tally::new([], 0, law), places: Vec::new() });
                             all.len() - 1
                         })
                     },
@@ -117,7 +125,7 @@ impl<'p> Paper<'p> {
                     match (name, facts.choices[fact.choice as usize].account) {
                         (Some(name), _) => {
                             place.figures.push(Figure { row: fact.row as usize, name, votes: fact.figure });
-                            paper.votes[name] = paper.votes[name].saturating_add(fact.figure);
+                            paper.tally.votes[name] = paper.tally.votes[name].saturating_add(fact.figure);
                         }
                         (None, Some(words::Account::Invalid)) => {
                             let lines = &taken.account_rows;
@@ -140,6 +148,9 @@ impl<'p> Paper<'p> {
         for place in all.iter_mut().flat_map(|paper| &mut paper.places).filter(|place| place.blank > place.invalid) {
             place.invalid = sum([place.invalid, std::mem::take(&mut place.blank)]);
         }
+        for paper in &mut all {
+            paper.tally.invalid = sum(paper.places.iter().map(|place| place.invalid));
+        }
         all.retain(|paper| !paper.names.is_empty());
         all
     }
@@ -151,12 +162,12 @@ impl<'p> Paper<'p> {
 
     /// Its places in this table.
     pub(crate) fn places_of(&self, taken: &TableReading) -> impl Iterator<Item = &PlaceResult<'p>> + Clone {
-        self.places.iter().filter(move |place| std::ptr::eq(place.taken, taken))
+        self.places.iter().filter(move |place| place.is_of(taken))
     }
 
     fn add(&mut self, name: &'p str) -> usize {
-        self.names.push(name);
-        self.votes.push(0);
+        self.tally.names.push(name);
+        self.tally.votes.push(0);
         self.names.len() - 1
     }
 
@@ -174,47 +185,16 @@ impl<'p> Paper<'p> {
         votes
     }
 
-    pub(crate) fn invalid(&self) -> u64 {
-        sum(self.places.iter().map(|place| place.invalid))
-    }
-
-    /// The votes and the invalid ballots together.
-    pub(super) fn ballots(&self) -> u64 {
-        sum(self.votes.iter().copied().chain([self.invalid()]))
-    }
-
-    /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only
-    /// sums are wanted.
-    pub(crate) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
-        self.law.request.choices.decides()
-            && self.law.differs(&self.names, (votes, invalid), (&self.votes, self.invalid()))
-    }
-
     /// Whether the outcome would change if each figure of this table had these `other` votes.
     pub(super) fn differs_with(&self, taken: &TableReading, other: impl Fn(&Figure) -> u64) -> bool {
         let mut votes = vec![0; self.votes.len()];
         for place in &self.places {
             for figure in &place.figures {
-                let own = if std::ptr::eq(place.taken, taken) { other(figure) } else { figure.votes };
+                let own = if place.is_of(taken) { other(figure) } else { figure.votes };
                 votes[figure.name] = sum([votes[figure.name], own]);
             }
         }
-        self.changes_outcome(&votes, self.invalid())
-    }
-
-    /// Whether so many more `ballots` would change the outcome, as invalid ones or as votes for one name.
-    pub(super) fn depends_on_missing(&self, ballots: u64) -> bool {
-        let goes_to = |name: usize| {
-            let mut votes = self.votes.clone();
-            votes[name] = votes[name].saturating_add(ballots);
-            self.changes_outcome(&votes, self.invalid())
-        };
-        self.changes_outcome(&self.votes, sum([self.invalid(), ballots])) || (0..self.votes.len()).any(goes_to)
-    }
-
-    /// Whether a further `name` with these `votes` would change the outcome.
-    pub(super) fn depends_on_rival(&self, name: &str, votes: u64) -> bool {
-        self.law.differs_with_rival(&self.names, (&self.votes, self.invalid()), (name, votes))
+        self.changes_outcome(&votes, self.invalid)
     }
 
     /// Whether the outcome would change without the first place of each pair, or without the second.
@@ -253,6 +233,11 @@ impl<'p> PlaceResult<'p> {
             invalid: account(Account::Invalid).unwrap_or(0),
             on_list: account(Account::OnList),
         }
+    }
+
+    /// Whether its figures are in this table.
+    pub(crate) fn is_of(&self, taken: &TableReading) -> bool {
+        std::ptr::eq(self.taken, taken)
     }
 
     pub(super) fn votes(&self) -> u64 {

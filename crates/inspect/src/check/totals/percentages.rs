@@ -9,9 +9,9 @@ use saylau_reading::words::Account as Line;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::words::choices::abstains;
+use crate::words::sum;
 use crate::words::wording::sanitized;
 
 /// Percentages of more than this many times the votes are of something else, such as a larger place.

@@ -16,15 +16,14 @@ use crate::ask::common::leave_out;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
 use crate::check::copies::Report;
-use crate::check::law::sum;
 use crate::propose::totals::accounts::row_sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
 use crate::state::columns::{column_word, role_of};
-use crate::words::has;
 use crate::words::wording::{joined, sanitized};
+use crate::words::{has, sum};
 
 /// A missing row is reported only if the candidate would be expected to have this many votes there. Programs that group
 /// ballots write no row for zero votes.
@@ -141,9 +140,7 @@ fn ask_about_attributes(paper: &Paper, request: &Request, ledger: &mut Ledger) -
         ledger.ask(
             Check::DoubtfulStation,
             &paper.file(),
-            sanitized(&say!(
-                "“{label}” has figures beside the candidates, and none of voters or ballots. Are they votes?"
-            )),
+            say!("“{label}” has figures beside the candidates, and none of voters or ballots. Are they votes?"),
             [Answer::new([skip], say!("no, leave it out")), Answer::new([Argument::same(label, label)], say!("yes"))],
         );
         has_asked = true;
@@ -168,9 +165,8 @@ pub(super) fn place_option(
         let filter = RowFilter::skip("", column.text(*row));
         let rows = (0..taken.table.rows()).filter(|other| filter.fits(column.text(*other)));
         let is_file = taken.table.file_column().is_some_and(|file| file.at == **at);
-        let elsewhere = |other: &PlaceResult| {
-            !std::ptr::eq(other.taken, *taken) && other.station().iter().any(|cell| filter.fits(cell))
-        };
+        let elsewhere =
+            |other: &PlaceResult| !other.is_of(taken) && other.station().iter().any(|cell| filter.fits(cell));
         !is_file
             && rows.into_iter().all(|other| {
                 taken
@@ -225,12 +221,12 @@ fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
     let has_total = |place: &PlaceResult| place.taken.reading.classes.iter().any(|(_, class)| *class == Class::Total);
     let is_said =
         role_of(&taken.open.given, column) == Some(Role::Votes) || missed.iter().all(|(_, own)| has_total(own));
-    let decides = paper.changes_outcome(&votes, paper.invalid());
+    let decides = paper.changes_outcome(&votes, paper.invalid);
     // A single other place does not show who stands everywhere.
     if decides && !is_said && places.len() > 2 {
         let question = say!("{rows}, unlike in the other places, and the outcome may depend on it. Is a row lost?");
         let none = Answer::new(
-            [Argument::column("votes", column_word(taken.open, column))],
+            [taken.open.column_option("votes", column)],
             say!("no: where a row is lacking, there are no votes"),
         );
         ledger.ask(
@@ -252,8 +248,7 @@ pub(crate) fn without_vote(taken: &TableReading) -> Option<Message> {
     let mut empty: BTreeSet<&str> =
         (0..table.rows()).map(|row| station.text(row)).filter(|name| !name.is_empty()).collect();
     (0..table.rows()).filter(|row| !table.is_blank(votes, *row)).for_each(|row| _ = empty.remove(station.text(row)));
-    let options: Vec<Argument> =
-        empty.iter().map(|name| RowFilter::skip(&column_word(taken.open, at), name).option()).collect();
+    let options: Vec<Argument> = empty.iter().map(|name| taken.open.skip_option(at, name)).collect();
     let is_file = table.file_column().is_some_and(|file| file.at == at);
     ((1..=MAX_OFFERED).contains(&options.len()) && !is_file).then(|| {
         sanitized(&say!("If no vote was held where the figures are missing, add {}", Argument::typed(&options)))

@@ -13,7 +13,6 @@ use crate::propose::totals::sheets::is_summary;
 use crate::propose::totals::stations::station_in_title;
 use crate::words::choices::role;
 use crate::words::votes::names_place;
-use crate::words::wording::sanitized;
 use crate::words::{are_distinct, is_all, repeated};
 
 /// A file that is one place.
@@ -77,9 +76,9 @@ fn check_rows(paper: &Paper, ledger: &mut Ledger) {
         paper.depends_on(|place, figure| rows.contains(&(std::ptr::from_ref(place.taken), figure.row)))
     };
     if let Some((name, line)) = first.filter(|_| is_uneven || decides(&earlier) || decides(&later)) {
-        ledger.remark(Check::CountedTwice, sanitized(&say!(
+        ledger.remark(Check::CountedTwice, say!(
             "“{name}” stands again in {line}, and the rows are added up; if that is a correction or a runoff, keep only one count in the file"
-        )));
+        ));
     }
 }
 

@@ -7,88 +7,24 @@ use rustc_hash::FxHashSet;
 use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::words;
-use saylau_sheets::error::Error;
+use saylau_statement::Role;
 use saylau_statement::compile::visible;
-use saylau_statement::{Role, documented};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::Paper;
-use crate::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
+use crate::ask::common::no_votes;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::law::sum;
 use crate::propose::totals::reading::{TableReading, standing};
 use crate::request::Request;
 use crate::request::filters::{RowFilter, filter_option};
-use crate::state::OpenTable;
 use crate::words::choices::is_sentence;
 use crate::words::figures::{digit_runs, is_figure};
-use crate::words::wording::sanitized;
 use crate::words::{Spoilt, has, has_digit, is_address};
 
 /// The most rows for which options are suggested.
 const MAX_OFFERED: usize = 6;
-
-/// The question to ask if a workbook has formulas without a saved value. They may be the votes of a candidate, who
-/// would then be missing altogether. It is not needed if the user names the vote columns.
-pub(crate) fn formulas_question(open: &OpenTable) -> Option<DraftError> {
-    let (file, said) = open.files.iter().find_map(|file| Some((file, file.unseen().without_values()?)))?;
-    Some(DraftError::ask(
-        Check::WorkbookContent,
-        file.path.display().to_string(),
-        say!("{said}. Are votes among them?"),
-        [
-            Answer::advice(say!(
-                "If so, open the workbook in a spreadsheet program and save it, so that they are calculated."
-            )),
-            Answer::advice(say!(
-                "If not, name the columns of the votes: --column option=N-N, or --column choice=N --column votes=N."
-            )),
-        ],
-    ))
-}
-
-/// The error for a row with an unclosed quotation mark. Such a row looks like a note, but may hide the votes of a
-/// station or of all rows below.
-pub(crate) fn unclosed_quote_question(taken: &TableReading) -> Option<TallyError> {
-    let notes = taken.table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
-    let (line, _) = taken.open.rows(notes.map(|(line, _)| *line)).into_iter().find(|(_, row)| row.is_open)?;
-    let (file, line) = taken.table.place(line);
-    Some(stray_quote(&taken.open.files[file].path, line).into())
-}
-
-/// The error for a row that is so much shorter than its documented header that one of the two looks like a note.
-pub(crate) fn lost_cells(open: &OpenTable) -> Option<Error> {
-    let table = &open.table;
-    let is_unread = |class: Class| class == Class::Note || table.head_line.is_none();
-    let notes = table.others.iter().filter(|(_, class)| is_unread(*class)).map(|(line, _)| *line);
-    if table.turned || open.is_unwrapped || open.files[0].sheet().is_some() {
-        return None;
-    }
-    let rows = open.rows(notes.chain(table.lines.first().copied()).chain(table.head_line));
-    let is_header = |cells: &[String]| {
-        !cells.contains(&String::new())
-            && cells.len() > 2
-            && cells.iter().filter_map(|cell| documented(cell)).any(Role::is_place)
-    };
-    let (&first, header) = rows.iter().find(|(_, row)| is_header(&row.cells))?;
-    let is_lost = |line: u64, cell: &String| match table.head_line {
-        Some(head) if head >= first => {
-            // A lone cell right below the data, like those above it. Without a line end it has a warning of its own.
-            table.lines.binary_search(&(line - 1)).is_ok()
-                && !open.files[table.place(line).0].lacks_line_end
-                && documented(&header.cells[0]).is_some()
-                && (cell.parse::<u64>().is_ok() || table.columns[0].texts[1..].iter().any(|text| **text == **cell))
-        }
-        _ => line == first + 1,
-    };
-    let expected = header.cells.len();
-    let (line, row) =
-        rows.range(first + 1..).find(|(line, row)| row.cells.len() < expected && is_lost(**line, &row.cells[0]))?;
-    let (file, line) = table.place(*line);
-    Some(wrong_length(&open.files[file].path, line, row.cells.len(), expected))
-}
 
 /// Records as guesses the rows with figures that a reading drops or takes for something else than they say.
 pub(super) fn record_guesses(taken: &TableReading, ledger: &mut Ledger) {
@@ -117,10 +53,7 @@ pub(super) fn record_guesses(taken: &TableReading, ledger: &mut Ledger) {
             && name.account != Some(words::Account::Total)
             && !taken.account_rows.contains_key(&name.text)
         {
-            ledger.guess(Answer::new(
-                [filter_option(&open.headers, names.at, cell, RowFilter::skip)],
-                say!("no votes of its own"),
-            ));
+            ledger.guess(no_votes(filter_option(&open.headers, names.at, cell, RowFilter::skip)));
         }
     }
 }
@@ -144,7 +77,7 @@ pub(super) fn check_second_reports(taken: &TableReading, ledger: &mut Ledger) {
     let [one, other] = [first, second].map(|row| open.line_called(table.lines[row]));
     ledger.remark(
         Check::TakenForRepeat,
-        sanitized(&say!("the row in {one} is counted, and not {other}, which has other figures for the same place")),
+        say!("the row in {one} is counted, and not {other}, which has other figures for the same place"),
     );
     if let (&[votes], false, true) = (&votes[..], taken.is_wide(), table.rows() > 2 * figures.count()) {
         let option = Argument::column("weight", votes + 1);
@@ -169,7 +102,7 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
     let is_note = |label: &String| {
         has_digit(label)
             && notes.iter().flatten().any(|note| note == label)
-            && Paper::of_table(papers, taken).all(|paper| paper.invalid() == 0)
+            && Paper::of_table(papers, taken).all(|paper| paper.invalid == 0)
     };
     let lines = taken.account_rows.iter().filter(|(label, _)| !is_note(label)).map(|(_, account)| account);
     let mut accounts = taken.accounts.keys().chain(lines);
@@ -194,7 +127,7 @@ pub(super) fn check_notes(taken: &TableReading, papers: &[Paper], request: &Requ
         } else {
             say!("give their number a row of its own below the votes, or a column beside them")
         };
-        let decides = |paper: &Paper| paper.changes_outcome(&paper.votes, sum([paper.invalid(), ballots]));
+        let decides = |paper: &Paper| paper.depends_on_invalid(ballots);
         if request.is_unreconciled() && Paper::of_table(papers, taken).any(decides) {
             ledger.doubt(Check::InvalidNotCounted, &taken.open.called(), doubt, true, [Answer::advice(advice)]);
         } else {
@@ -227,5 +160,12 @@ pub(super) fn check_text_rows(taken: &TableReading, ledger: &mut Ledger) {
     if !options.is_empty() && !reading.facts.ballots {
         let text = say!("If the rows without whole numbers are only notes, add {}", Argument::typed(&options));
         ledger.tell(Remark::new(&text, options));
+    }
+}
+
+/// Warns of the checks that need the whole table in memory.
+pub(crate) fn tell_of_unchecked(taken: &TableReading, ledger: &mut Ledger) {
+    if !taken.open.is_whole() {
+        ledger.remark(Check::TooLong, say!("the table is too long for all checks: every row is counted, but a lost row or a second report may go unnoticed; compare the sums with the protocols"));
     }
 }

@@ -11,8 +11,9 @@ use super::places::MAX_OFFERED;
 use super::repeats::Protocol;
 use crate::Role;
 use crate::ask::Check;
+use crate::ask::doubt::{Evidence, both_counted};
 use crate::ask::ledger::Ledger;
-use crate::check::copies::{self, Suspicion};
+use crate::check::copies;
 use crate::propose::totals::stations::station_in_title;
 use crate::state::MAX_TYPED_ROWS;
 use crate::words::figures::first_number;
@@ -30,21 +31,6 @@ const FEW_FILES: usize = 4;
 /// Two classes or houses may well have the same number of voters, up to so many.
 const MAX_CLASS: u64 = 100;
 
-/// How much speaks for a second count.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Evidence {
-    /// A warning.
-    Weak,
-    /// A question if the outcome depends on it, and else nothing.
-    Coincidence,
-    /// A question if the outcome depends on it, and else a warning.
-    Strong,
-    /// A question: it is the same station.
-    Certain,
-    /// A question: it says that it replaces the first.
-    Amended,
-}
-
 type Place<'a> = &'a PlaceResult<'a>;
 type Labelled<'a> = [(&'a str, Place<'a>)];
 
@@ -53,7 +39,8 @@ type Pair<'a> = ([Place<'a>; 2], Evidence);
 
 pub(super) fn check(paper: &Paper, ledger: &mut Ledger) {
     let all = labelled(paper);
-    let mut signs = vec![duplicates(paper), amended(&all), near_files(paper), only_two(paper, &all)];
+    doubt(paper, amended(&all), true, ledger);
+    let mut signs = vec![duplicates(paper), near_files(paper), only_two(paper, &all)];
     if all.len() <= MAX_TYPED_ROWS {
         signs.extend([
             same_votes(paper, &all),
@@ -63,26 +50,20 @@ pub(super) fn check(paper: &Paper, ledger: &mut Ledger) {
         ]);
     }
     for pairs in signs {
-        doubt(paper, pairs, ledger);
+        doubt(paper, pairs, false, ledger);
     }
     check_shared_stations(paper, ledger);
 }
 
-fn doubt(paper: &Paper, mut pairs: Vec<Pair>, ledger: &mut Ledger) {
+fn doubt(paper: &Paper, mut pairs: Vec<Pair>, amends: bool, ledger: &mut Ledger) {
     pairs.retain(|([_, again], _)| !again.station().pop().is_some_and(|cell| paper.law.request.hints.explains(cell)));
-    let Some(&([first, again], evidence)) = pairs.iter().rev().max_by_key(|(_, evidence)| *evidence) else { return };
+    let Some(&(first, evidence)) = pairs.iter().rev().max_by_key(|(_, evidence)| *evidence) else { return };
     let asked = || pairs.iter().filter(|(_, evidence)| *evidence > Evidence::Weak).map(|(pair, _)| *pair);
-    let why = match evidence {
-        Evidence::Amended => Suspicion::Amended,
-        _ if evidence > Evidence::Weak && paper.depends_on_either(asked()) => Suspicion::Decides,
-        Evidence::Certain => Suspicion::SameStation,
-        Evidence::Coincidence => return,
-        Evidence::Weak | Evidence::Strong => {
-            return ledger.remark(Check::CountedTwice, copies::both_counted(&first.called(), &again.called()));
-        }
-    };
-    let offered: Vec<_> = asked().take(MAX_OFFERED).map(|pair| pair.map(|place| (paper, place))).collect();
-    copies::ask(&offered[0][1].1.taken.open.called(), &offered, why, ledger);
+    let decides = evidence > Evidence::Weak && !amends && paper.depends_on_either(asked());
+    let others = asked().filter(|pair| !std::ptr::eq(pair[1], first[1]) && (decides || evidence == Evidence::Certain));
+    let offered: Vec<_> =
+        [first].into_iter().chain(others).take(MAX_OFFERED).map(|pair| pair.map(|place| (paper, place))).collect();
+    ledger.report(&first[1].taken.open.called(), copies::doubt(&offered, evidence, decides, amends));
 }
 
 /// The first place with each key.
@@ -196,7 +177,7 @@ fn amended<'a>(all: &Labelled<'a>) -> Vec<Pair<'a>> {
     let amended = all.iter().filter_map(|(label, place)| Some((readings(label).find(amends)?.0, *place)));
     let amended: FxHashMap<_, _> = amended.collect();
     let pair = |&(label, first): &(&str, Place<'a>)| {
-        Some(([first, *amended.get(label).filter(|again| areas(first) == areas(again))?], Evidence::Amended))
+        Some(([first, *amended.get(label).filter(|again| areas(first) == areas(again))?], Evidence::Certain))
     };
     all.iter().filter_map(pair).collect()
 }
@@ -208,13 +189,16 @@ fn joint_labels<'a>(all: &Labelled<'a>) -> Vec<Pair<'a>> {
         let all = parts.map(|(at, part)| if at == 0 { first_number(part) } else { whole_number(part) });
         all.collect::<Option<Vec<_>>>().unwrap_or_default()
     };
-    let all = all.iter().map(|(label, place)| (numbers(label), *place));
-    let (joint, single): (Vec<_>, Vec<_>) = all.partition(|(numbers, _)| numbers.len() > 1);
-    let within = |(numbers, both): &(Vec<u64>, Place<'a>)| {
-        let (_, place) = single.iter().find(|(own, place)| {
+    let words = |label: &str| label.replace(|sign: char| !sign.is_alphabetic(), "");
+    let all = all.iter().map(|(label, place)| (numbers(label), *label, *place));
+    let (joint, single): (Vec<_>, Vec<_>) = all.partition(|(numbers, ..)| numbers.len() > 1);
+    let within = |(numbers, label, both): &(Vec<u64>, &str, Place<'a>)| {
+        // Each town may number its own stations.
+        let (.., place) = single.iter().find(|(own, other, place)| {
             own.first().is_some_and(|own| numbers.contains(own))
                 && place.votes() < both.votes()
                 && areas(place) == areas(both)
+                && words(label).starts_with(&words(other))
         })?;
         Some(([*both, *place], Evidence::Strong))
     };
@@ -250,7 +234,7 @@ fn only_two<'a>(paper: &Paper, all: &Labelled<'a>) -> Vec<Pair<'a>> {
     let is_telling = |voters| (voters > MAX_CLASS && voters % 10 > 0) || (first.taken.table.turned && !are_named);
     let evidence = match first.on_list {
         _ if one == other || again.station().is_empty() || !are_alike(paper, first, again) => None,
-        Some(_) if is_recount => Some(Evidence::Amended),
+        Some(_) if is_recount => Some(Evidence::Certain),
         Some(voters) => (is_telling(voters) && first.ballots() == again.ballots()).then_some(Evidence::Weak),
         None => is_recount.then_some(Evidence::Weak),
     };
@@ -288,6 +272,6 @@ fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
             (std::ptr::from_ref(place.taken), place.station().into_iter().map(place_key).collect())
         });
     if let Some([first, again]) = shared.next() {
-        ledger.warn(Check::CountedTwice, copies::both_counted(&first.called(), &again.called()));
+        ledger.warn(Check::CountedTwice, both_counted([&first.called(), &again.called()]));
     }
 }

@@ -11,12 +11,11 @@ use crate::ask::Check;
 use crate::ask::ledger::Ledger;
 use crate::propose::totals::reading::TableReading;
 use crate::state::MAX_TYPED_ROWS;
-use crate::state::columns::role_of;
 use crate::words::choices::has_capitals;
 use crate::words::figures::digit_runs;
 use crate::words::times::names_day;
 use crate::words::votes::{may_name_vote, names_part};
-use crate::words::{has, has_digit, is_all};
+use crate::words::{has_any, has_digit, is_all};
 
 pub(super) fn check(taken: &TableReading, ledger: &mut Ledger) {
     if let Some(line) = run_together(taken).or_else(|| split_figure(taken)) {
@@ -42,15 +41,13 @@ fn run_together(taken @ TableReading { open, table, reading, .. }: &TableReading
         // A station's number may stand before the name.
         let label = label.trim_start_matches(|sign: char| !sign.is_alphabetic());
         let is_name = || {
-            let is_heading =
-                |word: &str| names_part(word) || may_name_vote(word) || has(word, "page") || has(word, "month");
+            let is_heading = |word: &str| names_part(word) || may_name_vote(word) || has_any(word, &["page", "month"]);
             has_capitals(label)
                 && label.contains(char::is_alphabetic)
                 && words::account(label).is_none()
                 && (label.contains(' ') || !have_full_names())
                 && !(label.split(' ').take(1).any(is_heading)
-                    || has(label, "station")
-                    || has(label, "occasion")
+                    || has_any(label, &["station", "occasion"])
                     || words::is_signature(label))
         };
         numbers >= figures
@@ -65,7 +62,7 @@ fn run_together(taken @ TableReading { open, table, reading, .. }: &TableReading
 /// The line of a remark that is three digits right after the votes, as in `1,044`.
 fn split_figure(TableReading { open, table, reading, .. }: &TableReading) -> Option<u64> {
     let last = *reading.roles.votes.last().or(reading.roles.choices.last())?;
-    let mut columns = open.remarks.iter().chain(&table.columns).filter(|own| role_of(&open.given, own.at).is_none());
+    let mut columns = open.remarks.iter().chain(&table.columns).filter(|own| open.is_unassigned(own.at));
     let remarks = columns.find(|column| column.at == last + 1 && Word::Notes.heads(&column.name))?;
     let is_group = |cell: &str| cell.len() == 3 && has_only_digits(cell);
     (0..table.rows()).find(|row| is_group(remarks.text(*row))).map(|row| table.lines[row])

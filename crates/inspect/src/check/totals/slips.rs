@@ -4,16 +4,15 @@ use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header};
 use saylau_tally::message::{Message, say};
 
+use crate::ask::common::{correct_file, no_votes};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
-use crate::state::columns::column_word;
 use crate::words::choices::{is_full_name, is_personal_name};
 use crate::words::figures::{digit_runs, is_figure, opening_figure, without_words};
 use crate::words::votes::{heads_units, heads_way};
 use crate::words::wording::{range, sanitized};
-use crate::words::{has_digit, header_role, is_unknown_name, whole_number};
+use crate::words::{has_digit, header_role, is_unknown_name, sum, whole_number};
 
 /// Asks about a header that may be the first candidate of a list without one, whose figure is mistyped.
 pub(super) fn check_header(taken: &TableReading, votes: &Column, ledger: &mut Ledger) {
@@ -36,8 +35,8 @@ pub(super) fn check_candidate(taken: &TableReading, column: &Column, ledger: &mu
 
 fn ask_about_header(taken: &TableReading, [name, cell]: [&str; 2], stated: Argument, ledger: &mut Ledger) {
     let question = say!("Are “{}” and “{cell}” the header, and not a candidate with a mistyped figure?", name);
-    let answers = [Answer::advice(say!("Correct the file.")), Answer::new([stated], say!("yes"))];
-    ledger.ask(Check::MistypedFigure, &taken.open.called(), sanitized(&question), answers);
+    let answers = [correct_file(), Answer::new([stated], say!("yes"))];
+    ledger.ask(Check::MistypedFigure, &taken.open.called(), question, answers);
 }
 
 /// Doubts a column beside the votes that is half figures. In a short table, one slip makes it look like text.
@@ -48,15 +47,10 @@ pub(super) fn check_column(taken: &TableReading, column: &Column, ledger: &mut L
     let mut cells = (0..taken.table.rows()).map(|row| column.text(row));
     let Some(cell) = cells.find(|cell| whole_number(cell).is_none()) else { return };
     let weigh = if taken.is_wide() { may_be_candidate } else { may_be_part };
-    let (doubt, unused) = (has_slip(&column.name, cell), Argument::column("none", column_word(taken.open, column.at)));
+    let (doubt, unused) = (has_slip(&column.name, cell), taken.open.column_option("none", column.at));
     match weigh(taken, column) {
         Likelihood::Likely => {
-            ledger.ask(
-                Check::MistypedFigure,
-                &taken.open.called(),
-                doubt,
-                [Answer::new([unused], say!("no votes of its own"))],
-            );
+            ledger.ask(Check::MistypedFigure, &taken.open.called(), doubt, [no_votes(unused)]);
         }
         Likelihood::Possible => ledger.remark(Check::MistypedFigure, doubt),
         Likelihood::Unlikely => {}
@@ -127,13 +121,8 @@ pub(super) fn check_ballots(TableReading { open, table, reading, .. }: &TableRea
     };
     let Some(votes) = table.columns.iter().filter(|_| reading.facts.ballots).find(has_votes) else { return };
     if let Some(cell) = votes.texts[1..].iter().find(|cell| whole_number(cell).is_none()) {
-        let unused = Answer::new([Argument::column("none", column_word(open, votes.at))], say!("no votes of its own"));
-        ledger.ask(
-            Check::MistypedFigure,
-            &open.called(),
-            has_slip(&votes.name, cell),
-            [Answer::advice(say!("Correct the file.")), unused],
-        );
+        let unused = no_votes(open.column_option("none", votes.at));
+        ledger.ask(Check::MistypedFigure, &open.called(), has_slip(&votes.name, cell), [correct_file(), unused]);
     }
 }
 

@@ -3,24 +3,21 @@
 use rustc_hash::FxHashMap;
 use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::grid::Class;
+use saylau_reading::invariants::Misfit;
 use saylau_reading::words::{self, is_way};
 use saylau_statement::Meaning;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
+use crate::ask::common::correct_file;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::law::sum;
 use crate::propose::totals::accounts::adds_up;
-use crate::propose::totals::reading::label;
-use crate::propose::totals::reading::{self, TableReading};
+use crate::propose::totals::reading::{self, TableReading, label};
 use crate::request::Request;
-use crate::request::filters::RowFilter;
-use crate::state::columns::{column_word, role_of};
-use crate::words::has;
-use crate::words::wording::{range, sanitized};
-use saylau_reading::invariants::Misfit;
+use crate::words::wording::range;
+use crate::words::{has, sum};
 
 /// Asks about a total that is below the votes of its place: it may stand where a candidate's name should. One
 /// above them may include other ballots, and is only doubted.
@@ -55,7 +52,7 @@ pub(super) fn check_totals(taken: &TableReading, papers: &[Paper], request: &Req
     let is_used = taken.accounts.values().flatten().any(|at| column.is_some_and(|column| column.at == *at));
     let invalid = taken.accounts.get(&Account::Invalid).map(|columns| table.at(columns)).unwrap_or_default();
     let exceeds = |&(row, total, votes): &(usize, u64, u64)| total > votes && total - votes != invalid.sum_in(row);
-    let unused = column.map(|column| Argument::column("none", column_word(taken.open, column.at)));
+    let unused = column.map(|column| taken.open.column_option("none", column.at));
     if let Some(((_, total, votes), unused)) =
         all.clone().filter(exceeds).min().zip(unused.clone()).filter(|_| !is_used && 2 * agree > totals.len())
     {
@@ -65,19 +62,18 @@ pub(super) fn check_totals(taken: &TableReading, papers: &[Paper], request: &Req
             &taken.open.called(),
             say!("a total says {total}, but the votes of its place make {votes}; in most places the two agree"),
             lacks_deciding(missing, taken, papers, request),
-            [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
+            [correct_file(), Answer::new([unused], say!("the votes"))],
         );
     }
     let Some((row, total, votes)) = all.filter(|(_, total, votes)| total < votes).min() else { return };
     let names = &table.columns[taken.reading.roles.choices[0]];
-    let unused =
-        unused.unwrap_or_else(|| RowFilter::skip(&column_word(taken.open, names.at), names.text(row)).option());
+    let unused = unused.unwrap_or_else(|| taken.open.skip_option(names.at, names.text(row)));
     let (file, line) = table.place(table.lines[row]);
     ledger.ask(
         Check::TotalDiffers,
         &format!("{}:{line}", taken.open.files[file].path.display()),
         say!("The total is {total}, and the votes add up to {votes}. Which is right?"),
-        [Answer::advice(say!("Correct the file.")), Answer::new([unused], say!("the votes"))],
+        [correct_file(), Answer::new([unused], say!("the votes"))],
     );
 }
 
@@ -100,7 +96,7 @@ pub(super) fn check_excess(taken: &TableReading, papers: &[Paper], request: &Req
             &taken.open.called(),
             say!("a total says {total}, but the votes make {votes} and the invalid ballots {invalid}"),
             lacks_deciding(total - votes - invalid, taken, papers, request),
-            [Answer::advice(say!("Correct the file."))],
+            [correct_file()],
         );
     }
 }
@@ -116,9 +112,9 @@ pub(super) fn check_sheet(taken: &TableReading, papers: &[Paper], request: &Requ
         ledger.doubt(
             Check::TotalDiffers,
             &taken.open.called(),
-            sanitized(&say!("a total in “{sheet}” says {said} for “{choice}”, and its places make {made}")),
+            say!("a total in “{sheet}” says {said} for “{choice}”, and its places make {made}"),
             !taken.is_chosen && lacks_deciding(said.abs_diff(*made), taken, papers, request),
-            [Answer::advice(say!("Correct the file."))],
+            [correct_file()],
         );
     }
 }
@@ -148,7 +144,7 @@ pub(super) fn check_column_numbers(paper: &Paper, ledger: &mut Ledger) {
     };
     let votes: Vec<u64> =
         paper.names.iter().zip(&paper.votes).map(|(name, votes)| sum([*votes, position(name)])).collect();
-    if paper.changes_outcome(&votes, paper.invalid()) {
+    if paper.changes_outcome(&votes, paper.invalid) {
         ledger.remark(
             Check::HeaderOrData,
             say!(
@@ -167,7 +163,7 @@ pub(super) fn check_blank(paper: &Paper, ledger: &mut Ledger) {
         return;
     };
     let is_open = paper.law.request.is_unreconciled() && !has_blank_as_part(taken);
-    if is_open || paper.changes_outcome(&paper.votes, sum([paper.invalid(), blank])) {
+    if is_open || paper.depends_on_invalid(blank) {
         ledger.remark(Check::InvalidOverlap, match [Account::Invalid, Account::Blank].map(|account| taken.accounts.get(&account)) {
 [Some(invalid), Some(blank)] if is_open && !taken.table.turned => {
 let option = Argument::column("invalid", range(&[&invalid[..], blank].concat()));
@@ -180,7 +176,7 @@ _ => say!("the blank ballots are taken to be among the invalid ones; if they are
 
 /// Whether a label, an option or a sum shows that the blank ballots are a part of the invalid ones.
 fn has_blank_as_part(TableReading { open, table, reading, accounts, account_rows, .. }: &TableReading) -> bool {
-    let is_part = |at: &usize| role_of(&open.given, *at).is_some() || has(&table.columns[*at].name, "of-which");
+    let is_part = |at: &usize| !open.is_unassigned(*at) || has(&table.columns[*at].name, "of-which");
     accounts.get(&Account::Blank).into_iter().flatten().any(is_part)
         || account_rows.iter().any(|(label, line)| *line == Account::Blank && has(label, "of-which"))
         || (!accounts.contains_key(&Account::Valid) && adds_up(table, reading, accounts))
@@ -203,9 +199,9 @@ pub(super) fn check_ways(taken: &TableReading, ledger: &mut Ledger) {
     if let Some(&row) = others.first().filter(|_| same.len() > 2 * others.len()) {
         let (votes, parts) = (table.columns[at].number(row), ways.sum_in(row));
         let place = taken.open.line_called(table.lines[row]);
-        ledger.remark(Check::TotalDiffers, sanitized(&say!(
+        ledger.remark(Check::TotalDiffers, say!(
             "the row in {place} is counted as {votes}, and its ways of voting add up to {parts} (rows that differ: {})",
             others.len()
-        )));
+        ));
     }
 }

@@ -6,14 +6,17 @@ use saylau_reading::words::Word;
 use saylau_tally::message::say;
 
 use crate::Role;
+use crate::ask::common::{add_parts, keep_apart};
+use crate::ask::doubt::{Doubt, Sign};
 use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
-use crate::check::named_votes::names_vote;
+use crate::ask::{Argument, Check};
 use crate::propose::totals::reading::TableReading;
+use crate::propose::vote_names::names_vote;
 use crate::request::Request;
 use crate::state::columns::column_word;
 use crate::words::is_named;
 use crate::words::votes::names_place;
+use crate::words::wording::quoted_values;
 
 pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: &Request, ledger: &mut Ledger) {
     let [_, .., last] = &titles.texts[..] else { return };
@@ -27,29 +30,24 @@ pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: 
         let text = say!("the tables are added up as places; if they are repeated votes, {option} counts the last");
         ledger.suggest(Check::VotesAddedUp, &text, option);
     } else if elect && are_stations(titles, request) {
-        let ways = [("place", say!("yes, add them up")), ("constituency", say!("no, each stands alone"))];
-        ledger.ask(
-            Check::VoteSplit,
+        let [place, constituency] = ["place", "constituency"].map(|role| [Argument::column(role, &called)]);
+        ledger.report(
             &taken.open.called(),
-            say!("The titles name stations, and each has its own candidates. Are they places of one vote?"),
-            ways.map(|(role, meaning)| Answer::new([Argument::column(role, &called)], meaning)),
+            Doubt::kept_apart(&quoted_values(titles), Sign::Tables, add_parts(place), [keep_apart(constituency)]),
         );
     } else if elect
         && (has_sequel(titles)
             || (!(names_vote(last, &request.choices) || Word::Office.begins(last)) && may_be_one_list(taken)))
     {
-        let [unused, used] = ["none", "contest"].map(|role| Argument::column(role, &called));
-        if taken.contests().any(|contest| Some(contest.options.len() as u64) < request.choices.seats) {
-            ledger.ask(
-                Check::VoteSplit,
-                &taken.open.called(),
-                say!("Some headings have fewer candidates than there are seats. Does each head a vote of its own?"),
-                [Answer::new([unused], say!("no, all of them stand in one vote")), Answer::new([used], say!("yes"))],
-            );
-        } else {
-            let text = say!("each heading has a result of its own; if all candidates stand in one vote, add {unused}");
-            ledger.suggest(Check::VoteSplit, &text, unused);
-        }
+        let [unused, used] = ["none", "contest"].map(|role| [Argument::column(role, &called)]);
+        let lack_rivals = taken.contests().any(|contest| Some(contest.options.len() as u64) < request.choices.seats);
+        let doubt = Doubt::kept_apart(
+            &quoted_values(titles),
+            Sign::Tables.provided(lack_rivals),
+            add_parts(unused),
+            [keep_apart(used)],
+        );
+        ledger.report(&taken.open.called(), doubt);
     }
 }
 
@@ -57,9 +55,7 @@ pub(super) fn check(taken: &TableReading, titles: &Column, role: Role, request: 
 /// constituencies.
 pub(super) fn check_files(files: &Column, role: Role, request: &Request, ledger: &mut Ledger) {
     if matches!(role, Role::Contest | Role::Constituency) && are_stations(files, request) {
-        let option = Argument::column("place", "file");
-        let text = say!("each file elects its own deputy; if they are stations of one constituency, add {option}");
-        ledger.suggest(Check::VoteSplit, &text, option);
+        ledger.kept_apart(&quoted_values(files), &[Argument::column("place", "file")]);
     }
 }
 

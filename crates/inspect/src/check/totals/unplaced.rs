@@ -15,7 +15,7 @@ use crate::propose::totals::stations::titles_above;
 use crate::request::Request;
 use crate::words::figures::station_number;
 use crate::words::votes::{is_unnamed, names_box};
-use crate::words::{has, has_digit, is_all};
+use crate::words::{has, has_any, has_digit, is_any};
 
 /// So many first words of a title say what the figures are. A longer one about an election may cite its law.
 const TITLE_WORDS: usize = 4;
@@ -45,7 +45,7 @@ impl Sheet<'_> {
             let own = year_of(title).filter(|_| opening == title && has(title, "election"));
             own.and_then(|own| own.parse::<i16>().ok()).zip(year).is_some_and(|(own, year)| own < year)
         };
-        (!has_digit(title) && ["example", "practice", "of-which"].iter().any(|meaning| has(&opening, meaning)))
+        (!has_digit(title) && has_any(&opening, &["example", "practice", "of-which"]))
             || (is_unnamed(self.name) && (Word::Early.is_in(&opening) || is_earlier()))
     }
 }
@@ -71,7 +71,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let are_all_disowned = all.iter().all(is_disowned);
     for sheet @ &Sheet { name, .. } in &all {
         // Among names, `Test` may be that of a village.
-        let is_model = has_numbers && (is_all(name, "example") || is_all(name, "test"));
+        let is_model = has_numbers && (is_any(name, &["example", "test"]));
         let is_other = (is_disowned(sheet) && !are_all_disowned) || (sheet.is_bare() && has_lists && !is_told);
         let may_be_sum = has_lists && !(sheet.lists_places || sheet.is_numbered() || names_box(name));
         if is_model || is_other || (!is_told && (may_be_sum || sheet.is_bare())) {

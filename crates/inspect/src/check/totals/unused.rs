@@ -12,18 +12,17 @@ use saylau_tally::message::say;
 use super::papers::Paper;
 use super::ways::figures_of_choices;
 use crate::Role;
+use crate::ask::common::correct_file;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::state::MAX_TYPED_ROWS;
-use crate::state::columns::{column_word, role_of};
 use crate::words::choices::{is_mostly_known, role};
 use crate::words::figures::spells;
 use crate::words::rounds::round_named;
 use crate::words::wording::sanitized;
-use crate::words::{answer, count_distinct, has, has_digit, is_all};
+use crate::words::{answer, has, has_any, has_digit, sum};
 
 /// A number in words is looked for this far from the figure beside it.
 const MAX_SLIP: u64 = 10_000;
@@ -34,7 +33,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     let is_open = !(request.choices.describe_votes() || taken.is_chosen);
     let of_choices = LazyCell::new(|| figures_of_choices(taken));
     let all = table.columns.iter().zip(taken.roles().columns);
-    for (column, (own, _)) in all.filter(|(column, _)| role_of(&taken.open.given, column.at).is_none()) {
+    for (column, (own, _)) in all.filter(|(column, _)| taken.open.is_unassigned(column.at)) {
         if is_typed && !matches!(own, Role::Choice | Role::Contest) {
             check_names(taken, column, ledger);
         }
@@ -44,7 +43,6 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         super::electorate::check_further_column(taken, column, ledger);
         check_against_all(taken, column, papers, request, ledger);
         if let [votes] = table.at(&roles.votes)[..] {
-            check_corrections(taken, column, papers, ledger);
             if is_typed && column.kind == Kind::Text {
                 check_words(taken, [votes, column], papers, ledger);
             }
@@ -83,9 +81,7 @@ fn may_be_votes(column: &Column, votes: &Column) -> bool {
         && !says_total(&votes.name)
         && answer(name).is_none()
         && (!has_digit(name) || has_digit(&votes.name))
-        && !["of-person", "seats", "members", "present", "way", "remote", "proxy", "of-which"]
-            .iter()
-            .any(|meaning| has(name, meaning))
+        && !has_any(name, &["of-person", "seats", "members", "present", "way", "remote", "proxy", "of-which"])
 }
 
 /// Warns of figures that differ from the votes, and are headed as a later count or would give another outcome.
@@ -103,10 +99,10 @@ fn check_other_count(
         && (0..taken.table.rows()).any(differs)
         && ((is_later(name) && 2 * column.whole() > votes.whole()) || decides())
     {
-        let option = Argument::column("votes", column_word(taken.open, column.at));
+        let option = taken.open.column_option("votes", column.at);
         let text =
             say!("“{name}” may be a later count or round, and is not counted; to count it instead, add {option}");
-        ledger.remark(Check::UncountedColumn, Remark::new(&sanitized(&text), [option]));
+        ledger.remark(Check::UncountedColumn, Remark::new(&text, [option]));
     }
 }
 
@@ -126,43 +122,7 @@ fn check_words(taken: &TableReading, [figures, words]: [&Column; 2], papers: &[P
                 && paper.differs_with(taken, |own| if own.row == row { said } else { own.votes })
         })
     };
-    ledger.doubt(
-        Check::FigureInWords,
-        &open.called(),
-        doubt,
-        said.is_some_and(decides),
-        [Answer::advice(say!("Correct the file."))],
-    );
-}
-
-/// Warns of figures that are headed as a correction of each row's votes, or as the invalid ones among them.
-fn check_corrections(taken: &TableReading, column: &Column, papers: &[Paper], ledger: &mut Ledger) {
-    let name = &column.name;
-    let places = || papers.iter().flat_map(|paper| &paper.places).filter(|place| std::ptr::eq(place.taken, taken));
-    let is_own = || {
-        places().any(|place| {
-            count_distinct(
-                place
-                    .figures
-                    .iter()
-                    .map(|figure| column.text(figure.row))
-                    .filter(|cell| !cell.is_empty() || !has(name, "spoilt")),
-            ) > 1
-        })
-    };
-    if (has(name, "spoilt") || has(name, "annulled") || is_all(name, "correction"))
-        && !name.contains('%')
-        && column.texts.iter().any(|text| has_digit(text))
-        && is_own()
-    {
-        ledger.remark(
-            Check::UncountedColumn,
-            say!(
-                "the figures under “{}” do not change the votes; if they should, write the final votes in the file",
-                visible(name)
-            ),
-        );
-    }
+    ledger.doubt(Check::FigureInWords, &open.called(), doubt, said.is_some_and(decides), [correct_file()]);
 }
 
 /// Doubts votes against all that have a column, where the candidates have rows.
@@ -175,7 +135,7 @@ fn check_against_all(taken: &TableReading, column: &Column, papers: &[Paper], re
     let decides = |paper: &Paper| {
         let places = paper.places_of(taken);
         let votes = places.filter_map(|place| place.figures.iter().map(|figure| column.number(figure.row)).max());
-        paper.changes_outcome(&paper.votes, sum(votes.chain([paper.invalid()])))
+        paper.depends_on_invalid(sum(votes))
     };
     let doubt = say!("the votes under “{}” are not counted", visible(&column.name));
     let advice = Answer::advice(say!("Give them a row of their own below the candidates of each place."));

@@ -11,18 +11,17 @@ use saylau_tally::message::say;
 
 use super::papers::Paper;
 use crate::Role;
-use crate::ask::common::are_parts;
+use crate::ask::common::{correct_file, keep_apart};
+use crate::ask::doubt::Sign;
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::state::MAX_TYPED_ROWS;
-use crate::state::columns::role_of;
 use crate::words::votes::heads_way;
 use crate::words::wording::{quoted_names, range, sanitized};
-use crate::words::{has, has_digit, is_all, suggested_role};
+use crate::words::{has, has_any, has_digit, is_all, suggested_role, sum};
 
 /// Two counts of the same ballots differ by at most one vote in this many.
 const MISCOUNTED_ONE_IN: u64 = 10;
@@ -48,11 +47,11 @@ pub(super) fn check(taken @ TableReading { open, table, reading, .. }: &TableRea
             [Argument::column("option", range(&columns))],
             say!("only “{}” counts", visible(&totals[0].above)),
         );
-        ledger.ask(Check::TotalDiffers, &visible(&line), question, [Answer::advice(say!("Correct the file.")), only]);
+        ledger.ask(Check::TotalDiffers, &visible(&line), question, [correct_file(), only]);
     } else if parts.iter().any(|part| is_all(&part.above, "manner")) {
-        let question = are_parts(&quoted_names(taken.contests().map(|contest| contest.title.as_str())));
+        let question = Sign::Tables.question(&quoted_names(taken.contests().map(|contest| contest.title.as_str())));
         let advice = say!("Give the table one header row, with one column for all the votes of each candidate.");
-        let apart = Answer::new([Argument::new("reading", 1)], say!("no, each stands alone"));
+        let apart = keep_apart([Argument::new("reading", 1)]);
         ledger.ask(Check::VoteSplit, &open.called(), question, [Answer::advice(advice), apart]);
     }
 }
@@ -166,7 +165,7 @@ pub(super) fn figures_of_choices<'t>(TableReading { open, table, reading, .. }: 
         own.kind == Kind::Figure
             && own.at > names
             && !roles.votes.contains(&own.at)
-            && role_of(&open.given, own.at).is_none()
+            && open.is_unassigned(own.at)
             && !(has(&own.name, "other-day") || words::is_before(&own.name) || own.name.contains('%'))
     };
     let labels = table.at(&[&roles.places[..], &roles.contests].concat());
@@ -182,5 +181,5 @@ pub(super) fn figures_of_choices<'t>(TableReading { open, table, reading, .. }: 
 }
 
 fn is_remote(column: &Column) -> bool {
-    ["way", "proxy", "remote"].iter().any(|meaning| has(&column.name, meaning))
+    has_any(&column.name, &["way", "proxy", "remote"])
 }

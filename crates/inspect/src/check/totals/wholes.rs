@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::numbering::Numbering;
-use saylau_reading::column::{Column, Columns, Kind};
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::is_way;
 use saylau_statement::compile::visible;
 use saylau_statement::says_total;
@@ -12,23 +12,18 @@ use saylau_tally::message::{Message, say};
 use super::names::exclude_option;
 use super::papers::{Figure, Paper, PlaceResult, SLIP_ONE_IN};
 use super::places::skip_option;
-use crate::ask::common::as_counted;
+use crate::ask::common::{keep_apart, skip_rows};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::copies::Report;
-use crate::check::law::sum;
+use crate::propose::totals::columns::unnumbered_total;
 use crate::propose::totals::reading::{TableReading, label};
 use crate::request::Request;
 use crate::request::choices::DraftKind;
-use crate::request::filters::RowFilter;
 use crate::state::MAX_TYPED_ROWS;
-use crate::state::columns::column_word;
-use crate::words::wording::sanitized;
-use crate::words::{has, has_digit};
+use crate::words::{has, has_digit, sum};
 
 /// Doubts the place with the most votes. Beside numbered stations, one without a number is a question if it outvotes them
-/// all, as their total does when one is missing. Under the law, so is one with the voters of all others and nearly their
-/// votes; either sign alone gets a warning.
+/// all, as their total does when one is missing. Under the law, one with nearly the votes of all others gets a warning.
 pub(super) fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let Some(whole) = paper.places.iter().max_by_key(|place| place.votes()).filter(|_| paper.places.len() > 2) else {
         return;
@@ -49,30 +44,20 @@ pub(super) fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledge
     if whole.votes() > rest && has_label && !is_numbered(whole) && others().all(is_numbered) {
         let question =
             say!("{} has no number, and more votes than all stations together. Is it a total?", whole.called());
-        let skip = skip_option(paper, whole).map(|option| Answer::new([option], say!("leave these rows out")));
+        let skip = skip_option(paper, whole).map(|option| skip_rows([option]));
         let ways = [
             Answer::advice(say!("If so, add the stations that it sums and the file lacks.")),
-            Answer::new([Argument::same(&own, &own)], say!("no, each stands alone")),
+            keep_apart([Argument::same(&own, &own)]),
         ];
         return ledger.ask(Check::CountedTotal, &paper.file(), question, ways.into_iter().chain(skip));
     }
     let slips = sum(paper.votes_in(whole).iter().zip(&paper.votes).map(|(own, all)| own.abs_diff(all - own)));
-    let is_told = request.choices.told().any(|told| told.names_files());
+    let is_told = request.choices.names_files();
     // A sum without a slip is known as such.
     if slips == 0 || request.choices.kind == DraftKind::Custom || has_digit(&own) || is_way(&own) || has(&own, "way") {
         return;
     }
-    let report = (paper, whole);
-    let voters = others().map(|place| place.on_list).collect::<Option<Vec<_>>>().map(sum);
-    if request.is_unreconciled() && whole.on_list.is_some() && whole.on_list == voters && slips <= rest / SLIP_ONE_IN {
-        let skip = report.without_file().or_else(|| Some(Answer::new([report.without_rows()?], say!("leave it out"))));
-        let stays = report.as_its_own().or_else(|| (!is_told).then(|| Argument::column("station", "file")));
-        let stays = stays.map_or_else(as_counted, |option| Answer::new([option], say!("count all rows")));
-        let ways = [Answer::advice(say!("Correct the file."))].into_iter().chain(skip);
-        let question =
-            say!("“{}” has the voters of all other places, and nearly their votes. Is it their total?", visible(&own));
-        ledger.ask(Check::CountedTotal, &whole.taken.open.called(), question, ways.chain([stays]));
-    } else if slips <= rest / SLIP_ONE_IN || (!is_told && others().all(|place| has_digit(&name(place)))) {
+    if slips <= rest / SLIP_ONE_IN || (!is_told && others().all(|place| has_digit(&name(place)))) {
         ledger.remark(Check::CountedTotal, may_be_total(&own));
     }
 }
@@ -96,7 +81,7 @@ pub(super) fn check_counted_totals(paper: &Paper, ledger: &mut Ledger) {
     if let Some((label, _)) =
         totals.first().filter(|(label, _)| in_totals == in_others && !taken.open.applied.confirms(label))
     {
-        let skip = RowFilter::skip(&column_word(taken.open, labels.at), label).option();
+        let skip = taken.open.skip_option(labels.at, label);
         ask_if_total(label, skip, [], paper, ledger);
     }
 }
@@ -134,7 +119,7 @@ pub(super) fn ask_if_total(
         Answer::new([Argument::same(label, label)], say!("count all rows")),
     ];
     let question = say!("“{label}” has as many votes as all others together. Is it their total?");
-    ledger.ask(Check::CountedTotal, &paper.file(), sanitized(&question), ways.into_iter().chain(more));
+    ledger.ask(Check::CountedTotal, &paper.file(), question, ways.into_iter().chain(more));
 }
 
 /// Asks about rows that carry the sums of earlier pages forward, exactly or under a word for that.
@@ -163,11 +148,11 @@ pub(super) fn check_pages(paper: &Paper, ledger: &mut Ledger) {
     let skips = carried.iter().flat_map(|(_, PlaceResult { taken, row, .. })| {
         [*row].into_iter().chain(taken.total_rows()).filter_map(|row| {
             let column = taken.table.at(&taken.station).into_iter().rfind(|column| column.cells[row] > 0)?;
-            Some(RowFilter::skip(&column_word(taken.open, column.at), column.text(row)).option())
+            Some(taken.open.skip_option(column.at, column.text(row)))
         })
     });
     let ways = [
-        Answer::new(skips.collect::<BTreeSet<_>>(), say!("leave these rows out")),
+        skip_rows(skips.collect::<BTreeSet<_>>()),
         Answer::new(carried.iter().map(|(label, _)| Argument::same(label, label)), say!("count all rows")),
     ];
     let question = say!("Does “{}” carry the sums of earlier pages forward?", visible(label));
@@ -182,14 +167,6 @@ pub(super) fn check_columns(taken: &TableReading, request: &Request, ledger: &mu
         return;
     };
     ledger.remark(Check::CountedTotal, may_be_total(&total.name));
-}
-
-/// The only one of these `columns` without a number, if it may be the sum of the others with a slip.
-pub(crate) fn unnumbered_total<'c>(columns: &[&'c Column]) -> Option<&'c Column> {
-    let (parts, others): (Vec<&Column>, Vec<_>) = columns.iter().partition(|column| has_digit(&column.name));
-    let [total] = others[..] else { return None };
-    (parts.len() > 1 && 4 * total.whole() > 3 * parts.whole() && !is_way(&total.name) && !has(&total.name, "remote"))
-        .then_some(total)
 }
 
 fn may_be_total(place: &str) -> Message {

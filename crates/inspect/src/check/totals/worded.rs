@@ -11,11 +11,10 @@ use super::places::has_ballots;
 use crate::ask::Check;
 use crate::ask::common::is_not_counted;
 use crate::ask::ledger::Ledger;
-use crate::check::law::sum;
 use crate::propose::totals::reading::TableReading;
 use crate::request::Request;
-use crate::state::columns::role_of;
 use crate::words::choices::{is_no_vote, may_be_nominee};
+use crate::words::sum;
 
 /// A label that is taken for spoilt ballots, or for something that is no votes at all.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,10 +44,8 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
     for paper in Paper::of_table(papers, taken) {
         let place = paper.places_of(taken).next();
         for (label, own) in place.and_then(|place| sums.get(&contests.of[place.row])).into_iter().flatten() {
-            let is_open =
-                !paper.names.contains(&label.text) && !request.hints.invalid.iter().any(|word| word == label.text);
-            let invalid = paper.invalid().saturating_sub(if label.is_spoilt { *own } else { 0 });
-            let advances = || paper.law.advances(&paper.names, (&paper.votes, invalid), (label.text, *own));
+            let is_open = !paper.names.contains(&label.text) && !request.hints.is_invalid(label.text);
+            let advances = || paper.advances(label.text, *own, label.is_spoilt);
             if is_open && !is_explained(paper, label, *own) && (label.has_share || advances()) {
                 ledger.warn(
                     Check::NameNotCounted,
@@ -69,8 +66,7 @@ fn figures<'t>(taken @ TableReading { open, table, reading, .. }: &'t TableReadi
     let totals: BTreeSet<usize> = taken.total_rows().collect();
     let rows = || (0..table.rows()).filter(|row| !totals.contains(row));
     if taken.is_wide() {
-        let columns =
-            table.of_kind(Kind::Figure).filter(|column| !column.coded() && role_of(&open.given, column.at).is_none());
+        let columns = table.of_kind(Kind::Figure).filter(|column| !column.coded() && open.is_unassigned(column.at));
         let named = columns.filter(|column| may_be_nominee(&column.name));
         let labels = named.filter_map(|column| Some((column, label(&column.name, column.account)?)));
         return labels.flat_map(|(column, label)| rows().map(move |row| (row, label, column.number(row)))).collect();

@@ -10,7 +10,7 @@ use crate::words::choices::{is_personal_name, names_the_choice};
 use crate::words::figures::is_figure;
 use crate::words::times::is_date_field;
 use crate::words::votes::{has_office, may_name_vote, names_part};
-use crate::words::{Spoilt, count_distinct, has, has_digit, is_all, repeated};
+use crate::words::{Spoilt, count_distinct, has, has_digit, is_any, repeated};
 
 /// The `rows` below the title in this `column`, with a header in its place.
 fn list(titles: &Line, column: usize, rows: &[Line]) -> Block {
@@ -50,8 +50,7 @@ pub(super) fn with_own_names(lines: &[Line]) -> Option<Vec<Block>> {
         return None;
     }
     let text = |at: usize| lines.get(at).map_or("", |line| line.cell(0));
-    let is_header =
-        |at: usize| names_the_choice(text(at)) || is_all(text(at), "person") || is_all(text(at), "candidates");
+    let is_header = |at: usize| names_the_choice(text(at)) || is_any(text(at), &["person", "candidates"]);
     let cells = || {
         (0..lines.len()).filter(|at| !text(*at).is_empty() && !is_header(*at) && Spoilt::from_cell(text(*at)).is_none())
     };

@@ -26,7 +26,7 @@ use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Check};
 use crate::request::opening::InspectOptions;
 use crate::words::votes::area_key;
-use crate::words::{self, has_digit, match_key, suggested_role};
+use crate::words::{self, has_any, has_digit, match_key, suggested_role};
 use crate::{Role, open};
 
 /// A small table read fully into memory, such as a list of candidates or a voter roll.
@@ -187,10 +187,9 @@ impl List {
             {
                 ledger.remark(Check::CandidatesTable, say!("the table of candidates numbers them in two ways, and column {} is used; if “{header}” has the numbers on the ballots, take the other column out", code + 1));
             } else if words::has(&header, "supplementary")
-                && used.iter().any(|own| {
-                    ["main", "voters"].iter().any(|meaning| words::has(&self.rows[0][*own], meaning))
-                        && !says_total(&self.rows[0][*own])
-                })
+                && used
+                    .iter()
+                    .any(|own| has_any(&self.rows[0][*own], &["main", "voters"]) && !says_total(&self.rows[0][*own]))
                 && !words::has(&header, "of-which")
                 && rows.iter().any(|row| words::whole_number(&row[at]) > Some(0))
             {

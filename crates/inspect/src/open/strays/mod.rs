@@ -26,7 +26,7 @@ use crate::words::notes::Ruling;
 use crate::words::rounds::round_named;
 use crate::words::times::{has_day, names_day};
 use crate::words::votes::{may_name_vote, names_place, number_of, office};
-use crate::words::{has, has_digit, header_role, heads_voters, is_all, is_named, whole_number};
+use crate::words::{has, has_digit, header_role, heads_voters, is_all, is_named_any, whole_number};
 
 /// The fewest rows that show what ballots look like.
 pub(super) const MIN_BALLOTS: usize = 8;
@@ -108,7 +108,7 @@ pub(crate) struct Stated<'s> {
 impl Stated<'_> {
     fn is_choice(&self, cell: &str) -> bool {
         self.hints.explains(cell)
-            || self.hints.invalid.iter().any(|word| word == cell)
+            || self.hints.is_invalid(cell)
             || (cell.contains(char::is_alphabetic) && self.listed.contains(&fold(cell)))
     }
 
@@ -537,7 +537,7 @@ impl<'s> Sheet<'s> {
         }
         let (is_alone, is_out_of_place) = (is_alone(row), self.is_out_of_place(row));
         // Such a heading may begin another vote, or ballots that do not count.
-        let may_divide = || may_name_vote(label) || is_named(label, "void") || is_named(label, "spoilt");
+        let may_divide = || may_name_vote(label) || is_named_any(label, &["void", "spoilt"]);
         match () {
             () if self.pattern.has_vote(row) => None,
             () if is_out_of_place && signs(row) && (!is_alone || label.contains(['_', '.'])) => Some(Kind::Signature),

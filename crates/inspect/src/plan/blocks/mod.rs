@@ -22,14 +22,14 @@ use super::classify::are_minutes;
 use super::parts;
 use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
-use crate::ask::common::{add_up, added_up, are_parts, each_sheet_alone, leave_out};
+use crate::ask::common::{add_up, each_sheet_alone, leave_out};
+use crate::ask::doubt::{Sign, added_up, kept_apart};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Answer, Argument, Check, Remark};
-use crate::check::totals::sheets::kept_apart;
 use crate::open::blocks::{Block, Sheet};
 use crate::request::Request;
 use crate::request::choices::is_one_contest;
-use crate::words::has;
+use crate::words::has_any;
 use crate::words::wording::quoted_names;
 
 /// The most blocks that a question offers to leave out.
@@ -120,7 +120,7 @@ impl Sheets<'_> {
         let is_repeat = |block: &Block| {
             first.beginning().is_some() && block.beginning() == first.beginning() && block.keys() == first.keys()
         };
-        let is_void = |label: &str| has(label, "void") || has(label, "spoilt");
+        let is_void = |label: &str| has_any(label, &["void", "spoilt"]);
         let warning = match () {
             () if self.are_pages() => return Ok(whole),
             () if self.request.hints.keep.is_some() && self.votes.len() == 1 && !self.is_side_by_side() => {
@@ -130,8 +130,8 @@ impl Sheets<'_> {
                 return Err(self.question());
             }
             () if self.has_open_headings() => return Err(self.question()),
-            () if fits(Relation::Parts) => added_up(&self.names()),
-            () if fits(Relation::Votes) => kept_apart(&self.names()),
+            () if fits(Relation::Parts) => added_up(&self.names(), &each_sheet_alone().arguments),
+            () if fits(Relation::Votes) => kept_apart(&self.names(), &add_up().arguments),
             // A numbered list of the candidates or the tellers looks like a few ballots, and a second teller repeats them.
             () if self.is_side_by_side()
                 && blocks().skip(1).all(|(block, _)| !block.holds_ballots() || is_repeat(block)) =>
@@ -173,7 +173,7 @@ impl Sheets<'_> {
         let answer = |relation: Relation| {
             let mut answer = relation.answer();
             let lacks_day = relation == Relation::Rounds && self.request.hints.second_date.is_none();
-            answer.arguments.extend(lacks_day.then(|| Argument::new("second-date", "DAY").with_placeholder()));
+            answer.arguments.extend(lacks_day.then(|| Argument::placeholder("second-date", "DAY")));
             answer
         };
         self.ask(&self.labels(), Relation::ALL.into_iter().rev().filter(is_possible).map(answer))
@@ -181,7 +181,7 @@ impl Sheets<'_> {
 
     fn ask(&self, labels: &[&str], ways: impl IntoIterator<Item = Answer>) -> TallyError {
         let skips = labels.iter().take(MAX_OFFERED).map(|label| leave_out("sheet", label));
-        let question = are_parts(&quoted_names(labels.iter().copied()));
+        let question = Sign::Tables.question(&quoted_names(labels));
         DraftError::ask(
             Check::SeveralTables,
             self.blocks[0].0.path.display().to_string(),
@@ -220,7 +220,7 @@ fn has_short_row(plan: &Plan) -> bool {
 }
 
 /// The votes and the invalid ballots of each ballot paper, in an order that no name affects.
-fn figures(plan: &Plan) -> Option<Vec<(Vec<u64>, u64)>> {
+pub(super) fn figures(plan: &Plan) -> Option<Vec<(Vec<u64>, u64)>> {
     let mut all = Vec::new();
     for count in &plan.count.as_ref().ok()?.counts {
         for sum in count.sums().ok()?.constituencies.into_values() {

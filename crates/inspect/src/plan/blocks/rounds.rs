@@ -16,11 +16,10 @@ use crate::amend::{Election, is_blocked};
 use crate::ask::common::{leave_out, may_be_runoff};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::{Answer, Argument, Check};
-use crate::check::law;
-use crate::check::named_votes::name_different_votes;
 use crate::open::blocks::Sheet;
 use crate::open::rounds::{Divider, Division};
 use crate::propose::runoff::Runoff;
+use crate::propose::vote_names::name_different_votes;
 use crate::request::Request;
 use crate::request::choices::DraftKind;
 use crate::request::filters::RowFilter;
@@ -29,7 +28,7 @@ use crate::words::rounds::{Days, is_second, round_named};
 use crate::words::times::{days_in, has_day};
 use crate::words::votes::names_place;
 use crate::words::wording::{range, sanitized};
-use crate::words::{has, header_role, whole_number, words_of_name};
+use crate::words::{has, has_any, header_role, whole_number, words_of_name};
 
 /// Counting more divisions would delay every small count.
 const MAX_TRIED: usize = 6;
@@ -62,8 +61,7 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
         runoffs(&plan).iter().any(Runoff::is_evident).then_some((division, second_date, plan))
     });
     let Some((division, day, rounds)) = found else { return whole };
-    let day =
-        day.map_or(Argument::new("second-date", "DAY").with_placeholder(), |day| Argument::new("second-date", day));
+    let day = day.map_or(Argument::placeholder("second-date", "DAY"), |day| Argument::new("second-date", day));
     match whole {
         Ok(whole) if keeps_apart(&whole, &rounds, request) => Ok(whole),
         Ok(whole) if is_certified(&whole) && !sounds_like_runoff(division) => {
@@ -74,7 +72,7 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
             election.remark(Check::PossibleRunoff, may_be_runoff(&visible(&division.labels[1]), day));
             election.finished()
         }
-        Err(error) if error.offers("second-date") => Err(error),
+
         Err(TallyError::Draft(error)) if error.has_answers() => {
             Err(error.led_by(Answer::new([day], is_the_runoff(division))).into())
         }
@@ -89,9 +87,7 @@ fn is_the_runoff(division: &Division) -> Message {
 /// Whether the second part has a day, or no words but those for a further vote. Under any other name it may be a place.
 fn sounds_like_runoff(Division { labels: [_, label], divider, .. }: &Division) -> bool {
     let is_known = |word: &str| {
-        Word::Stage.is(word)
-            || word.chars().count() == 1
-            || ["second", "further-vote", "election"].iter().any(|meaning| has(word, meaning))
+        Word::Stage.is(word) || word.chars().count() == 1 || has_any(word, &["second", "further-vote", "election"])
     };
     matches!(divider, Divider::Column(_, header) if Word::Stage.is(header) || has(header, "round"))
         || round_named(label).is_some()
@@ -186,9 +182,9 @@ impl Sheets<'_> {
                 _ => {}
             }
         }
-        // A question for the columns of the originals would leave one round out.
-        let is_answerable = error.has_answers() && !error.offers("column");
-        Err(objection.filter(|_| !is_answerable).unwrap_or(error))
+        // Any other question about the undivided files would leave one round out.
+        let stands = matches!(&error, TallyError::Draft(error) if error.is_about_rows());
+        Err(objection.filter(|_| !stands).unwrap_or(error))
     }
 
     fn plan_rounds(&self, division: &Division) -> Result<Plan, TallyError> {
@@ -223,7 +219,7 @@ fn runoffs(plan: &Plan) -> Vec<Runoff> {
         let sum =
             loaded.counts.iter().find(|count| count.contest == *contest)?.sums().ok()?.constituencies.remove(place)?;
         let own = sum.votes.iter().zip(&paper.options).filter(|(_, option)| option.role == OnPaper::Contender);
-        let ballots = law::sum(sum.votes.iter().copied().chain(sum.account(Account::Invalid)));
+        let ballots = crate::words::sum(sum.votes.iter().copied().chain(sum.account(Account::Invalid)));
         Some((own.map(|(votes, _)| *votes).collect::<Vec<_>>(), ballots))
     };
     let papers =

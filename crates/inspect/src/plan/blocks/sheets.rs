@@ -9,19 +9,18 @@ use saylau_tally::message::{Message, say};
 use super::copies::distinct;
 use super::relation::Relation;
 use super::votes::{self, Vote, by_titles};
-use crate::Role;
-use crate::check::named_votes::names_vote;
-use crate::open;
 use crate::open::blocks::{Block, Sheet};
 use crate::open::typed::in_cells;
 use crate::plan::classify::not_counted;
 use crate::plan::files::files_by_round;
 use crate::plan::{ballots, members};
+use crate::propose::vote_names::names_vote;
 use crate::request::columns::ColumnOption;
 use crate::request::filters::RowFilter;
 use crate::request::{ByProfile, Request};
 use crate::words::is_named;
 use crate::words::votes::names_place;
+use crate::{Role, open};
 
 /// More files or blocks than this were written by a program.
 pub(super) const MAX_BLOCKS: usize = 200;

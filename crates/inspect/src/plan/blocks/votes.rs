@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 use saylau_columns::words::{Word, is_signature, is_way, key, norm};
 
 use crate::Role;
-use crate::check::named_votes::{name_different_votes, names_vote};
 use crate::open::blocks::{Block, are_nearly_all};
+use crate::propose::vote_names::{name_different_votes, names_vote};
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::words::rounds::round_named;
 use crate::words::votes::{names_part, office};
-use crate::words::{choice_key, count_distinct, has, has_digit, header_role, is_all, repeated, suggested_role};
+use crate::words::{
+    choice_key, count_distinct, has, has_any, has_digit, header_role, is_all, repeated, suggested_role,
+};
 
 /// A longer phrase without a number is the title of a vote, even if it speaks of a place.
 const MAX_PLACE_WORDS: usize = 2;
@@ -58,8 +60,7 @@ impl Titles {
             read.places
                 .extend(rest.extract_if(.., |clause| is_place(clause, may_be_motion, choices)).map(str::to_owned));
             let is_aside = |clause: &str| {
-                (has(clause, "teller")
-                    || has(clause, "continued")
+                (has_any(clause, &["teller", "continued"])
                     || (clause.contains('_') || may_sign && clause.contains(':')) && is_signature(clause))
                     && !names_vote(clause, choices)
             };

@@ -14,14 +14,10 @@ use super::{Part, PartReader, clues};
 use crate::Role;
 use crate::amend::plan::Plan;
 use crate::amend::{Election, is_blocked};
-use crate::ask::common::{
-    add_up, added_up, as_counted, count_only, each_sheet_alone, leave_out, name_as_place, save_sheets,
-};
+use crate::ask::common::{add_up, as_counted, count_only, each_sheet_alone, leave_out, name_as_place, save_sheets};
 use crate::ask::error::{DraftError, TallyError};
 use crate::ask::ledger::Ledger;
 use crate::ask::{Answer, Argument, Check};
-use crate::check::joined::Parts;
-use crate::check::totals::workbooks::FurtherSheets;
 use crate::count::is_countable;
 use crate::count::totals::{counted_votes, sorted};
 use crate::open::heads::Head;
@@ -29,13 +25,16 @@ use crate::open::strays::Stated;
 use crate::open::{sheets, wanted};
 use crate::plan::blocks::copies::distinct;
 use crate::plan::files::files_by_round;
-use crate::plan::members;
-use crate::propose::joined::{self, FileCount, JoinedContest, file_name};
+use crate::plan::{blocks, members};
+use crate::propose::joined::overlaps::Parts;
+use crate::propose::joined::{self, FileCount, JoinedContest};
+use crate::propose::totals::workbooks::FurtherSheets;
 use crate::request::Request;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::request::controls::Controls;
 use crate::request::hints::Hints;
-use crate::words::{answer, count_distinct};
+use crate::words::wording::file_name;
+use crate::words::{answer, count_distinct, sum};
 
 /// More files, or more bytes in all, are not kept by hand.
 const MAX_FILES: usize = 100;
@@ -108,19 +107,21 @@ pub(super) fn plan(request: &Request, mut together: Result<Plan, TallyError>) ->
     if let Some(further) = together.as_mut().ok().and_then(|plan| plan.further_sheets.take()) {
         return with_further_sheets(together?, &further, request);
     }
-    let asks = |option| matches!(&together, Err(TallyError::Draft(error)) if error.offers(option));
-    let is_told = request.choices.told().any(|told| told.names_sheets()) && !asks("keep");
+    let asked = if let Err(TallyError::Draft(error)) = &together { Some(error) } else { None };
+    // The engine has compared the voters of all files, and that objection is final.
+    let repeats_voter =
+        asked.is_some_and(|error| error.questions().iter().any(|one| one.check == Check::RepeatedVoter));
+    let is_told = request.choices.names_sheets() && !repeats_voter;
     let Some(heads) = is_told.then(|| heads(request)).flatten() else {
         return with_repeated_voters(together.map_err(|error| error.offering(limit(request).as_slice()))?, request);
     };
     let counted = together.as_ref().ok().filter(|plan| is_countable(&plan.draft) && plan.count.is_ok());
     let mut alone = match Alone::read(&heads, request) {
         Ok(Some(alone)) => alone,
-        Err(error) if counted.is_none() && !asks("same") => return Err(error),
+        Err(error) if counted.is_none() && !asked.is_some_and(DraftError::is_about_rows) => return Err(error),
         _ => return together,
     };
-    let (mut contests, mut ledger) = alone.contests(request);
-    let overlap = ledger.ensure_settled().is_err();
+    let Joined { mut contests, overlap, mut ledger } = alone.contests(request);
     let parts = Parts { files: &alone.files, contests: &contests, request };
     if request.choices.has_sheet_for_each_vote() {
         let may_repeat = !parts.have_own_names();
@@ -155,36 +156,49 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
     let alone = heads(request).map(|heads| Alone::read(&heads, if is_told { request } else { unchecked }));
     let alone = if is_told { alone.transpose()? } else { alone.and_then(Result::ok) };
     if let Some(mut alone) = alone.flatten() {
-        let (contests, mut ledger) = alone.contests(request);
+        let Joined { contests, mut ledger, .. } = alone.contests(request);
         Parts { files: &alone.files, contests: &contests, request }.check(&mut ledger);
         // The first sheet of each may be the sum of its others.
         if together.count.as_ref().is_ok_and(|loaded| have_same_votes(loaded, &contests)) {
             return Ok(together);
         }
         let are_stations = further.are_places && joined::have_own_numbers(&alone.files);
-        if is_told || (are_stations && contests.len() == 1 && ledger.is_silent()) {
+        let are_added = is_told || (are_stations && contests.len() == 1 && !confirms(request.controls, &together));
+        // Nobody has said that they are parts of one vote, so any doubt about their sum leaves that open.
+        if are_added && !is_told && request.is_unreconciled() && !ledger.is_silent() {
+            return Err(lost_sheets_question(further, request));
+        }
+        if are_added {
             ledger.ensure_settled()?;
             if !further.are_places {
-                ledger.remark(Check::VotesAddedUp, added_up(&further.names));
+                ledger.added_up(&further.names, &each_sheet_alone().arguments);
             }
             return alone.joined(&contests, ledger, request);
         }
     }
     // The control figures will show whether any votes are lost.
-    if !request.is_unreconciled() {
-        return Ok(together);
-    }
+    if request.is_unreconciled() { Err(lost_sheets_question(further, request)) } else { Ok(together) }
+}
+
+/// Whether the number of ballots that the user expects is that of a `plan`.
+fn confirms(controls: &Controls, plan: &Plan) -> bool {
+    let ballots =
+        blocks::figures(plan).map(|all| sum(all.into_iter().flat_map(|(votes, invalid)| [sum(votes), invalid])));
+    ballots.is_some() && ballots == controls.of_election.get("ballots").copied()
+}
+
+fn lost_sheets_question(further: &FurtherSheets, request: &Request) -> TallyError {
     let first = further.counted.iter().map(|sheet| count_only("sheet", sheet));
     let apart = Answer::advice(say!("If each workbook is a constituency, certify each by itself."));
     let apart = request.choices.in_constituencies().then_some(apart);
     let ways = all_sheets(request).into_iter().chain(first).chain([as_counted(), save_sheets()]).chain(apart);
     let question = say!("{doubt}. Are any votes lost?", doubt = further.doubt());
-    Err(DraftError::ask(Check::UncountedTable, further.file.clone(), question, ways).into())
+    DraftError::ask(Check::UncountedTable, further.file.clone(), question, ways).into()
 }
 
 /// The answer that adds up all sheets of several workbooks, unless it is given already or they are too many.
 pub(crate) fn all_sheets(request: &Request) -> Option<Answer> {
-    (!request.choices.told().any(|told| told.names_files()) && heads(request).is_some()).then(add_up)
+    (!request.choices.names_files() && heads(request).is_some()).then(add_up)
 }
 
 /// Whether a count has just the votes of these `contests`, under whatever names.
@@ -221,10 +235,10 @@ fn with_repeated_voters(plan: Plan, request: &Request) -> Result<Plan, TallyErro
 
 /// The answers that a request with unlike files may lack; `None` if one of the files raises a question alone.
 pub(crate) fn answers(request: &Request) -> Option<Vec<Answer>> {
-    let is_open = !request.choices.told().any(|told| told.names_files());
+    let is_open = !request.choices.names_files();
     let Some(heads) = is_open.then(|| heads(request)).flatten() else { return Some(Vec::new()) };
     let Some(mut alone) = Alone::read(&heads, request).ok()? else { return Some(Vec::new()) };
-    let (contests, ledger) = alone.contests(request);
+    let Joined { contests, overlap, .. } = alone.contests(request);
     let may_meet = |one: &JoinedContest| {
         let is_like =
             |other: &JoinedContest| other.part(one.parts[0].file).is_none() && one.has_choices_of(&other.contest);
@@ -239,7 +253,16 @@ pub(crate) fn answers(request: &Request) -> Option<Vec<Answer>> {
             .may_stand_apart(request)
             .then(|| Answer::new(each_sheet_alone().arguments, say!("if each file is a vote of its own"))),
     ];
-    Some(ways.into_iter().flatten().filter(|_| ledger.ensure_settled().is_ok()).collect())
+    Some(ways.into_iter().flatten().filter(|_| !overlap).collect())
+}
+
+/// The contests that several files make together.
+struct Joined {
+    contests: Vec<JoinedContest>,
+    /// Whether one file evidently repeats votes of another.
+    overlap: bool,
+    /// The doubts about such repeats.
+    ledger: Ledger,
 }
 
 /// Files that are each counted alone.
@@ -299,7 +322,7 @@ impl Alone {
     }
 
     /// The contests of the files, after a summary of the others is left out, and the doubts about further repeats.
-    fn contests(&mut self, request: &Request) -> (Vec<JoinedContest>, Ledger) {
+    fn contests(&mut self, request: &Request) -> Joined {
         let (mut contests, mut ledger) = (joined::contests(&self.files, request), Ledger::default());
         if let Some(at) = (Parts { files: &self.files, contests: &contests, request }).summary() {
             self.plans.remove(at);
@@ -307,8 +330,11 @@ impl Alone {
             self.summary = Some(say!("“{name}” is the sum of the other files, and is not counted again"));
             contests = joined::contests(&self.files, request);
         }
-        Parts { files: &self.files, contests: &contests, request }.check_overlaps(&mut ledger);
-        (contests, ledger)
+        let mut overlap = false;
+        for (file, doubt) in (Parts { files: &self.files, contests: &contests, request }).overlaps() {
+            overlap |= ledger.report(&file, doubt);
+        }
+        Joined { contests, overlap, ledger }
     }
 
     fn joined(self, contests: &[JoinedContest], ledger: Ledger, request: &Request) -> Result<Plan, TallyError> {

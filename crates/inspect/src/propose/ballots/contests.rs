@@ -335,10 +335,7 @@ fn select_contest(mut cells: Vec<ContestSlice>, asking: &BallotContext) -> Resul
             .then(|| Answer::new([Argument::new("kind", "majilis")], say!("the lists and the constituencies")));
         return Err(asking.ask(
             Check::WhichVote,
-            say!(
-                "the ballots are of several votes ({}). Which is meant?",
-                quoted_names(names.iter().map(String::as_str))
-            ),
+            say!("the ballots are of several votes ({}). Which is meant?", quoted_names(&names)),
             both.into_iter().chain(each),
         ));
     }

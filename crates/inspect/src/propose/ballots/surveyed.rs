@@ -28,6 +28,7 @@ use crate::request::choices::DraftChoices;
 use crate::request::columns::plain_headers;
 use crate::request::filters::leaves_out;
 use crate::words::figures::could_weigh;
+use crate::words::wording::file_name;
 use crate::words::{self, Spoilt};
 
 /// The summary that the reader made of a form or an export.
@@ -309,7 +310,7 @@ fn table(files: &FileSet, export: &Export, request: &Request) -> Table {
     };
     for (part, input) in parts().zip(0..) {
         let columns: Vec<(usize, usize)> = kept.iter().filter_map(|at| Some((*at, place_in(part, *at)?))).collect();
-        let name = part.paths[0].file_name().unwrap_or_default().to_string_lossy();
+        let name = file_name(&part.paths[0]);
         let mut choices = vec![None; part.names.len()];
         for place in &part.sums.places {
             let cells =

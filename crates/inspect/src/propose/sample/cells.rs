@@ -8,7 +8,7 @@ use saylau_sheets::form::Question;
 use super::grids::is_placeholder;
 use crate::request::hints::Hints;
 use crate::words::near::{differ_on_purpose, is_sure_spelling};
-use crate::words::{self, Spoilt, is_all};
+use crate::words::{self, Spoilt, is_all, is_any};
 
 /// `>` separates ranks only if more than one in this many cells contains it; fewer may be free text.
 const RANKED_ONE_IN: usize = 10;
@@ -25,7 +25,7 @@ fn answer(cell: &str) -> Option<bool> {
 
 /// Whether a cell means abstained, absent or unknown.
 pub(crate) fn takes_no_side(cell: &str) -> bool {
-    cell == "?" || is_all(cell, "abstains") || is_all(cell, "absent")
+    cell == "?" || is_any(cell, &["abstains", "absent"])
 }
 
 /// Whether a cell is an answer to a motion: yes, no, or taking no side.
@@ -133,7 +133,7 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
         let said = hints.renamed(name);
         let abstains = is_all(name, "abstains");
         let list = match Spoilt::from_cell(name) {
-            _ if hints.invalid.iter().any(|word| word == name) => &mut question.invalid,
+            _ if hints.is_invalid(name) => &mut question.invalid,
             _ if said.is_none() && is_all(name, "absent") => &mut question.absent,
             _ if said.is_none() && (name == "?" || words::is_unanswered(name) || is_no_rank(name)) => {
                 &mut question.blank

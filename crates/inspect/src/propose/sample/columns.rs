@@ -17,10 +17,11 @@ use crate::Role;
 use crate::words::address::without_your;
 use crate::words::choices::{is_full_name, is_head_count};
 use crate::words::figures::follows;
-use crate::words::heads_weight;
 use crate::words::near::in_brackets;
 use crate::words::votes::{heads_motions, office};
-use crate::words::{counts, has, has_digit, is, is_address, is_all, is_flag, is_unanswered, suggested_role};
+use crate::words::{
+    counts, has, has_any, has_digit, heads_weight, is, is_address, is_all, is_flag, is_unanswered, suggested_role,
+};
 
 /// The most distinct values that a status column may have.
 const MOST_STATUSES: usize = 6;
@@ -377,8 +378,7 @@ impl Column<'_> {
             || (is_short && self.has_officers())
             // An anonymous form says so where it would name its voters.
             || (is_short && self.values.len() == 1 && self.mostly(|cell| form::voter([cell].into_iter()).is_empty()))
-            || has(text, "shown-order")
-            || has(text, "free-text")
+            || has_any(text, &["shown-order", "free-text"])
             || (has(text, "part-beside") && (is_short || !has(text, "elects")))
             || Word::Notes.heads(text)
             || (self.filled == 0 && of.as_ref().is_some_and(|(title, _)| is_all(title, "points")))

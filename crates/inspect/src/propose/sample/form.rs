@@ -27,7 +27,8 @@ use crate::words::choices::{is_protocol_line, role};
 use crate::words::votes::{heads_votes, is_remote_voting, names_part};
 use crate::words::wording::{quoted_names, range};
 use crate::words::{
-    answer, count_distinct, counts, has, has_digit, heads_blank, is_all, is_marked, parse_boolean, suggested_role,
+    answer, count_distinct, counts, has, has_any, has_digit, heads_blank, is_all, is_marked, parse_boolean,
+    suggested_role,
 };
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
@@ -287,7 +288,7 @@ fn has_hidden_motion(sample: &Sample, questions: &[Question], asked: &FormContex
         let header = &column.heading.text;
         column.values.keys().map(|cell| parse_boolean(cell)).collect::<BTreeSet<_>>()
             == [Some(true), Some(false)].into()
-            && !(has_keyword(column) || ["proxy", "signs", "admits"].iter().any(|meaning| has(header, meaning)))
+            && !(has_keyword(column) || has_any(header, &["proxy", "signs", "admits"]))
     };
     // The answers to one motion exclude each other.
     let are_motions = || {

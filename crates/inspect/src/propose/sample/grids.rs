@@ -12,7 +12,7 @@ use saylau_sheets::form::{Holds, Position, Question, Weight};
 use super::columns::{Column, Sample, is_figure};
 use super::header::Numbered;
 use crate::request::hints::Hints;
-use crate::words::{Spoilt, answer, has, is_all, is_marked, is_unanswered};
+use crate::words::{Spoilt, answer, has, is_all, is_any, is_marked, is_unanswered};
 
 /// The highest number that is accepted as a rank or a score.
 const HIGHEST: u64 = 100;
@@ -61,7 +61,7 @@ impl Cell {
         if let Ok(number) = cell.strip_suffix(".0").unwrap_or(cell).parse::<u64>() {
             return (number <= HIGHEST).then_some(if number == 0 { Self::Nothing } else { Self::Number(number) });
         }
-        let is_nothing = ["unticked", "unranked", "abstains"].iter().any(|meaning| is_all(cell, meaning));
+        let is_nothing = is_any(cell, &["unticked", "unranked", "abstains"]);
         match is_marked(cell) {
             // `Against` is a mark in its own column.
             _ if cell.len() == name.len() && cell.to_lowercase() == name.to_lowercase() && answer(cell).is_some() => {
@@ -289,8 +289,7 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
         && 100 * marked().filter(|row| times(row, "0") == 1).count() >= FROM_ZERO_PERCENT * marked().count().max(1);
     let cells = || columns.iter().flat_map(|column| column.values.keys().map(move |cell| (column, *cell)));
     let distinct: BTreeSet<&str> = cells().map(|(_, cell)| cell).collect();
-    let is_spoilt =
-        |cell: &str| hints.invalid.iter().any(|word| word == cell) || Spoilt::from_cell(cell) == Some(Spoilt::Invalid);
+    let is_spoilt = |cell: &str| hints.is_invalid(cell) || Spoilt::from_cell(cell) == Some(Spoilt::Invalid);
     let spoilt: BTreeSet<&str> = distinct.iter().copied().filter(|cell| is_spoilt(cell)).collect();
     let no_ranks: BTreeSet<&str> = distinct.into_iter().filter(|cell| is_no_rank(cell)).collect();
     for (column, cell) in cells() {

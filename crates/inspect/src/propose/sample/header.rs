@@ -9,7 +9,7 @@ use saylau_cvr::boxes::is_slip;
 use super::cells::is_answer;
 use crate::open::heads::{Head, is_in_table};
 use crate::open::strays::above::width;
-use crate::words::{answer, has, is_all, is_marked, phrase_index, repeated};
+use crate::words::{answer, has, is_all, is_any, is_marked, phrase_index, repeated};
 
 /// The number of rows searched for the header.
 const HEADER_SEARCH_ROWS: usize = 40;
@@ -137,7 +137,7 @@ pub(crate) fn titled_names(headers: &[String], rows: &[Vec<String>]) -> impl Ite
 
 /// Whether a header is one of the metadata columns that survey software adds.
 fn is_survey_metadata(cell: &str) -> bool {
-    ["response", "submitted", "beside", "of-voter"].iter().any(|meaning| is_all(cell, meaning)) || has(cell, "voter")
+    is_any(cell, &["response", "submitted", "beside", "of-voter"]) || has(cell, "voter")
 }
 
 impl Heading {

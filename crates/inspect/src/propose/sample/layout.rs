@@ -10,6 +10,7 @@ use saylau_tally::message::say;
 use super::columns::{Column, Kind, Sample};
 use super::form::FormContext;
 use crate::Role;
+use crate::ask::doubt::Sign;
 use crate::ask::error::DraftError;
 use crate::ask::{Answer, Argument, Check};
 use crate::words::choices::names_the_choice;
@@ -65,7 +66,7 @@ impl Sample<'_> {
         };
         let names = quoted_names(votes.keys().copied());
         let together = Answer::advice(say!("If so, move those ballots below the others."));
-        let question = say!("{names} are different votes by their names. Are they places of one vote?");
+        let question = Sign::Names.question(&names);
         Err(asked.ask(Check::VotesAddedUp, question, votes.iter().map(only).chain([together])))
     }
 

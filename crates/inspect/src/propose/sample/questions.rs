@@ -695,10 +695,8 @@ impl QuestionFinder<'_, '_> {
             *cells.entry(cell).or_default() += times;
         }
         // A name given by the user is never split.
-        let is_given = |cell: &&str| {
-            self.hints.same.iter().any(|(spelling, _)| spelling == cell)
-                || self.hints.invalid.iter().any(|word| word == cell)
-        };
+        let is_given =
+            |cell: &&str| self.hints.same.iter().any(|(spelling, _)| spelling == cell) || self.hints.is_invalid(cell);
         let given: BTreeSet<&str> = cells.keys().copied().filter(is_given).collect();
         cells.retain(|cell, _| !given.contains(cell));
         cells::detect_separator(&mut question, &cells, several, self.choices.counts_rounds());

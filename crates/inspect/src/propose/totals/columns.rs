@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_columns::cell::is_spreadsheet_error;
-use saylau_columns::words::norm;
+use saylau_columns::words::{is_way, norm};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::facts::Fact;
 use saylau_reading::forms::{Roles, Votes};
@@ -14,8 +14,7 @@ use saylau_tally::count::Account;
 
 use super::Stated;
 use crate::state::statement::may_split_figures;
-use crate::words::header_role;
-use crate::words::{repeated, suggested_role};
+use crate::words::{has, has_digit, header_role, repeated, suggested_role};
 
 /// Numbers that count up or repeat may be codes if they have this many digits, and [`CODE_FACTOR`] times all votes.
 const MIN_CODE_DIGITS: usize = 5;
@@ -327,4 +326,12 @@ impl<'t> Stated<'t> {
         };
         self.table.columns.iter().filter(is_place).map(|column| column.at).collect()
     }
+}
+
+/// The only one of these `columns` without a number, if it may be the sum of the others with a slip.
+pub(crate) fn unnumbered_total<'c>(columns: &[&'c Column]) -> Option<&'c Column> {
+    let (parts, others): (Vec<&Column>, Vec<_>) = columns.iter().partition(|column| has_digit(&column.name));
+    let [total] = others[..] else { return None };
+    (parts.len() > 1 && 4 * total.whole() > 3 * parts.whole() && !is_way(&total.name) && !has(&total.name, "remote"))
+        .then_some(total)
 }

@@ -1,17 +1,25 @@
 //! Reads a table of totals by its statement. The guesser is heard only about what the statement leaves open, and a
 //! question of its reaches the user only if the answers differ there.
 
+pub(crate) mod accepted;
 pub(crate) mod accounts;
 mod boxes;
 pub(crate) mod columns;
 pub(crate) mod continued;
+pub(crate) mod duplicates;
 mod elsewhere;
 mod figures;
+pub(crate) mod long;
+pub(crate) mod objections;
 pub(crate) mod reading;
+pub(crate) mod relation;
 pub(crate) mod remarks;
 mod rows;
 pub(crate) mod sheets;
 pub(crate) mod stations;
+pub(crate) mod strays;
+pub(crate) mod weights;
+pub(crate) mod workbooks;
 
 use saylau_reading::forms::Roles;
 use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES, checked, checked_after};

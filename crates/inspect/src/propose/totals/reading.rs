@@ -457,7 +457,7 @@ impl<'t> TableReading<'t> {
     /// The note that blank ballots were added to the invalid ones, if no total of ballots confirms that.
     fn blank_ballots_note(&self) -> Option<Message> {
         let (invalid, blank) = (self.accounts.get(&Account::Invalid)?, self.accounts.get(&Account::Blank)?);
-        let is_said = role_of(&self.open.given, *blank.first()?).is_some();
+        let is_said = !self.open.is_unassigned(*blank.first()?);
         (!is_said
             && !is_all(&self.table.columns[*blank.first()?].name, "abstains")
             && invalid.contains(blank.first()?)

@@ -11,9 +11,9 @@ use saylau_statement::{Role, Vote, says_total};
 use saylau_tally::message::{Message, say};
 
 use super::reading::{TableReading, label};
-use crate::ask::common::{count_only, leave_out};
+use crate::ask::Check;
+use crate::ask::common::{correct_file, count_only, leave_out};
 use crate::ask::error::DraftError;
-use crate::ask::{Answer, Check};
 use crate::propose::totals::stations::{station_in_title, titles_above};
 use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
 use crate::state::OpenTable;
@@ -23,8 +23,7 @@ use crate::words::near::may_be_same_name;
 use crate::words::rounds::round_named;
 use crate::words::votes::{bare_constituency, may_name_vote, number_of};
 use crate::words::wording::sanitized;
-use crate::words::{choice_key, has, header_role, is_named};
-use crate::words::{count_distinct, has_digit};
+use crate::words::{choice_key, count_distinct, has, has_any, has_digit, header_role, is_named, is_named_any};
 
 /// In any of the votes at one meeting, at least this share of the largest number of votes is cast.
 const SAME_VOTERS_PERCENT: u128 = 90;
@@ -132,9 +131,7 @@ pub(crate) fn may_be_occasion(sheet: &str) -> bool {
     has_digit(sheet)
         && (sheet.split(|sign: char| !sign.is_ascii_digit()).any(|digits| digits.len() == "1999".len())
             || !sheet.contains(char::is_alphabetic)
-            || ["month", "elects", "papers", "occasion", "senate-seat", "role"]
-                .iter()
-                .any(|meaning| is_named(sheet, meaning)))
+            || is_named_any(sheet, &["month", "elects", "papers", "occasion", "senate-seat", "role"]))
 }
 
 /// Whether each sheet is a station by its name, or another station by its title. In a referendum, so are numbered
@@ -395,7 +392,7 @@ fn are_ballot_boxes(results: &[TableReading]) -> bool {
 pub(crate) fn are_numbered_boxes(results: &[TableReading]) -> bool {
     let words = |taken: &TableReading| (label(taken) + &titles_above(taken, 0).concat()).replace(char::is_numeric, "");
     let first = label(&results[0]);
-    (has(&first, "batch") || has(&first, "station"))
+    (has_any(&first, &["batch", "station"]))
         && !(may_name_vote(&first) || may_be_occasion(&first))
         && results.iter().all(|taken| words(taken) == words(&results[0]))
         && have_own_numbers(results)
@@ -481,12 +478,12 @@ pub(crate) fn remove_summary(
     Err(DraftError::ask(
         Check::TotalDiffers,
         results[at].open.called(),
-        sanitized(&say!(
+        say!(
             "The sheet “{label}” gives “{name}” {} {0|vote|votes}, and the other sheets together {}. Which is right?",
             of(&all[at], name),
             of(&others, name)
-        )),
-        [Answer::advice(say!("Correct the file.")), count_only("sheet", &label), leave_out("sheet", &label)],
+        ),
+        [correct_file(), count_only("sheet", &label), leave_out("sheet", &label)],
     ))
 }
 

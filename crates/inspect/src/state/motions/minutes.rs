@@ -16,7 +16,7 @@ use crate::words::choices::{bare_name, has_capitals, is_personal_name, is_protoc
 use crate::words::figures::is_figure;
 use crate::words::tallies::{self, Side, Tally};
 use crate::words::votes::names_part;
-use crate::words::{has, has_digit, is_all, is_named, repeated, whole_number};
+use crate::words::{has, has_any, has_digit, is_all, is_named_any, repeated, whole_number};
 
 /// The name of a place has no more words, as in `North branch`. A longer title may be a motion about one.
 const PLACE_WORDS: usize = 3;
@@ -111,8 +111,8 @@ fn motions(grid: &Grid) -> Option<Vec<Motion<'_>>> {
 
 fn may_be_part(title: &str) -> bool {
     let name = bare_name(title);
-    let is_place = || names_part(name) || has(name, "of-voter") || has(name, "premises") || is_all(name, "summary");
-    is_named(name, "round") || is_named(name, "station") || (name.split(' ').count() <= PLACE_WORDS && is_place())
+    let is_place = || names_part(name) || has_any(name, &["of-voter", "premises"]) || is_all(name, "summary");
+    is_named_any(name, &["round", "station"]) || (name.split(' ').count() <= PLACE_WORDS && is_place())
 }
 
 impl<'g> Motion<'g> {

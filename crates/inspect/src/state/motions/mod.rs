@@ -21,7 +21,7 @@ use crate::words::choices::{abstains, is_mostly_known, is_personal_name, role};
 use crate::words::figures::{is_figure, is_nil};
 use crate::words::tallies::is_spoken_of;
 use crate::words::votes::{heads_motions, is_remote_voting, is_way_of_voting};
-use crate::words::{answer, has, has_digit, header_role, is_all, repeated, whole_number};
+use crate::words::{answer, has, has_any, has_digit, header_role, is_all, repeated, whole_number};
 
 /// The role of each column of such a table.
 pub(super) struct Motions {
@@ -115,7 +115,7 @@ fn has_counts(column: &Column) -> bool {
 
 /// Whether a column of texts is headed as one of votes, or has a remark on further ones.
 fn may_have_votes(Column { name, kind, texts, .. }: &Column) -> bool {
-    let names_ballots = |text: &str| ["spoilt", "proxy", "way"].iter().any(|meaning| has(text, meaning));
+    let names_ballots = |text: &str| has_any(text, &["spoilt", "proxy", "way"]);
     let has_more = |text: &str| has_digit(text) && (names_ballots(text) || is_spoken_of(text));
     // `Opposed` may say who spoke against a motion.
     *kind == Kind::Text

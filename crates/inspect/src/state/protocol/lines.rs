@@ -12,7 +12,7 @@ use super::{accounts, names, numbers_lines};
 use crate::state::MAX_TYPED_ROWS;
 use crate::words::choices::{account_named_by, is_personal_name, is_protocol_line, may_be_line, may_count_votes, role};
 use crate::words::figures::{is_figure, labelled_figure, spoilt_in_sentence};
-use crate::words::{has, has_digit, header_role, repeated, whole_number};
+use crate::words::{has, has_any, has_digit, header_role, repeated, whole_number};
 
 /// So many first words of a line say whom it counts: `Number of absent electors`.
 const SUBJECT_WORDS: usize = 3;
@@ -94,15 +94,13 @@ pub(crate) fn are_all(lines: &Lines, notes: &[Vec<String>]) -> bool {
 /// called additional too.
 pub(crate) fn may_count_people(cell: &str) -> bool {
     let is_added = has(cell, "supplementary") && !has(cell, "election");
-    !is_line(cell)
-        && has_digit(cell)
-        && (is_added || ["voters", "present", "members", "unit"].iter().any(|meaning| has(cell, meaning)))
+    !is_line(cell) && has_digit(cell) && (is_added || has_any(cell, &["voters", "present", "members", "unit"]))
 }
 
 /// Whether a line counts voters, other than the absent ones or those who voted in one way.
 pub(crate) fn counts_voters(line: &str) -> bool {
     account_named_by(line, header_account(line).or(Some(words::Account::Part))) == Some(Account::OnList)
-        && !(counts_absent(line) || has(line, "of-which") || has(line, "way"))
+        && !(counts_absent(line) || has_any(line, &["of-which", "way"]))
 }
 
 /// The lines of voters, each with the sum of its figures.

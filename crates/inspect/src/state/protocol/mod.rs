@@ -5,27 +5,23 @@ mod head;
 pub(crate) mod lines;
 mod scattered;
 
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::Grid;
 use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::table::Table;
 use saylau_reading::words::{self, Header, Word};
-use saylau_statement::Vote;
-use saylau_statement::{Meaning, Role, Shape, Statement, documented};
+use saylau_statement::{Meaning, Role, Shape, Statement, Vote, documented};
 use saylau_tally::count::Account;
 
 use crate::request::choices::DraftChoices;
 use crate::state::columns::AssignedRole;
-use crate::words::choices::heads_station;
-use crate::words::choices::sounds_like_line;
 use crate::words::choices::{
-    account_named_by, counts_invalid, has_capitals, is_full_name, is_no_vote, is_protocol_line, may_count_votes, role,
+    account_named_by, counts_invalid, has_capitals, heads_station, is_full_name, is_no_vote, is_protocol_line,
+    may_count_votes, role, sounds_like_line,
 };
 use crate::words::figures::is_figure;
-use crate::words::header_role;
-use crate::words::{answer, has, is_all, is_named};
+use crate::words::{answer, has, has_any, header_role, is_all, is_named};
 
 /// The table of a protocol whose figures are scattered over its sheet, and the columns of its labels and figures.
 /// `None` if an option says that the sheet is something else.
@@ -259,7 +255,7 @@ fn accounts(lines: &[&str]) -> Option<BTreeMap<String, Option<Account>>> {
 
             _ => account_named_by(line, words::header_account(line).or(Some(words::Account::Part))),
         };
-        let is_part = has(line, "of-which") || has(line, "way");
+        let is_part = has_any(line, &["of-which", "way"]);
         match all.values().find(|other| **other == account) {
             None if matches!(account, Some(Account::Invalid | Account::Valid | Account::Blank)) => {}
             _ if is_part => account = None,

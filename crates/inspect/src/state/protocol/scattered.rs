@@ -17,11 +17,9 @@ use crate::Role;
 use crate::request::choices::{DraftChoices, DraftKind};
 use crate::state::MAX_ROWS;
 use crate::state::cells::column;
-use crate::words::choices::heads_station;
-use crate::words::choices::may_be_line;
-use crate::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
+use crate::words::choices::{has_capitals, heads_station, is_full_name, is_protocol_line, may_be_line, role};
 use crate::words::figures::{is_figure, labelled_figure, station_number, without_words};
-use crate::words::{Spoilt, has, has_digit, is_all, is_named, repeated, whole_number};
+use crate::words::{Spoilt, has, has_digit, is_all, is_named, is_named_any, repeated, whole_number};
 
 /// A protocol has fewer lines and candidates.
 const MAX_ENTRIES: usize = 200;
@@ -217,7 +215,7 @@ impl<'g> Sheet<'g> {
                 self.blocks.pop();
             }
             self.blocks.push(Block { station: Some(station), ..Block::default() });
-        } else if ["constituency", "round", "motion"].iter().any(|what| is_named(text, what)) {
+        } else if is_named_any(text, &["constituency", "round", "motion"]) {
             // Below the first votes, another such title begins another contest.
             let is_head = |entry: &Entry| self.choices.answers() && is_protocol_line(entry.label);
             return (self.contests.insert(text, line).is_some() || self.blocks[0].entries.iter().all(is_head))
