@@ -18,7 +18,7 @@ fn a_publishers_files_are_known_in_their_folder() {
 fn a_publishers_file_is_known_by_its_columns() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let page = fs::read_to_string(root.join("docs/guides/describing.md")).unwrap();
-    for profile in fs::read_dir(root.join("crates/inspect/profiles")).unwrap() {
+    for profile in fs::read_dir(root.join("crates/draft/profiles")).unwrap() {
         let name = profile.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned();
         assert!(page.contains(&format!("`{name}`")), "docs/guides/describing.md does not name {name}");
     }

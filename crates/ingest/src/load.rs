@@ -206,10 +206,9 @@ fn run_pipeline(
     drafted: DraftHints,
     options: &Options,
 ) -> Result<Loaded, Error> {
-    let mut sources = vec![source(toml, 0, 0)];
+    let (mut sources, mut mappings) = (vec![source(toml, 0, 0)], Mappings::default());
     let mut findings = below::import_results(folder, file, &mut settings, &mut sources)?;
     let parts = below::parts::import(folder, file, &mut settings, &mut sources, &mut findings)?;
-    let mut mappings = Mappings::default();
 
     let registered = enter_register(folder, file, &settings, options, (&mut mappings, &mut sources, &mut findings))?;
 
@@ -223,12 +222,12 @@ fn run_pipeline(
     scope.parts = parts;
     let (mut files, mut readings) = inputs.read(&scope, folder, options, described, drafted)?;
     require_votes_each(&scope, &inputs, &readings)?;
-    let mut rows_of = |reading: &SourceRows| RowCounts {
+    let rows_of = |reading: &SourceRows| RowCounts {
         read: reading.rows,
         skipped: reading.skipped.rows,
         mapping: reading.mapping.clone().map(|mapping| mappings.number(mapping)),
     };
-    let rows: Vec<RowCounts> = readings.iter().map(&mut rows_of).collect();
+    let rows: Vec<RowCounts> = readings.iter().map(rows_of).collect();
     let columns: Vec<_> = readings.iter().map(|reading| reading.mapping.clone()).collect();
     let selected: Vec<Option<Vec<bool>>> = readings.iter().map(|reading| reading.selected.clone()).collect();
     let ranked = ranked(&scope, &inputs, &readings);
@@ -272,7 +271,8 @@ fn run_pipeline(
     findings.extend(check_election_date(file, &settings)?);
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
     counts.iter().try_for_each(check_no_overflow)?;
-    findings.extend(impossible::check(&election, &counts, file.premises().revision));
+    let revision = file.premises().revision;
+    findings.extend(impossible::check(&election, &counts, revision));
     let ballot_files = cut::BallotFiles { folder, inputs: &inputs, files: &files, mappings: &columns };
     findings.extend(ballot_files.check(&scope, &election, &counts));
     findings.extend(invalid::check(&scope, &election, &counts, &filled, list_settings.as_deref()));
@@ -281,8 +281,7 @@ fn run_pipeline(
     let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumed::findings(&scope, &election, &expected));
-    findings
-        .extend(sources.iter().flat_map(|source| assumed::workbook_warnings(folder, source, file.premises().revision)));
+    findings.extend(sources.iter().flat_map(|source| assumed::workbook_warnings(folder, source, revision)));
     cells::add_columns(&scope, &inputs, &files, &mut findings);
     sort(&mut findings);
     // A malformed row is reported by every source that uses its file.

@@ -4,9 +4,8 @@
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
 //! [`tally`](fn@tally) returns the count, [`settled`] the draft, and [`inspect`](fn@inspect) the contents and role of
-//! each column; all three use one plan, so they always agree. Each module is a stage and uses no later one:
-//! `words`, `ask`, `request`, `open`, `state`, `propose`, `compile`, `count`, `check`, `explain`, `amend`. Begin
-//! reading at `plan`, which calls them.
+//! each column; all three use one plan, so they always agree. Begin reading at `plan/routes.rs`, which lists the ways in
+//! which files are read. The routes call `saylau_draft`, `saylau_guess` and `saylau_checks`.
 //!
 //! ```
 //! use saylau_inspect::{DraftChoices, InspectOptions, tally};
@@ -18,75 +17,103 @@
 //! # Ok::<(), saylau_inspect::TallyError>(())
 //! ```
 
-mod amend;
 #[doc(hidden)]
-pub mod ask;
-mod check;
-mod compile;
-mod count;
+pub use saylau_draft::ask;
 mod explain;
-mod open;
 mod plan;
-mod propose;
 mod released;
-mod request;
-mod state;
 mod texts;
-mod words;
 
 #[doc(hidden)]
-pub use self::amend::lapsed::lapse_warning;
+pub use self::plan::continued;
 #[doc(hidden)]
-pub use self::amend::list_settings::with_list_settings;
+pub use self::plan::plan;
+pub use self::released::Proven;
+pub use self::released::Settled;
+pub use self::released::Tally;
+pub use self::released::draft;
+pub use self::released::forms::Form;
+pub use self::released::forms::Turned;
 #[doc(hidden)]
-pub use self::amend::plan::Plan;
-pub use self::ask::error::DraftError;
-pub use self::ask::error::TallyError;
-pub use self::compile::Draft;
-pub use self::compile::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
-#[doc(hidden)]
-pub use self::compile::members::Members;
-#[doc(hidden)]
-pub use self::explain::rows::{ShownRow, ShownRows};
-#[doc(hidden)]
-pub use self::explain::{Shown, ShownColumn};
-pub use self::open::export::FileRead;
-#[doc(hidden)]
-pub use self::open::files::is_clutter;
-#[doc(hidden)]
-pub use self::open::first_rows::{FirstRows, first_rows};
-#[doc(hidden)]
-pub use self::open::results::{is_result, results_in};
-pub use self::open::roles::{Layout, Roles, Why};
-#[doc(hidden)]
-pub use self::plan::{continued, plan};
-pub use self::released::forms::{Form, Turned};
+pub use self::released::inspect::View;
 pub use self::released::inspect::inspect;
 #[doc(hidden)]
-pub use self::released::inspect::{View, view};
-pub use self::released::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
+pub use self::released::inspect::view;
+pub use self::released::inspected::Contradiction;
+pub use self::released::inspected::Inspected;
+pub use self::released::inspected::OddRow;
+pub use self::released::inspected::OddRows;
+pub use self::released::inspected::Unnamed;
+pub use self::released::settled;
 pub use self::released::sheets_with_votes;
-pub use self::released::{Proven, Settled, Tally, draft, settled, tally};
-pub use self::request::choices::{DraftChoices, DraftKind};
-#[doc(hidden)]
-pub use self::request::controls::Controls;
-#[doc(hidden)]
-pub use self::request::decisions::Decisions;
-#[doc(hidden)]
-pub use self::request::filters::RowFilter;
-#[doc(hidden)]
-pub use self::request::hints::{Hints, Voters};
-#[doc(hidden)]
-pub use self::request::levels::Levels;
-pub use self::request::opening::{BYTES, InspectOptions};
-pub use self::request::profiles::Profile;
-#[doc(hidden)]
-pub use self::request::{ByProfile, Purpose, Request};
+pub use self::released::tally;
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};
 pub use saylau_cvr::System;
 pub use saylau_cvr::describe::FileContest;
+#[doc(hidden)]
+pub use saylau_draft::amend::lapsed::lapse_warning;
+#[doc(hidden)]
+pub use saylau_draft::amend::list_settings::with_list_settings;
+#[doc(hidden)]
+pub use saylau_draft::amend::plan::Plan;
+pub use saylau_draft::ask::error::DraftError;
+pub use saylau_draft::ask::error::TallyError;
+pub use saylau_draft::election::Draft;
+pub use saylau_draft::election::beginning::Beginning;
+pub use saylau_draft::election::beginning::NewContest;
+pub use saylau_draft::election::beginning::NewMember;
+pub use saylau_draft::election::beginning::NewOption;
+pub use saylau_draft::election::beginning::NewStation;
+pub use saylau_draft::election::beginning::Signatories;
+#[doc(hidden)]
+pub use saylau_draft::election::members::Members;
+#[doc(hidden)]
+pub use saylau_draft::request::ByProfile;
+#[doc(hidden)]
+pub use saylau_draft::request::Purpose;
+#[doc(hidden)]
+pub use saylau_draft::request::Request;
+pub use saylau_draft::request::choices::DraftChoices;
+pub use saylau_draft::request::choices::DraftKind;
+#[doc(hidden)]
+pub use saylau_draft::request::controls::Controls;
+#[doc(hidden)]
+pub use saylau_draft::request::decisions::Decisions;
+#[doc(hidden)]
+pub use saylau_draft::request::filters::RowFilter;
+#[doc(hidden)]
+pub use saylau_draft::request::hints::Hints;
+#[doc(hidden)]
+pub use saylau_draft::request::hints::Voters;
+#[doc(hidden)]
+pub use saylau_draft::request::levels::Levels;
+pub use saylau_draft::request::opening::BYTES;
+pub use saylau_draft::request::opening::InspectOptions;
+pub use saylau_draft::request::profiles::Profile;
+#[doc(hidden)]
+pub use saylau_draft::shown::Shown;
+#[doc(hidden)]
+pub use saylau_draft::shown::ShownColumn;
+#[doc(hidden)]
+pub use saylau_draft::shown::ShownRow;
+#[doc(hidden)]
+pub use saylau_draft::shown::ShownRows;
+pub use saylau_draft::source::export::FileRead;
+#[doc(hidden)]
+pub use saylau_draft::source::files::is_clutter;
+#[doc(hidden)]
+pub use saylau_draft::source::first_rows::FirstRows;
+#[doc(hidden)]
+pub use saylau_draft::source::first_rows::first_rows;
+#[doc(hidden)]
+pub use saylau_draft::source::results::is_result;
+#[doc(hidden)]
+pub use saylau_draft::source::results::results_in;
+pub use saylau_draft::source::roles::Layout;
+pub use saylau_draft::source::roles::Roles;
+pub use saylau_draft::source::roles::Why;
 #[doc(hidden)]
 pub use saylau_statement::compile::law_toml;
 #[doc(hidden)]

@@ -4,21 +4,20 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_checks::totals::percentages::missing_votes;
+use saylau_checks::totals::sums::excessive_total;
+use saylau_draft::ask::Argument;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::words::wording::{column_names, first_few, joined, sanitized};
+use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::state::columns::{column_word, role_of};
 use saylau_ingest::Loaded;
 use saylau_reading::column::{Column, Groups};
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
+use saylau_statement::Role;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
-
-use crate::Role;
-use crate::ask::Argument;
-use crate::check::totals::percentages::missing_votes;
-use crate::check::totals::sums::excessive_total;
-use crate::propose::totals::reading::TableReading;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::state::columns::{column_word, role_of};
-use crate::words::wording::{column_names, first_few, joined, sanitized};
 
 /// The votes count as confirmed if they add up at this percentage of the stations. The others are reported.
 const MIN_CONFIRMED_PERCENT: usize = 98;

@@ -4,118 +4,38 @@
 pub(crate) mod ballots;
 pub(crate) mod evidence;
 pub(crate) mod rows;
-mod summary;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::column::Column;
+use saylau_draft::ask::Argument;
+use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::shown::summary::ColumnSummary;
+use saylau_draft::shown::{Shown, ShownColumn};
+use saylau_draft::source::export::{Export, Members};
+use saylau_draft::source::roles::{Roles, in_mapping};
+use saylau_draft::words::wording::{EXAMPLES, account, file_name, first_few, truncated};
+use saylau_guess::open::register::Register;
+use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::state::OpenTable;
+use saylau_guess::state::columns::position;
 use saylau_ingest::Loaded;
 use saylau_reading::grid::Class;
+use saylau_statement::Role;
 use saylau_statement::compile::visible;
 use saylau_tally::finding::Severity;
 use saylau_tally::message::{Message, say};
 
 use self::evidence::{describe_evidence, describe_grouping};
-use self::rows::ShownRows;
-use self::summary::ColumnSummary;
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Remark};
-use crate::open::export::{Export, Members};
-use crate::open::register::Register;
-use crate::open::roles::{Roles, in_mapping};
-use crate::propose::totals::reading::TableReading;
-use crate::request::choices::DraftChoices;
-use crate::state::OpenTable;
-use crate::state::columns::position;
-use crate::words::wording::{EXAMPLES, account, file_name, first_few, truncated};
-use crate::{Column, Role};
+use crate::explain::rows::shown_rows;
 
 /// The most columns of one role that get a line each. If there are more, they share one line.
 const MAX_LINES: usize = 12;
 
-/// The explanation, for the user, of how files are read.
-#[derive(Clone, Default)]
-pub struct Shown {
-    /// The full explanation, line by line.
-    pub lines: Vec<Message>,
-    /// The columns of all files.
-    pub columns: Vec<ShownColumn>,
-    /// The rows of each table of totals, keyed by the index of its first column.
-    pub rows: BTreeMap<usize, ShownRows>,
-    /// Notes on input that the election does not use, other than questions and warnings.
-    pub loose_ends: Vec<Message>,
-    /// The warnings and notes that name options.
-    pub offers: Vec<Remark>,
-    /// What `--strict` does not allow, each with the options that state it.
-    pub(crate) unsettled: Vec<Answer>,
-    /// The headers of the unused columns that have a line of their own.
-    noted_columns: Vec<String>,
-    /// The summary of each table that has a short form, keyed by the index of its first line.
-    pub(crate) tables: BTreeMap<usize, ColumnSummary>,
-    /// The indices of the lines that the short form has only if a column was guessed.
-    evidence: BTreeSet<usize>,
-    /// The indices of the lines that the short form omits.
-    pub(crate) details: BTreeSet<usize>,
-}
-
-impl Shown {
-    fn of_columns(heading: Message, all: Vec<ShownColumn>) -> Self {
-        Self { lines: [vec![heading], column_lines(&all)].concat(), columns: all, ..Self::default() }
-    }
-
-    pub(crate) fn append(&mut self, other: Self) {
-        let before = self.lines.len();
-        self.tables.extend(other.tables.into_iter().map(|(at, table)| (before + at, table)));
-        self.details.extend(other.details.into_iter().map(|at| before + at));
-        self.evidence.extend(other.evidence.into_iter().map(|at| before + at));
-        self.lines.extend(other.lines);
-        self.rows.extend(other.rows.into_iter().map(|(at, rows)| (self.columns.len() + at, rows)));
-        self.columns.extend(other.columns);
-        self.loose_ends.extend(other.loose_ends);
-        self.offers.extend(other.offers);
-        self.unsettled.extend(other.unsettled);
-        self.noted_columns.extend(other.noted_columns);
-    }
-
-    pub(crate) fn add_loose_ends(&mut self, ledger: &Ledger) {
-        self.lines.extend(ledger.lines());
-        self.loose_ends.extend(ledger.lines());
-        self.offers.extend(ledger.offers());
-        self.unsettled.extend_from_slice(ledger.unsettled());
-        self.noted_columns.extend_from_slice(&ledger.noted_columns);
-        for column in &mut self.columns {
-            column.is_guessed |= ledger.has_guessed(column.position - 1, &column.header);
-        }
-    }
-}
-
-/// A column of a file with its role.
-#[derive(Clone, Debug)]
-pub struct ShownColumn {
-    /// The first file that has the column.
-    pub file: String,
-    /// The column's 1-based position.
-    pub position: usize,
-    /// The column's header; empty if it has none.
-    pub header: String,
-    /// The column's role; `None` if the file has no reading.
-    pub role: Option<Role>,
-    /// Example values, omitted if they identify voters.
-    pub examples: Vec<String>,
-    /// Whether nothing states its role.
-    pub is_guessed: bool,
-}
-
-impl ShownColumn {
-    /// The name of the column's role, as `--column` takes it.
-    pub fn role_name(&self) -> &'static str {
-        self.role.map_or("none", Role::option)
-    }
-}
-
 /// Explains the reading by which a table is counted. `counted` is its count, if that includes no unrelated tables.
 pub(crate) fn explain_table(taken: &TableReading, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
-    let mut shown = Shown::of_columns(layout_heading(taken), shown_columns(taken.open, Some(&taken.roles())));
-    shown.rows.insert(0, ShownRows::of(taken));
+    let mut shown = of_columns(layout_heading(taken), shown_columns(taken.open, Some(&taken.roles())));
+    shown.rows.insert(0, shown_rows(taken));
     let roles = |column: &ShownColumn| {
         let used = column.role.filter(|role| !matches!(role, Role::Beside | Role::Unknown | Role::Empty));
         used.map(|used| (used, role(used))).into_iter().collect()
@@ -180,7 +100,7 @@ pub(crate) fn unread_columns(open: &OpenTable) -> Vec<Message> {
 
 pub(crate) fn register(open: &OpenTable, register: &Register) -> Shown {
     let first = say!("{}: each row is a station of the register. Its columns:", visible(&open.files[0].name));
-    Shown::of_columns(first, shown_columns(open, Some(&register.roles(open.headers.len()))))
+    of_columns(first, shown_columns(open, Some(&register.roles(open.headers.len()))))
 }
 
 /// Explains how an export is read: its contests and its non-vote columns. `used_as` gives the role of a zero-based
@@ -196,7 +116,7 @@ pub(crate) fn export(
         export.contests.iter().take(MAX_LINES).map(|contest| format!("“{}”", truncated(&contest.name))).collect();
     let more = if export.contests.len() > MAX_LINES { ", …" } else { "" };
     if export.system == saylau_cvr::System::Blt {
-        return Shown::of_columns(say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", ")), Vec::new());
+        return of_columns(say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", ")), Vec::new());
     }
     let shown = |(column, (role, _)): (&Column, &(Role, _))| {
         let position = export.position_in_file(column.position);
@@ -229,7 +149,7 @@ pub(crate) fn export(
     });
     let mut all: Vec<ShownColumn> = columns.map(shown).chain(passed_over).collect();
     all.sort_by_key(|column| column.position);
-    Shown::of_columns(heading, all)
+    of_columns(heading, all)
 }
 
 /// Explains the roles that the profile `name` gave to the columns.
@@ -250,7 +170,7 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
         ))
     });
     let heading = say!("The profile {} says what is voted on, and gives the columns these roles:", visible(name));
-    Shown::of_columns(heading, used.collect::<BTreeMap<_, _>>().into_values().collect())
+    of_columns(heading, used.collect::<BTreeMap<_, _>>().into_values().collect())
 }
 
 /// The display name of a table: its file and sheet, or the first and last of several files.
@@ -434,4 +354,8 @@ fn role(role: Role) -> Message {
         Role::Account(one) | Role::Part(one) => account(one),
         _ => say!("not used"),
     }
+}
+
+fn of_columns(heading: Message, all: Vec<ShownColumn>) -> Shown {
+    Shown { lines: [vec![heading], column_lines(&all)].concat(), columns: all, ..Shown::default() }
 }

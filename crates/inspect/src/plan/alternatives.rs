@@ -3,33 +3,31 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::column::is_mark;
+use saylau_draft::ask::common::{correct_file, count_only, leave_out, weighted_voters};
+use saylau_draft::ask::{Answer, Argument};
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::words::choices::{
+    abstains, are_people, has_capitals, is_personal_name, is_protocol_line, names_station, role,
+};
+use saylau_draft::words::figures::could_weigh;
+use saylau_draft::words::votes::{are_parts_of_vote, office};
+use saylau_draft::words::wording::range;
+use saylau_draft::words::{answer, has, has_any, is_marked, suggested_role, whole_number};
+use saylau_guess::propose::sample::cells::is_answer;
+use saylau_guess::propose::totals::columns::unnumbered_total;
+use saylau_guess::propose::totals::weights::WeightedVoters;
+use saylau_guess::state::OpenTable;
+use saylau_guess::state::areas::is_added;
+use saylau_guess::state::columns::{column_word, position};
+use saylau_guess::state::rows::{cells, values};
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Columns, Figure, Kind};
 use saylau_reading::words::{Account, Header, is_name};
-use saylau_statement::DraftRule;
 use saylau_statement::compile::visible;
+use saylau_statement::{DraftRule, Role};
 use saylau_tally::count::Account::OnList;
 use saylau_tally::message::say;
-
-use crate::Role;
-use crate::ask::common::{correct_file, count_only, leave_out, weighted_voters};
-use crate::ask::{Answer, Argument};
-use crate::propose::sample::cells::is_answer;
-use crate::propose::totals::columns::unnumbered_total;
-use crate::propose::totals::weights::WeightedVoters;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::filters::RowFilter;
-use crate::state::OpenTable;
-use crate::state::areas::is_added;
-use crate::state::columns::{column_word, position};
-use crate::state::rows::{cells, values};
-use crate::words::choices::{
-    abstains, are_people, has_capitals, is_personal_name, is_protocol_line, names_station, role,
-};
-use crate::words::figures::could_weigh;
-use crate::words::votes::{are_parts_of_vote, office};
-use crate::words::wording::range;
-use crate::words::{answer, has, has_any, is_marked, suggested_role, whole_number};
 
 /// The most columns or sheets that are offered as the votes.
 const MAX_OFFERED: usize = 6;

@@ -1,19 +1,19 @@
 //! Plans a society's workbook with ballots on several sheets. As tables, the sheets show whether they are one vote, but
 //! only the reader of ballots tells a ballot from a signature or a sum.
 
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::common::{add_up, each_sheet_alone};
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::request::Request;
+use saylau_draft::source::rows::Stray;
+use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::sheets::{are_places, are_sheets};
+use saylau_guess::propose::totals::strays::counted_strays;
+
 use super::ballots;
 use super::classify::ClassifiedTables;
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, each_sheet_alone};
-use crate::ask::error::TallyError;
-use crate::ask::ledger::Ledger;
-use crate::check;
-use crate::open::strays::Stray;
-use crate::propose::totals::reading::TableReading;
-use crate::propose::totals::sheets::{are_places, are_sheets};
-use crate::propose::totals::strays::counted_strays;
-use crate::request::Request;
 
 /// `None` if these are no such sheets, or if the tables count nothing but ballots.
 pub(super) fn plan(sorted: &ClassifiedTables, request: &Request) -> Result<Option<Plan>, TallyError> {
@@ -26,7 +26,7 @@ pub(super) fn plan(sorted: &ClassifiedTables, request: &Request) -> Result<Optio
         return Ok(None);
     }
     let mut ledger = Ledger::default();
-    check::totals::sheets::check(sheets, request, &mut ledger);
+    saylau_checks::totals::sheets::check(sheets, request, &mut ledger);
     ledger.ensure_settled()?;
     let relation = if are_places(sheets, choices) { add_up() } else { each_sheet_alone() };
     let mut stated = request.clone();

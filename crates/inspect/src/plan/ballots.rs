@@ -3,44 +3,43 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use saylau_checks::ballots::names::ContestBallots;
+use saylau_checks::ballots::rows::check_rows;
+use saylau_checks::ballots::{self, LooseEnds, apart, constituencies, counted, dittos, roll, votes};
+use saylau_checks::layout::Layout;
+use saylau_checks::totals::refuse_unusable;
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Argument, Remark};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::hints::Hints;
+use saylau_draft::side_tables::lists::List;
+use saylau_draft::source::export::Export;
+use saylau_draft::source::files::expand;
+use saylau_draft::source::heads::Head;
+use saylau_draft::words::are_distinct;
+use saylau_draft::words::choices::{heads_status, is_personal_name};
+use saylau_guess::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
+use saylau_guess::compile::ballots::{Ballots, from_ballots};
+use saylau_guess::compile::source::{self, Source};
+use saylau_guess::count::Attempt;
+use saylau_guess::propose::ballots::roles::Roles;
+use saylau_guess::propose::ballots::table::Table;
+use saylau_guess::propose::ballots::{BallotSet, contests, electorate, groups, numbering, places};
+use saylau_guess::propose::sample::serial;
+use saylau_guess::propose::{BallotContext, Stop};
+use saylau_guess::state::OpenTable;
 use saylau_ingest::grouped::{DraftHints, Grouped};
 use saylau_sheets::input::InputPath;
-use saylau_statement::Assumed;
 use saylau_statement::compile::Caveats;
+use saylau_statement::{Assumed, Role};
 use saylau_tally::message::say;
 
 use super::files::{self, DescribedFiles};
 use super::remedies;
-use crate::Role;
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::Argument;
-use crate::ask::Remark;
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::ledger::Ledger;
-use crate::check::ballots::names::ContestBallots;
-use crate::check::ballots::{self, LooseEnds, apart, constituencies, counted, dittos, roll, votes};
-use crate::check::layout::Layout;
-use crate::check::totals::refuse_unusable;
-use crate::compile::ballots::sources::{SourceSettings, from_groups, from_surveys};
-use crate::compile::ballots::{Ballots, from_ballots};
-use crate::compile::source::{self, Source};
-use crate::count::Attempt;
-use crate::open::export::Export;
-use crate::open::files::expand;
-use crate::open::heads::Head;
-use crate::open::lists::List;
-use crate::propose::ballots::roles::Roles;
-use crate::propose::ballots::table::Table;
-use crate::propose::ballots::{BallotSet, contests, electorate, groups, numbering, places};
-use crate::propose::sample::serial;
-use crate::propose::{BallotContext, Stop};
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::hints::Hints;
-use crate::state::OpenTable;
-use crate::words::are_distinct;
-use crate::words::choices::{heads_status, is_personal_name};
 
 /// Larger files are not sampled a second time.
 const MAX_TYPED_BYTES: u64 = 1 << 20;
@@ -346,7 +345,7 @@ fn checked_contests(
     ledger.ensure_all_listed()?;
     constituencies::check(&election, all, asking, ledger)?;
     for read in all.iter().filter(|read| !read.is_export()) {
-        read.check_rows(grouped.filter(|_| read.survey.is_none()), request, ledger)?;
+        check_rows(read, grouped.filter(|_| read.survey.is_none()), request, ledger)?;
     }
     Ok(election)
 }

@@ -1,5 +1,27 @@
 //! Sorts tables into those of results, registers, and those that are not counted.
 
+use saylau_draft::ask::common::leave_out;
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{Check, Remark};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::columns::HEADER;
+use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::source::export::Export;
+use saylau_draft::source::heads::Head;
+use saylau_draft::source::wanted;
+use saylau_draft::words::choices::counts_invalid;
+use saylau_draft::words::wording::{file_name, sanitized};
+use saylau_draft::words::{has, heads_blank};
+use saylau_guess::compile::source::{Contents, Source};
+use saylau_guess::compile::totals::TotalsLayout;
+use saylau_guess::count::totals::expected_votes;
+use saylau_guess::open::cut::MAX_BYTES;
+use saylau_guess::open::register::Register;
+use saylau_guess::propose::totals::reading::{TableReading, label};
+use saylau_guess::propose::totals::remarks::Remarks;
+use saylau_guess::propose::totals::{self, continued, has_votes, sheets};
+use saylau_guess::state::{self, OpenFiles, OpenTable};
 use saylau_ingest::Options;
 use saylau_reading::Verdict;
 use saylau_reading::verdict::Checked;
@@ -8,28 +30,6 @@ use saylau_tally::message::{Message, say};
 
 use super::members;
 use super::reading::{self, choose_reading};
-use crate::ask::common::leave_out;
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Check, Remark};
-use crate::compile::source::{Contents, Source};
-use crate::compile::totals::TotalsLayout;
-use crate::count::totals::expected_votes;
-use crate::open::cut::MAX_BYTES;
-use crate::open::export::Export;
-use crate::open::heads::Head;
-use crate::open::register::Register;
-use crate::open::wanted;
-use crate::propose::totals::reading::{TableReading, label};
-use crate::propose::totals::remarks::Remarks;
-use crate::propose::totals::{self, continued, has_votes, sheets};
-use crate::request::Request;
-use crate::request::choices::DraftChoices;
-use crate::request::columns::HEADER;
-use crate::request::opening::InspectOptions;
-use crate::state::{self, OpenFiles, OpenTable};
-use crate::words::choices::counts_invalid;
-use crate::words::wording::{file_name, sanitized};
-use crate::words::{has, heads_blank};
 
 /// The opened tables, classified as results, registers or unreadable.
 #[derive(Default)]

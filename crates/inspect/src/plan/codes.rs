@@ -2,21 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::ask::{Answer, Argument};
+use saylau_draft::request::Request;
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::source::heads::Head;
+use saylau_draft::source::{sheets, wanted};
+use saylau_draft::words::choices::role;
+use saylau_draft::words::wording::sanitized;
+use saylau_draft::words::{Spoilt, has, suggested_role, whole_number};
 use saylau_sheets::opening::Wanted;
+use saylau_statement::Role;
 use saylau_tally::message::say;
-
-use crate::Role;
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::error::TallyError;
-use crate::ask::{Answer, Argument};
-use crate::open::heads::Head;
-use crate::open::{sheets, wanted};
-use crate::request::Request;
-use crate::request::filters::RowFilter;
-use crate::words::choices::role;
-use crate::words::wording::sanitized;
-use crate::words::{Spoilt, has, suggested_role, whole_number};
 
 /// A key has fewer rows.
 const MAX_ROWS: usize = 200;

@@ -1,29 +1,29 @@
 //! Says whether a sheet with several tables is counted by these or as a whole, and asks how they belong together.
 
 use saylau_columns::words::is_signature;
+use saylau_draft::ask::common::{add_up, each_sheet_alone};
+use saylau_draft::ask::doubt::{Sign, added_up, kept_apart};
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{Argument, Check, Remark};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::source::File;
+use saylau_draft::words::has;
+use saylau_draft::words::votes::{has_office, office, sounds_like_motion};
+use saylau_draft::words::wording::quoted_names;
+use saylau_guess::count::totals::expected_votes;
+use saylau_guess::propose::totals::reading::{TableReading, label};
+use saylau_guess::propose::totals::relation::{are_explained, ways_to_count};
+use saylau_guess::propose::totals::sheets::{are_places, by_candidates};
+use saylau_guess::propose::vote_names::name_different_votes;
+use saylau_guess::propose::{totals, typed_lists};
+use saylau_guess::state::rows::RowOptions;
+use saylau_guess::state::{OpenFiles, OpenTable};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 
 use super::classify::{ClassifiedTables, classify_sheets};
 use super::reading::choose_reading;
-use crate::ask::common::{add_up, each_sheet_alone};
-use crate::ask::doubt::{Sign, added_up, kept_apart};
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Argument, Check, Remark};
-use crate::count::totals::expected_votes;
-use crate::open::File;
-use crate::propose::totals::reading::{TableReading, label};
-use crate::propose::totals::relation::{are_explained, ways_to_count};
-use crate::propose::totals::sheets::{are_places, by_candidates};
-use crate::propose::vote_names::name_different_votes;
-use crate::propose::{totals, typed_lists};
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::state::rows::RowOptions;
-use crate::state::{OpenFiles, OpenTable};
-use crate::words::has;
-use crate::words::votes::{has_office, office, sounds_like_motion};
-use crate::words::wording::quoted_names;
 
 /// Whether an option speaks of these `sheets`, so that they count whatever else it takes.
 pub(super) fn are_meant(sheets: &[File], request: &Request) -> bool {

@@ -2,25 +2,23 @@
 
 use std::collections::BTreeMap;
 
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::{TallyError, refused};
+use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::columns::plain_headers;
+use saylau_draft::request::{Purpose, Request};
+use saylau_draft::words::whole_number;
+use saylau_guess::open::grids::Grids;
+use saylau_guess::state::rows::{RowOptions, with_spellings};
+use saylau_guess::state::{self, OpenTable};
 use saylau_reading::Table;
 use saylau_reading::column::Column;
 use saylau_reading::words::Header;
 use saylau_sheets::error::{Error, ErrorKind, Spot};
 use saylau_sheets::opening::MOST_TEXT;
 use saylau_statement::compile::visible;
-use saylau_statement::{DraftRule, Open, documented, is_seats_header, says_total};
+use saylau_statement::{DraftRule, Open, Role, documented, is_seats_header, says_total};
 use saylau_tally::message::{Message, say};
-
-use crate::Role;
-use crate::amend::plan::Plan;
-use crate::ask::error::{TallyError, refused};
-use crate::open::grids::Grids;
-use crate::request::choices::DraftChoices;
-use crate::request::columns::plain_headers;
-use crate::request::{Purpose, Request};
-use crate::state::rows::{RowOptions, with_spellings};
-use crate::state::{self, OpenTable};
-use crate::words::whole_number;
 
 /// Calls `plan` with the seats of each constituency, if the tables have them, and otherwise with `request` as it is.
 pub(super) fn plan(request: &Request, plan: impl Fn(&Request) -> Result<Plan, TallyError>) -> Result<Plan, TallyError> {

@@ -4,36 +4,36 @@ use std::collections::{BTreeSet, VecDeque};
 use std::mem::take;
 
 use rayon::prelude::*;
+use saylau_checks::ballots::register;
+use saylau_draft::ask::common::leave_out;
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::columns::plain_headers;
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::{Purpose, Request};
+use saylau_draft::source::heads::Head;
+use saylau_draft::source::{self, files};
+use saylau_draft::words::choices::names_station;
+use saylau_draft::words::header_role;
+use saylau_draft::words::rounds::{self, round_named};
+use saylau_draft::words::wording::file_name;
+use saylau_guess::compile::source::Source;
+use saylau_guess::open::members::MemberList;
+use saylau_guess::open::strays::Stated;
+use saylau_guess::open::strays::search::find_strays;
+use saylau_guess::propose::sample::{ColumnMatches, FileSet};
+use saylau_guess::propose::{BallotContext, Stop};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Wanted, is_workbook};
 use saylau_statement::compile::visible;
-use saylau_statement::{Assumed, Paper, Shape, Statement};
+use saylau_statement::{Assumed, Paper, Role, Shape, Statement};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::classify::{OtherFiles, open_other_files, voting_sheets};
 use super::members;
-use crate::Role;
-use crate::ask::common::leave_out;
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
-use crate::check::ballots::register;
-use crate::compile::source::Source;
-use crate::open::heads::Head;
-use crate::open::members::MemberList;
-use crate::open::strays::Stated;
-use crate::open::{self, files};
-use crate::propose::sample::{ColumnMatches, FileSet};
-use crate::propose::{BallotContext, Stop};
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::columns::plain_headers;
-use crate::request::filters::RowFilter;
-use crate::request::{Purpose, Request};
-use crate::words::choices::names_station;
-use crate::words::header_role;
-use crate::words::rounds::{self, round_named};
-use crate::words::wording::file_name;
 
 /// The input files, sorted into ballots and other sources.
 #[derive(Default)]
@@ -197,7 +197,7 @@ fn group_by_header(
     stated: Stated,
     others: &mut Vec<InputPath>,
 ) -> Result<Vec<Vec<Head>>, Error> {
-    let (wanted, mut alike) = (open::wanted("", &request.look)?, Vec::<Vec<Head>>::new());
+    let (wanted, mut alike) = (source::wanted("", &request.look)?, Vec::<Vec<Head>>::new());
     let heads: Vec<_> =
         paths.par_iter().enumerate().map(|(at, path)| heads_of(path, &wanted, at == 0, paths.len(), stated)).collect();
     for (path, heads) in paths.iter().zip(heads) {
@@ -238,12 +238,12 @@ fn heads_of(
         Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
         Err(error) => !error.sheets_meant().is_empty(),
     };
-    let sheets = if is_book && wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
+    let sheets = if is_book && wanted.sheet.is_none() { source::sheets(path, wanted) } else { Vec::new() };
     let of_sheet = |sheet: String| Head::open(path, &Wanted { sheet: Some(sheet), ..wanted.clone() }).ok().flatten();
     let mut heads =
         if sheets.is_empty() { Vec::from_iter(head?) } else { sheets.into_iter().filter_map(of_sheet).collect() };
     for head in &mut heads {
-        head.find_strays(files, stated);
+        find_strays(head, files, stated);
     }
     heads.iter_mut().skip(usize::from(is_sampled)).for_each(Head::shorten);
     Ok(heads)
@@ -317,7 +317,7 @@ impl DescribedFiles {
             open_other_files(paths, &request.look, asking.choices)?;
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
             let path = paths.iter().find(|path| file.starts_with(&*path.to_string_lossy())).unwrap_or(&paths[0]);
-            let skip = leave_out("file", &file_name(&path));
+            let skip = leave_out("file", &file_name(path));
             return Err(BallotContext { file, ..asking.clone() }.unclear(
                 Check::UncountedTable,
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),

@@ -2,24 +2,25 @@
 
 use saylau_columns::headers::counts_votes;
 use saylau_columns::words::norm;
+use saylau_draft::ask::common::leave_out;
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Check, Remark};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::columns::plain_headers;
+use saylau_draft::source;
+use saylau_draft::source::heads::Head;
+use saylau_draft::words::choices::counts_invalid;
+use saylau_draft::words::{is_unknown_name, repeated, whole_number};
+use saylau_guess::open::members::{MemberList, has_numbers};
+use saylau_guess::propose::sample::FileSet;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
+use saylau_statement::Role;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::classify::not_counted;
-use crate::ask::common::leave_out;
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Check, Remark};
-use crate::open::heads::Head;
-use crate::open::members::{MemberList, has_numbers};
-use crate::propose::sample::FileSet;
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::columns::plain_headers;
-use crate::words::choices::counts_invalid;
-use crate::words::{is_unknown_name, repeated, whole_number};
-use crate::{Role, open};
 
 /// What kind of list all these files or sheets are, unless `--column` says that they have votes.
 pub(super) fn list(heads: &[Head], choices: &DraftChoices) -> Option<MemberList> {
@@ -38,14 +39,14 @@ pub(super) fn is_clerical(path: &InputPath, wanted: &Wanted, choices: &DraftChoi
 /// The only sheet of a workbook that is no clerical list, and the names of the others. `None` if one of those has
 /// figures, which may be weights.
 pub(super) fn sheet_beside_lists(Request { paths, look, choices, .. }: &Request) -> Option<(String, Vec<String>)> {
-    let ([path], wanted) = (*paths, open::wanted("", look).ok().filter(|wanted| wanted.sheet.is_none())?) else {
+    let ([path], wanted) = (*paths, source::wanted("", look).ok().filter(|wanted| wanted.sheet.is_none())?) else {
         return None;
     };
     let is_list = |sheet: &String| {
         let head = Head::open(path, &Wanted { sheet: Some(sheet.clone()), ..wanted.clone() }).ok().flatten();
         head.is_some_and(|head| !has_numbers(&head) && list(&[head], choices) == Some(MemberList::Clerical))
     };
-    let (lists, others): (Vec<_>, Vec<_>) = open::sheets(path, &wanted).into_iter().partition(is_list);
+    let (lists, others): (Vec<_>, Vec<_>) = source::sheets(path, &wanted).into_iter().partition(is_list);
     let [only] = <[String; 1]>::try_from(others).ok().filter(|_| !lists.is_empty())?;
     Some((only, lists))
 }

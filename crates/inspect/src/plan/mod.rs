@@ -25,6 +25,17 @@ use std::env;
 use std::fs::File;
 use std::io::{self, Read};
 
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::{Election, below};
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::election::Draft;
+use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::columns::ColumnOption;
+use saylau_draft::request::profiles::Profile;
+use saylau_draft::request::{ByProfile, Purpose, Request};
+use saylau_guess::count::is_countable;
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -33,18 +44,6 @@ use saylau_sheets::opening::explain;
 use saylau_statement::compile::law_toml;
 use saylau_tally::message::{Message, say};
 use tempfile::TempDir;
-
-use crate::amend::plan::Plan;
-use crate::amend::{Election, below};
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
-use crate::compile::Draft;
-use crate::count::is_countable;
-use crate::request::choices::DraftKind;
-use crate::request::columns::ColumnOption;
-use crate::request::profiles::Profile;
-use crate::request::{ByProfile, Purpose, Request};
 
 /// Reads files, drafts their election and counts it.
 pub fn plan(request: &Request) -> Result<Plan, TallyError> {
@@ -145,7 +144,8 @@ fn beside_lists(error: TallyError, request: &Request) -> Result<Plan, TallyError
 /// files are counted again if an outcome is wanted.
 fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     let Request { paths, choices, options, purpose, .. } = request;
-    let in_folders = paths.iter().any(InputPath::is_dir).then(|| crate::open::files::expand(paths).ok()).flatten();
+    let in_folders =
+        paths.iter().any(InputPath::is_dir).then(|| saylau_draft::source::files::expand(paths).ok()).flatten();
     let paths = in_folders.as_deref().unwrap_or(paths);
     let (profile, loaded, is_named) = match request.profile {
         ByProfile::Named(profile) => (profile.clone(), profile.count_inputs(paths, options)?, true),
@@ -200,7 +200,7 @@ fn recognised(paths: &[InputPath], options: &Options) -> Result<Option<(Profile,
 /// Replaces a lone folder that holds a single file by that file; returns any other paths unchanged.
 fn resolve_lone_file(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let inside = match paths {
-        [folder] if folder.is_dir() => crate::open::files::expand(paths)?,
+        [folder] if folder.is_dir() => saylau_draft::source::files::expand(paths)?,
         _ => Vec::new(),
     };
     Ok(if inside.len() == 1 { inside } else { paths.to_vec() })

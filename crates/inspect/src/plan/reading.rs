@@ -1,6 +1,16 @@
 //! Chooses the reading of a table, or builds the question for the user if none is certain. Every question ends with a
 //! way to resolve it.
 
+use saylau_draft::ask::common::{each_sheet_alone, is_the_runoff};
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{self, Answer, Argument, Check};
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::words::wording::sanitized;
+use saylau_guess::open::register::Register;
+use saylau_guess::propose::totals::accepted::{IN_SEVERAL_FILES, accept};
+use saylau_guess::propose::totals::duplicates::skip_duplicates_advice;
+use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::state::OpenTable;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES};
@@ -9,17 +19,7 @@ use saylau_reading::{Question, Reading};
 use saylau_tally::message::{Message, say};
 
 use super::alternatives;
-use crate::ask::common::{each_sheet_alone, is_the_runoff};
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{self, Answer, Argument, Check};
 use crate::explain::{self, explain_offer, unread_columns};
-use crate::open::register::Register;
-use crate::propose::totals::accepted::{IN_SEVERAL_FILES, accept};
-use crate::propose::totals::duplicates::skip_duplicates_advice;
-use crate::propose::totals::reading::TableReading;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::state::OpenTable;
-use crate::words::wording::sanitized;
 
 /// A plausible reading sets aside at most one row in this many, or two rows of a short table.
 const ROWS_PER_SET_ASIDE: usize = 10;

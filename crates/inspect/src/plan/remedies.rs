@@ -1,5 +1,19 @@
 //! Names the remedies that concern a whole file, when a question or an objection of the engine stops the count.
 
+use saylau_draft::amend::is_blocked;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::common::{add_up, count_apart, leave_out, may_be_summary, save_sheets};
+use saylau_draft::ask::doubt::Sign;
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Argument, Check, Question, Remark};
+use saylau_draft::request::columns::HEADER;
+use saylau_draft::request::{Purpose, Request};
+use saylau_draft::source::heads::Head;
+use saylau_draft::source::{files, wanted};
+use saylau_draft::words::padded;
+use saylau_draft::words::wording::quoted_names;
+use saylau_guess::propose::totals::sheets::is_summary;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_statement::Open;
 use saylau_statement::compile::visible;
@@ -8,20 +22,6 @@ use saylau_tally::message::say;
 
 use super::classify::has_minutes;
 use super::parts::unlike;
-use crate::amend::is_blocked;
-use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, count_apart, leave_out, may_be_summary, save_sheets};
-use crate::ask::doubt::Sign;
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check, Question, Remark};
-use crate::open::heads::Head;
-use crate::open::{files, wanted};
-use crate::propose::totals::sheets::is_summary;
-use crate::request::columns::HEADER;
-use crate::request::{Purpose, Request};
-use crate::words::padded;
-use crate::words::wording::quoted_names;
 
 /// Adds to a question the answer for unlike files, and to one about the reading those for a summary and for uneven rows.
 pub(super) fn for_question(error: TallyError, request: &Request) -> TallyError {

@@ -4,22 +4,21 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_checks::names::Rows;
+use saylau_checks::totals::papers::{Paper, PlaceResult};
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::DraftKind;
+use saylau_draft::side_tables::lists::{Candidate, List};
+use saylau_draft::words::choices::{AGAINST_ALL, bare_name, role};
+use saylau_draft::words::near::may_be_same_name;
+use saylau_draft::words::{Spoilt, answer, are_distinct};
+use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::state::headers::sole_candidate;
 use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
-
-use crate::ask::error::TallyError;
-use crate::ask::ledger::Ledger;
-use crate::check::names::Rows;
-use crate::check::totals::papers::{Paper, PlaceResult};
-use crate::open::lists::{Candidate, List};
-use crate::propose::totals::reading::TableReading;
-use crate::request::Request;
-use crate::request::choices::DraftKind;
-use crate::state::headers::sole_candidate;
-use crate::words::choices::{AGAINST_ALL, bare_name, role};
-use crate::words::near::may_be_same_name;
-use crate::words::{Spoilt, answer, are_distinct};
 
 /// Each name as it is written, with the name that it stands for.
 type Spellings = BTreeMap<String, String>;

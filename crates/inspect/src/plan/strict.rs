@@ -3,20 +3,20 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::DraftError;
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Argument, Check, Question};
+use saylau_draft::election::in_memory_input;
+use saylau_draft::request::Request;
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::side_tables::lists::List;
 use saylau_ingest::Loaded;
 use saylau_tally::election::Role;
 use saylau_tally::message::say;
 use saylau_tally::text::Language;
 
 use super::planned;
-use crate::amend::plan::Plan;
-use crate::ask::error::DraftError;
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check, Question};
-use crate::compile::in_memory_input;
-use crate::open::lists::List;
-use crate::request::Request;
-use crate::request::filters::RowFilter;
 
 /// Fails if anything in the `plan` of a request is not stated.
 pub(super) fn check(plan: &Plan, request: &Request) -> Result<(), DraftError> {
@@ -47,10 +47,7 @@ fn unsettled(plan: &Plan, Request { look, choices, hints, .. }: &Request) -> Vec
     if hints.candidates.is_none() && !choices.answers() && (plan.is_closed != Some(true) || plan.groups.is_some()) {
         let names = plan.count.as_ref().ok().and_then(typed_paper);
         ledger.guess(Answer::new(
-            [Argument {
-                has_placeholder: names.is_none(),
-                ..Argument::new("candidates", names.as_deref().unwrap_or("FILE"))
-            }],
+            [names.map_or(Argument::placeholder("candidates", "FILE"), |names| Argument::new("candidates", names))],
             say!("the ballot paper, which is taken from the files otherwise"),
         ));
     }

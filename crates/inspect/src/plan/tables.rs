@@ -3,8 +3,45 @@
 
 use std::collections::BTreeSet;
 
+use saylau_checks::layout::Layout;
+use saylau_checks::totals::places::without_vote;
+use saylau_checks::totals::{gaps, refuse_unusable};
 use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::common::{add_up, count_only, each_sheet_alone};
+use saylau_draft::ask::doubt::Sign;
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Check, Remark};
+use saylau_draft::law::Law;
+use saylau_draft::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::request::{Purpose, Request};
+use saylau_draft::shown::Shown;
+use saylau_draft::side_tables::lists::List;
+use saylau_draft::source::File;
+use saylau_draft::source::export::Export;
+use saylau_draft::source::roles::TableRoles;
+use saylau_draft::words::wording::{quoted_names, sanitized};
+use saylau_guess::compile::figures::has_abstentions;
+use saylau_guess::compile::source::Source;
+use saylau_guess::compile::totals::contests::from_blank_form;
+use saylau_guess::count::Attempt;
+use saylau_guess::count::totals::{coded_files, count_copy, count_in_place};
+use saylau_guess::open::cut::are_sections;
+use saylau_guess::open::grids::Grids;
+use saylau_guess::open::register::Register;
+use saylau_guess::propose::totals::objections::{formulas_question, lost_cells};
+use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::relation::are_explained;
+use saylau_guess::propose::totals::sheets::{self, may_be_parts, papers};
+use saylau_guess::propose::totals::stations::tell_stations_apart;
+use saylau_guess::propose::totals::weights::weights_question;
+use saylau_guess::propose::totals::{self, long, workbooks};
+use saylau_guess::propose::typed_lists;
+use saylau_guess::state::rows::{RowOptions, with_spellings};
+use saylau_guess::state::{self, OpenFiles, OpenTable};
 use saylau_reading::Verdict;
 use saylau_reading::column::Kind;
 use saylau_reading::verdict::Checked;
@@ -21,44 +58,8 @@ use super::classify::{
 };
 use super::reading::choose_reading;
 use super::{alternatives, ballot_sheets, ballots, cut, spellings};
-use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, count_only, each_sheet_alone};
-use crate::ask::doubt::Sign;
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Check, Remark};
-use crate::check;
-use crate::check::law::Law;
-use crate::check::layout::Layout;
-use crate::check::totals::places::without_vote;
-use crate::check::totals::{gaps, refuse_unusable};
-use crate::compile::figures::has_abstentions;
-use crate::compile::source::Source;
-use crate::compile::totals::contests::from_blank_form;
-use crate::count::Attempt;
-use crate::count::totals::{coded_files, count_copy, count_in_place};
 use crate::explain::evidence::assumed_contests;
-use crate::explain::{self, Shown, explain_table};
-use crate::open::File;
-use crate::open::cut::are_sections;
-use crate::open::export::Export;
-use crate::open::grids::Grids;
-use crate::open::lists::List;
-use crate::open::register::Register;
-use crate::propose::totals::objections::{formulas_question, lost_cells};
-use crate::propose::totals::reading::{TableReading, TableRoles};
-use crate::propose::totals::relation::are_explained;
-use crate::propose::totals::sheets::{self, may_be_parts, papers};
-use crate::propose::totals::stations::tell_stations_apart;
-use crate::propose::totals::weights::weights_question;
-use crate::propose::totals::{self, long, workbooks};
-use crate::propose::typed_lists;
-use crate::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use crate::request::opening::InspectOptions;
-use crate::request::{Purpose, Request};
-use crate::state::rows::{RowOptions, with_spellings};
-use crate::state::{self, OpenFiles, OpenTable};
-use crate::words::wording::{quoted_names, sanitized};
+use crate::explain::{self, explain_table};
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
 ///
@@ -414,7 +415,7 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
     for layout in sorted.results.iter().filter_map(Layout::of_table) {
         layout.check(request, &mut ledger)?;
     }
-    let papers = check::totals::papers(&sorted.results, together, &law);
+    let papers = saylau_checks::totals::papers(&sorted.results, together, &law);
     let (mut spellings, listed) = spellings::propose(&papers, request, &mut ledger)?;
     if together && spellings.is_empty() {
         spellings = spellings::in_other_case(&sorted.results, request);
@@ -433,16 +434,16 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
             Err(error) => return Err(error),
         }
     }
-    check::totals::check(&sorted.results, &papers, together, &sorted.unread(), request, &mut ledger);
+    saylau_checks::totals::check(&sorted.results, &papers, together, &sorted.unread(), request, &mut ledger);
     let options = papers.iter().flat_map(|paper| paper.names.iter().copied().zip(paper.votes.iter().copied()));
     let further_sheets = workbooks::find(&sorted.results, options, request, &mut ledger);
     // They hold every figure, and the count needs the room.
     drop(papers);
     if sorted.warning.is_none() || request.choices.kind != DraftKind::Custom {
-        check::totals::sheets::check(&sorted.results, request, &mut ledger);
+        saylau_checks::totals::sheets::check(&sorted.results, request, &mut ledger);
     }
     if !together {
-        check::totals::sheets::check_files(&sorted.results, &request.choices, &mut ledger);
+        saylau_checks::totals::sheets::check_files(&sorted.results, &request.choices, &mut ledger);
     }
     if let Some(warning) = sorted.warning.take() {
         ledger.remark(Check::SeveralTables, warning);
@@ -458,7 +459,7 @@ fn plan_classified(sorted: ClassifiedTables, exports: &[Export], request: &Reque
             ledger.remark(
                 Check::TakenForRepeat,
                 say!("{note}; if these are two stations, give each table a column with its number"),
-            )
+            );
         },
     );
     ledger.ensure_settled()?;
@@ -529,7 +530,7 @@ fn count_classified(
             plan.reading.append(explain_table(taken, None, choices));
         }
         plan.tables = results.iter().map(TableReading::table_roles).collect();
-        return Ok(plan.with_registers(&registers));
+        return Ok(with_registers(plan, &registers));
     }
     let attempted = |caveats: &Caveats| {
         let assumed =
@@ -539,7 +540,7 @@ fn count_classified(
         let are_several = results.len() > 1 && !are_places;
         let is_apart = direct.is_none() && are_several;
         if is_apart {
-            crate::check::totals::refuse_separate_counts(&results, choices)?;
+            saylau_checks::totals::refuse_separate_counts(&results, choices)?;
         }
         let direct = direct.or_else(|| are_several.then(|| described(false))?);
         // Only a copy can turn abstentions into blank ballots. It keeps a false total, which stops it too.
@@ -589,35 +590,33 @@ fn count_classified(
         reading.append(explain_table(taken, counted.filter(|_| together), choices));
     }
     let tables = results.iter().map(TableReading::table_roles).collect();
-    Ok(Plan {
+    let plan = Plan {
         reading,
         tables,
         are_tables: true,
         coded: coded_files(&results),
         originals: attempt.originals,
         ..Plan::new(attempt.draft, attempt.count)
-    }
-    .with_registers(&registers))
+    };
+    Ok(with_registers(plan, &registers))
 }
 
 fn not_added(results: &[TableReading], choices: &DraftChoices) -> Message {
     let names = results.iter().filter_map(|taken| taken.open.files[0].path.file_stem()?.to_str());
-    check::same_choices::not_added(names.collect(), choices).text
+    saylau_checks::same_choices::not_added(names.collect(), choices).text
 }
 
-impl Plan {
-    /// Adds the explanation and the column roles of each register to the plan.
-    fn with_registers(mut self, registers: &[(&OpenTable, Register)]) -> Self {
-        for (open, register) in registers {
-            self.reading.append(explain::register(open, register));
-            self.tables.push(TableRoles {
-                file: open.key(),
-                roles: register.roles(open.table.columns.len()),
-                totals: Vec::new(),
-            });
-        }
-        self
+/// Adds the explanation and the column roles of each register to the plan.
+fn with_registers(mut plan: Plan, registers: &[(&OpenTable, Register)]) -> Plan {
+    for (open, register) in registers {
+        plan.reading.append(explain::register(open, register));
+        plan.tables.push(TableRoles {
+            file: open.key(),
+            roles: register.roles(open.table.columns.len()),
+            totals: Vec::new(),
+        });
     }
+    plan
 }
 
 /// Whether tables with different columns are parts of the same contests: the contests have titles, or the same choices,

@@ -2,10 +2,10 @@
 
 use saylau_columns::column::Column;
 use saylau_columns::relations::Relation;
+use saylau_draft::source::export::FileRead;
+use saylau_draft::source::roles::Roles;
 
 use super::forms::Form;
-use crate::open::export::FileRead;
-use crate::open::roles::Roles;
 
 /// The result of inspecting a group of files that have the same columns.
 #[derive(Clone, Debug, PartialEq, Eq)]

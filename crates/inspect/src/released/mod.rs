@@ -6,18 +6,18 @@ pub(crate) mod inspected;
 
 use std::path::PathBuf;
 
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::election::Draft;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::request::{Purpose, Request};
 use saylau_ingest::{Loaded, Options};
 use saylau_sheets::input::Store;
 use saylau_tally::message::ToMessage;
 
 use self::inspected::Inspected;
-use crate::ask::error::{DraftError, TallyError};
-use crate::compile::Draft;
 use crate::plan::classify::voting_sheets;
 use crate::plan::plan;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::opening::InspectOptions;
-use crate::request::{Purpose, Request};
 
 /// The result of counting files with [`tally`].
 pub struct Tally {

@@ -3,20 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::request::Request;
+use saylau_draft::request::hints::Hints;
+use saylau_draft::words::wording::{in_sheet, sanitized};
+use saylau_guess::open::blocks::Sheet;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
 use super::sheets::Sheets;
 use super::votes::{by_titles, labels};
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::error::TallyError;
-use crate::ask::{Answer, Argument, Check};
-use crate::open::blocks::Sheet;
 use crate::plan::parts::plan_request;
-use crate::request::Request;
-use crate::request::hints::Hints;
-use crate::words::wording::{in_sheet, sanitized};
 
 /// The most letters of a title in the name of a file, which may have 255 bytes.
 const MAX_NAME: usize = 80;
@@ -130,7 +130,7 @@ impl Sheets<'_> {
         }
         for sheet in sheets() {
             sheet.unseen.iter().for_each(|hidden| {
-                election.remark(Check::WorkbookContent, in_sheet(&sheet.label(), hidden.clone()).into())
+                election.remark(Check::WorkbookContent, in_sheet(&sheet.label(), hidden.clone()).into());
             });
         }
         election.finished()

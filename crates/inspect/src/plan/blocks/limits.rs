@@ -2,24 +2,24 @@
 
 use std::path::Path;
 
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{Answer, Check};
+use saylau_draft::request::Request;
+use saylau_draft::request::hints::Hints;
+use saylau_draft::source;
+use saylau_guess::open::blocks::Sheet;
+use saylau_guess::open::cut::MAX_BYTES;
+use saylau_guess::open::typed::in_cells;
 use saylau_sheets::input::InputPath;
+use saylau_statement::Role;
 use saylau_tally::message::say;
 
 use super::figures;
 use super::sheets::{MAX_BLOCKS, may_be_cut, sheets_of};
-use crate::Role;
-use crate::amend::plan::Plan;
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Check};
-use crate::open;
-use crate::open::blocks::Sheet;
-use crate::open::cut::MAX_BYTES;
-use crate::open::typed::in_cells;
 use crate::plan::classify::has_minutes;
 use crate::plan::files::files_by_round;
 use crate::plan::parts;
-use crate::request::Request;
-use crate::request::hints::Hints;
 
 /// The beginnings of so many files or sheets are looked at.
 const MAX_SAMPLED: usize = 8;
@@ -51,7 +51,7 @@ pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
 
 /// The first lines of the first files or sheets; `None` where no file would be cut in any case.
 fn beginnings(request: &Request) -> Option<Vec<Sheet>> {
-    let wanted = &open::wanted("", &request.look).ok().filter(|_| may_be_cut(request))?;
+    let wanted = &source::wanted("", &request.look).ok().filter(|_| may_be_cut(request))?;
     let [(first, _), (second, _)] = files_by_round(request).ok()?;
     let of_file = |path| sheets_of(path, wanted).into_iter().filter_map(move |sheet| Sheet::beginning(path, &sheet));
     Some([&first, &second].into_iter().flat_map(|paths| paths.iter().flat_map(of_file).take(MAX_SAMPLED)).collect())

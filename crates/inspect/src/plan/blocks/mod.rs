@@ -11,6 +11,17 @@ mod sheets;
 mod typed;
 mod votes;
 
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::{Election, is_blocked};
+use saylau_draft::ask::common::{add_up, each_sheet_alone, leave_out};
+use saylau_draft::ask::doubt::{Sign, added_up, kept_apart};
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{Answer, Argument, Check, Remark};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::is_one_contest;
+use saylau_draft::words::has_any;
+use saylau_draft::words::wording::quoted_names;
+use saylau_guess::open::blocks::{Block, Sheet};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
@@ -20,17 +31,6 @@ use self::sheets::{Sheets, are_too_many, open_sheets, prepare_blocks};
 use self::votes::Vote;
 use super::classify::are_minutes;
 use super::parts;
-use crate::amend::plan::Plan;
-use crate::amend::{Election, is_blocked};
-use crate::ask::common::{add_up, each_sheet_alone, leave_out};
-use crate::ask::doubt::{Sign, added_up, kept_apart};
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument, Check, Remark};
-use crate::open::blocks::{Block, Sheet};
-use crate::request::Request;
-use crate::request::choices::is_one_contest;
-use crate::words::has_any;
-use crate::words::wording::quoted_names;
 
 /// The most blocks that a question offers to leave out.
 const MAX_OFFERED: usize = 6;

@@ -1,17 +1,17 @@
 //! Says how blocks belong together where that is evident, and lays them out as files accordingly.
 
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::common::{add_up, count_apart, each_sheet_alone};
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::ask::{Answer, Argument};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::{DraftKind, is_one_contest};
+use saylau_draft::request::columns::ColumnOption;
 use saylau_tally::message::say;
 
 use super::copies::{Arrangement, distinct};
 use super::sheets::Sheets;
 use super::votes::{self, Vote, are_different, by_titles, have_own_names};
-use crate::amend::plan::Plan;
-use crate::ask::common::{add_up, count_apart, each_sheet_alone};
-use crate::ask::error::TallyError;
-use crate::ask::{Answer, Argument};
-use crate::request::Request;
-use crate::request::choices::{DraftKind, is_one_contest};
-use crate::request::columns::ColumnOption;
 
 /// How blocks belong together.
 #[derive(Clone, Copy, PartialEq, Eq)]

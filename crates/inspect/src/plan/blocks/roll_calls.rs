@@ -1,22 +1,22 @@
 //! Plans a roll call that has no row for each member. A column such as `Quorum` looks like one more member, and a list of
 //! speakers like a division, so such a reading is only offered: `--column voter` states it.
 
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::{DraftError, TallyError, refused};
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::request::Request;
+use saylau_draft::request::columns::plain_headers;
+use saylau_draft::words;
+use saylau_draft::words::wording::{range, sanitized};
+use saylau_guess::open::blocks::Sheet;
+use saylau_guess::open::blocks::roll_calls::RollCall;
+use saylau_statement::Role;
 use saylau_tally::message::say;
 
 use super::copies::Arrangement;
 use super::sheets::Sheets;
-use crate::Role;
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument, Check};
-use crate::open::blocks::Sheet;
-use crate::open::blocks::roll_calls::RollCall;
 use crate::plan::parts::plan_request;
-use crate::request::Request;
-use crate::request::columns::plain_headers;
-use crate::words;
-use crate::words::wording::{range, sanitized};
 
 /// Plans `all` sheets as they are, unless one is such a roll call.
 pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, TallyError> {

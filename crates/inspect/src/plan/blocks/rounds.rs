@@ -2,6 +2,25 @@
 //! they do. Without it, a part with votes for just the two who lead in the rest is a question.
 
 use saylau_columns::words::Word;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::{Election, is_blocked};
+use saylau_draft::ask::common::{leave_out, may_be_runoff};
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::hints::Hints;
+use saylau_draft::words::rounds::{Days, is_second, round_named};
+use saylau_draft::words::times::{days_in, has_day};
+use saylau_draft::words::votes::names_place;
+use saylau_draft::words::wording::{range, sanitized};
+use saylau_draft::words::{has, has_any, header_role, whole_number, words_of_name};
+use saylau_guess::open::blocks::Sheet;
+use saylau_guess::open::rounds::{Divider, Division};
+use saylau_guess::propose::runoff::Runoff;
+use saylau_guess::propose::vote_names::name_different_votes;
+use saylau_statement::Role;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Role as OnPaper, Round};
@@ -10,25 +29,6 @@ use saylau_tally::message::{Message, say};
 use super::copies::Arrangement;
 use super::sheets::{Sheets, open_up_to};
 use super::{by_blocks, figures};
-use crate::Role;
-use crate::amend::plan::Plan;
-use crate::amend::{Election, is_blocked};
-use crate::ask::common::{leave_out, may_be_runoff};
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument, Check};
-use crate::open::blocks::Sheet;
-use crate::open::rounds::{Divider, Division};
-use crate::propose::runoff::Runoff;
-use crate::propose::vote_names::name_different_votes;
-use crate::request::Request;
-use crate::request::choices::DraftKind;
-use crate::request::filters::RowFilter;
-use crate::request::hints::Hints;
-use crate::words::rounds::{Days, is_second, round_named};
-use crate::words::times::{days_in, has_day};
-use crate::words::votes::names_place;
-use crate::words::wording::{range, sanitized};
-use crate::words::{has, has_any, header_role, whole_number, words_of_name};
 
 /// Counting more divisions would delay every small count.
 const MAX_TRIED: usize = 6;
@@ -219,7 +219,7 @@ fn runoffs(plan: &Plan) -> Vec<Runoff> {
         let sum =
             loaded.counts.iter().find(|count| count.contest == *contest)?.sums().ok()?.constituencies.remove(place)?;
         let own = sum.votes.iter().zip(&paper.options).filter(|(_, option)| option.role == OnPaper::Contender);
-        let ballots = crate::words::sum(sum.votes.iter().copied().chain(sum.account(Account::Invalid)));
+        let ballots = saylau_draft::words::sum(sum.votes.iter().copied().chain(sum.account(Account::Invalid)));
         Some((own.map(|(votes, _)| *votes).collect::<Vec<_>>(), ballots))
     };
     let papers =

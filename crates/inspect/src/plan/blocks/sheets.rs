@@ -1,26 +1,28 @@
 //! Opens the sheets of a request, and applies its options to their blocks.
 
+use saylau_draft::request::columns::ColumnOption;
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::{ByProfile, Request};
+use saylau_draft::source;
+use saylau_draft::words::is_named;
+use saylau_draft::words::votes::names_place;
+use saylau_guess::open::blocks::{Block, Sheet};
+use saylau_guess::open::cut;
+use saylau_guess::open::typed::in_cells;
+use saylau_guess::propose::vote_names::names_vote;
 use saylau_sheets::error::ErrorKind;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
+use saylau_statement::Role;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::copies::distinct;
 use super::relation::Relation;
 use super::votes::{self, Vote, by_titles};
-use crate::open::blocks::{Block, Sheet};
-use crate::open::typed::in_cells;
 use crate::plan::classify::not_counted;
 use crate::plan::files::files_by_round;
 use crate::plan::{ballots, members};
-use crate::propose::vote_names::names_vote;
-use crate::request::columns::ColumnOption;
-use crate::request::filters::RowFilter;
-use crate::request::{ByProfile, Request};
-use crate::words::is_named;
-use crate::words::votes::names_place;
-use crate::{Role, open};
 
 /// More files or blocks than this were written by a program.
 pub(super) const MAX_BLOCKS: usize = 200;
@@ -42,14 +44,14 @@ pub(super) fn are_too_many<'s>(sheets: impl Iterator<Item = &'s Sheet>) -> bool 
 
 /// The same with longer files too, as long as each keeps to its share of so many `bytes`.
 pub(super) fn open_up_to(bytes: u64, request: &Request) -> Option<[Vec<Sheet>; 2]> {
-    let wanted = open::wanted("", &request.look).ok().filter(|_| may_be_cut(request))?;
+    let wanted = source::wanted("", &request.look).ok().filter(|_| may_be_cut(request))?;
     let of_file = |path: &InputPath, files: usize| -> Option<Vec<Sheet>> {
-        let bytes = open::cut::MAX_BYTES.max(bytes / files as u64);
+        let bytes = cut::MAX_BYTES.max(bytes / files as u64);
         path.length().filter(|length| *length <= bytes)?;
         let sheets = sheets_of(path, &wanted);
         let has_cells = |sheet: &&Wanted| {
             sheets.len() == 1
-                || open::read_head("", path, sheet).err().is_none_or(|error| error.kind() != ErrorKind::Empty)
+                || source::read_head("", path, sheet).err().is_none_or(|error| error.kind() != ErrorKind::Empty)
         };
         sheets.iter().filter(has_cells).map(|sheet| Sheet::open(path, sheet, 2 * bytes)).collect()
     };
@@ -66,7 +68,7 @@ pub(super) fn open_up_to(bytes: u64, request: &Request) -> Option<[Vec<Sheet>; 2
 
 /// How to open each sheet of a workbook of which none is named, or else the file.
 pub(super) fn sheets_of(path: &InputPath, wanted: &Wanted) -> Vec<Wanted> {
-    let names = if wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
+    let names = if wanted.sheet.is_none() { source::sheets(path, wanted) } else { Vec::new() };
     if names.is_empty() {
         return vec![wanted.clone()];
     }
@@ -115,7 +117,7 @@ fn name_blocks(sheet: &mut Sheet, Request { choices, .. }: &Request) {
 }
 
 fn lists_members(sheet: &Sheet, request: &Request) -> bool {
-    let wanted = open::wanted("", &request.look).map(|wanted| Wanted { sheet: sheet.name.clone(), ..wanted });
+    let wanted = source::wanted("", &request.look).map(|wanted| Wanted { sheet: sheet.name.clone(), ..wanted });
     wanted.is_ok_and(|wanted| members::is_clerical(&sheet.path, &wanted, &request.choices))
 }
 

@@ -1,16 +1,16 @@
 //! Plans texts that are typed line by line, from copies that have the lines in cells.
 
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::request::Request;
+use saylau_guess::open::blocks::Sheet;
+use saylau_guess::open::typed::in_cells;
 use saylau_tally::message::say;
 
 use super::copies::Arrangement;
 use super::sheets::Sheets;
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::error::TallyError;
-use crate::open::blocks::Sheet;
-use crate::open::typed::in_cells;
 use crate::plan::classify::are_minutes;
-use crate::request::Request;
 
 /// `None` if no file of either round is such a text.
 pub(super) fn plan(rounds: &mut [Vec<Sheet>; 2], request: &Request) -> Result<Option<Plan>, TallyError> {

@@ -3,16 +3,15 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words::{Word, is_signature, is_way, key, norm};
-
-use crate::Role;
-use crate::open::blocks::{Block, are_nearly_all};
-use crate::propose::vote_names::{name_different_votes, names_vote};
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::words::rounds::round_named;
-use crate::words::votes::{names_part, office};
-use crate::words::{
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::words::rounds::round_named;
+use saylau_draft::words::votes::{names_part, office};
+use saylau_draft::words::{
     choice_key, count_distinct, has, has_any, has_digit, header_role, is_all, repeated, suggested_role,
 };
+use saylau_guess::open::blocks::{Block, are_nearly_all};
+use saylau_guess::propose::vote_names::{name_different_votes, names_vote};
+use saylau_statement::Role;
 
 /// A longer phrase without a number is the title of a vote, even if it speaks of a place.
 const MAX_PLACE_WORDS: usize = 2;

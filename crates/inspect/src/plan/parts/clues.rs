@@ -3,19 +3,17 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words::Word;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::request::columns::plain_headers;
+use saylau_draft::request::filters::{RowFilter, leaves_out};
+use saylau_draft::source::heads::{HEADER_SEARCH_ROWS, Head};
+use saylau_draft::words::figures::station_number;
+use saylau_draft::words::votes::{is_unnamed, names_box};
+use saylau_draft::words::{has_digit, header_role, is_address, whole_number, words_of_name};
+use saylau_guess::propose::joined::Clues;
 use saylau_sheets::error::Error;
-
-use crate::Role;
-use crate::amend::plan::Plan;
-use crate::open::heads::HEADER_SEARCH_ROWS;
-use crate::open::heads::Head;
-use crate::propose::joined::Clues;
-use crate::request::columns::plain_headers;
-use crate::request::filters::{RowFilter, leaves_out};
-use crate::words::figures::station_number;
-use crate::words::votes::{is_unnamed, names_box};
-use crate::words::{has_digit, header_role, is_address, whole_number, words_of_name};
 use saylau_sheets::opening::Wanted;
+use saylau_statement::Role;
 
 fn cell(row: &[String], at: usize) -> &str {
     row.get(at).map_or("", String::as_str)

@@ -1,6 +1,7 @@
 //! Plans an election whose input must be read in parts: the list and constituency votes for a Majilis, or two rounds
 //! that cannot be read together.
 
+mod added;
 mod clues;
 mod sitting;
 mod split;
@@ -9,6 +10,17 @@ pub(super) mod unlike;
 
 use std::collections::BTreeMap;
 
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::{DraftError, TallyError, refused};
+use saylau_draft::ask::{Argument, Check};
+use saylau_draft::election::Draft;
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::hints::Hints;
+use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::source::files;
 use saylau_ingest::load_folder;
 use saylau_sheets::folder::cannot_read;
 use saylau_sheets::input::InputPath;
@@ -16,17 +28,6 @@ use saylau_tally::message::say;
 
 use self::sitting::Sitting;
 use super::{ballots, codes, plan_files};
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Argument, Check};
-use crate::compile::Draft;
-use crate::open::files;
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::filters::RowFilter;
-use crate::request::hints::Hints;
-use crate::request::opening::InspectOptions;
 
 /// A subset of the input that is read on its own: certain files, sheets or rows.
 #[derive(Clone, Default)]

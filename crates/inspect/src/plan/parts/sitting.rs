@@ -2,21 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::columns::plain_headers;
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::side_tables::lists::List;
+use saylau_draft::side_tables::roll::{self, is_present};
+use saylau_draft::source::files;
+use saylau_draft::words::is_all;
 use saylau_sheets::column_name::FileCell;
 use saylau_sheets::input::InputPath;
+use saylau_statement::Role;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
-
-use crate::Role;
-use crate::ask::error::TallyError;
-use crate::open::files;
-use crate::open::lists::List;
-use crate::open::roll::{self, is_present};
-use crate::request::Request;
-use crate::request::choices::DraftKind;
-use crate::request::columns::plain_headers;
-use crate::request::filters::RowFilter;
-use crate::words::is_all;
 
 /// The largest size, in bytes, of the record of a sitting. The whole country has only a few thousand electors.
 const MAX_BYTES: u64 = 4 << 20;

@@ -2,32 +2,32 @@
 
 use std::collections::BTreeSet;
 
+use saylau_draft::ask::error::{DraftError, TallyError, refused};
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::opening::{BYTES, InspectOptions};
+use saylau_draft::source::heads::Head;
+use saylau_draft::source::{self, File, files};
+use saylau_draft::words::choices::role;
+use saylau_draft::words::rounds::{self, is_second, round_named};
+use saylau_draft::words::{has, is_named, match_key};
+use saylau_guess::open::cut::are_sections;
+use saylau_guess::open::grids::Grids;
+use saylau_guess::open::register::Register;
+use saylau_guess::state::rows::{self, RowOptions};
+use saylau_guess::state::{self, OpenTable};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Header, is_constituency};
 use saylau_reading::{Contest, Verdict, read};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::is_workbook;
+use saylau_statement::Role;
 use saylau_tally::law::Edition;
 use saylau_tally::message::say;
 
 use super::Part;
-use crate::Role;
-use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument, Check};
-use crate::open::cut::are_sections;
-use crate::open::grids::Grids;
-use crate::open::heads::Head;
-use crate::open::register::Register;
-use crate::open::{self, File, files};
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::filters::RowFilter;
-use crate::request::opening::{BYTES, InspectOptions};
-use crate::state::rows::RowOptions;
-use crate::state::{self, OpenTable, rows};
-use crate::words::choices::role;
-use crate::words::rounds::{self, is_second, round_named};
-use crate::words::{has, is_named, match_key};
 
 /// Opens the tables of one file without applying the user's column options or filters.
 pub(super) fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
@@ -55,7 +55,7 @@ pub(super) fn split_by_cells(part: &Part, column: &Column, cells: &[&str]) -> [P
 /// Whether the election may have a runoff and the headers, titles or sheets of the first file mention rounds.
 pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
     let (choices, Some(path)) = (&request.choices, request.paths.first()) else { return false };
-    let sheets = || open::wanted("", &request.look).map(|wanted| open::sheets(path, &wanted)).unwrap_or_default();
+    let sheets = || source::wanted("", &request.look).map(|wanted| source::sheets(path, &wanted)).unwrap_or_default();
     let are_rounds = |sheets: Vec<String>| {
         sheets.len() == 2 && sheets.iter().all(|sheet| is_named(sheet, "round")) && request.joins_sheets_of_rounds()
     };
@@ -70,7 +70,7 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
                 && head.titles.iter().any(|title| is_named(title, "round"))
                 && (tables(path, request).is_ok_and(has_titles) || are_tables()))
     };
-    let head = || Head::open(path, &open::wanted("", &request.look).ok()?).ok().flatten();
+    let head = || Head::open(path, &source::wanted("", &request.look).ok()?).ok().flatten();
     (choices.may_have_runoff() || choices.has_both_votes(request.law()))
         && !request.hints.is_runoff
         && choices.reading.is_none()

@@ -3,21 +3,21 @@
 
 use std::collections::BTreeMap;
 
+use saylau_draft::amend::Election;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::hints::Hints;
+use saylau_draft::source::files;
+use saylau_draft::words::{has, suggested_role, whole};
 use saylau_reading::column::Column;
 use saylau_reading::table::Table;
 use saylau_sheets::input::InputPath;
+use saylau_statement::Role;
 use saylau_tally::message::say;
 
 use super::{Part, PartReader, split};
-use crate::Role;
-use crate::amend::Election;
-use crate::amend::plan::Plan;
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument, Check};
-use crate::open::files;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::hints::Hints;
-use crate::words::{has, suggested_role, whole};
 
 impl PartReader<'_> {
     /// Plans one round. `follows_terms` says that its first round has a contest for each term.

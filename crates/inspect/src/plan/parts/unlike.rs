@@ -3,38 +3,42 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_checks::joined::repeated_voters;
+use saylau_draft::amend::plan::{FurtherSheets, Plan};
+use saylau_draft::amend::{Election, is_blocked};
+use saylau_draft::ask::common::{
+    add_up, as_counted, count_only, each_sheet_alone, leave_out, name_as_place, save_sheets,
+};
+use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::controls::Controls;
+use saylau_draft::request::hints::Hints;
+use saylau_draft::source::heads::Head;
+use saylau_draft::source::{sheets, wanted};
+use saylau_draft::words::wording::file_name;
+use saylau_draft::words::{answer, count_distinct, sum};
+use saylau_guess::count::is_countable;
+use saylau_guess::count::totals::{counted_votes, sorted};
+use saylau_guess::open::strays::Stated;
+use saylau_guess::open::strays::search::find_strays;
+use saylau_guess::propose::joined::overlaps::Parts;
+use saylau_guess::propose::joined::{self, FileCount, JoinedContest};
+use saylau_guess::propose::totals::workbooks;
 use saylau_ingest::Loaded;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Wanted, is_workbook};
+use saylau_statement::Role;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
-use super::{Part, PartReader, clues};
-use crate::Role;
-use crate::amend::plan::Plan;
-use crate::amend::{Election, is_blocked};
-use crate::ask::common::{add_up, as_counted, count_only, each_sheet_alone, leave_out, name_as_place, save_sheets};
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
-use crate::count::is_countable;
-use crate::count::totals::{counted_votes, sorted};
-use crate::open::heads::Head;
-use crate::open::strays::Stated;
-use crate::open::{sheets, wanted};
+use super::{Part, PartReader, added, clues};
 use crate::plan::blocks::copies::distinct;
 use crate::plan::files::files_by_round;
 use crate::plan::{blocks, members};
-use crate::propose::joined::overlaps::Parts;
-use crate::propose::joined::{self, FileCount, JoinedContest};
-use crate::propose::totals::workbooks::FurtherSheets;
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
-use crate::request::controls::Controls;
-use crate::request::hints::Hints;
-use crate::words::wording::file_name;
-use crate::words::{answer, count_distinct, sum};
 
 /// More files, or more bytes in all, are not kept by hand.
 const MAX_FILES: usize = 100;
@@ -76,7 +80,7 @@ fn unlike_heads(paths: &[InputPath], request: &Request) -> Option<Vec<Head>> {
     };
     let mut heads: Vec<Head> = paths.iter().map(head).collect::<Option<_>>()?;
     for head in &mut heads {
-        head.find_strays(1, Stated { hints: request.hints, listed: &BTreeSet::new() });
+        find_strays(head, 1, Stated { hints: request.hints, listed: &BTreeSet::new() });
     }
     let has_column = heads.iter().flat_map(|head| &head.headers).any(|header| header == "file");
     let are_unlike = heads.iter().any(|head| head.headers != heads[0].headers || has_sheets(head, request))
@@ -141,7 +145,7 @@ pub(super) fn plan(request: &Request, mut together: Result<Plan, TallyError>) ->
         }
         return Ok(plan);
     } else {
-        parts.check(&mut ledger);
+        saylau_checks::joined::check(&parts, &mut ledger);
         ledger.ensure_settled()?;
     }
     alone.joined(&contests, ledger, request)
@@ -157,7 +161,7 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
     let alone = if is_told { alone.transpose()? } else { alone.and_then(Result::ok) };
     if let Some(mut alone) = alone.flatten() {
         let Joined { contests, mut ledger, .. } = alone.contests(request);
-        Parts { files: &alone.files, contests: &contests, request }.check(&mut ledger);
+        saylau_checks::joined::check(&Parts { files: &alone.files, contests: &contests, request }, &mut ledger);
         // The first sheet of each may be the sum of its others.
         if together.count.as_ref().is_ok_and(|loaded| have_same_votes(loaded, &contests)) {
             return Ok(together);
@@ -192,7 +196,7 @@ fn lost_sheets_question(further: &FurtherSheets, request: &Request) -> TallyErro
     let apart = Answer::advice(say!("If each workbook is a constituency, certify each by itself."));
     let apart = request.choices.in_constituencies().then_some(apart);
     let ways = all_sheets(request).into_iter().chain(first).chain([as_counted(), save_sheets()]).chain(apart);
-    let question = say!("{doubt}. Are any votes lost?", doubt = further.doubt());
+    let question = say!("{doubt}. Are any votes lost?", doubt = workbooks::not_counted(&further.names));
     DraftError::ask(Check::UncountedTable, further.file.clone(), question, ways).into()
 }
 
@@ -222,7 +226,7 @@ fn with_repeated_voters(plan: Plan, request: &Request) -> Result<Plan, TallyErro
     let Some(alone) = is_open.then(|| Alone::read(&heads(request)?, request).ok()?).flatten() else { return Ok(plan) };
     let contests = &joined::contests(&alone.files, request);
     let parts = Parts { files: &alone.files, contests, request };
-    let warnings: Vec<_> = parts.repeated_voters().collect();
+    let warnings: Vec<_> = repeated_voters(&parts).collect();
     if warnings.is_empty() || !alone.are_added_in(&plan, &parts, false) {
         return Ok(plan);
     }
@@ -338,7 +342,7 @@ impl Alone {
     }
 
     fn joined(self, contests: &[JoinedContest], ledger: Ledger, request: &Request) -> Result<Plan, TallyError> {
-        let mut election = Election::of_parts(&Parts { files: &self.files, contests, request }, self.plans, ledger)?;
+        let mut election = added::election(&Parts { files: &self.files, contests, request }, self.plans, ledger)?;
         for note in self.left_out.into_iter().chain(self.summary) {
             election.assume(note)?;
         }

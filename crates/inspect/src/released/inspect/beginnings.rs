@@ -3,16 +3,16 @@
 use std::io::{self, Read};
 use std::path::Path;
 
+use saylau_draft::request::Request;
+use saylau_draft::request::opening::{BYTES, InspectOptions, LONG_TABLE_SAMPLE_BYTES};
+use saylau_draft::source::export::FileRead;
+use saylau_draft::source::{files, is_markup, wanted};
 use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_sheets::opening::{self, Opened, explain};
 
-use crate::open::export::FileRead;
-use crate::open::{files, is_markup, wanted};
 use crate::plan::is_pipe;
 use crate::released::inspected::Inspected;
-use crate::request::Request;
-use crate::request::opening::{BYTES, InspectOptions, LONG_TABLE_SAMPLE_BYTES};
 
 /// The inputs to inspect, with pipes and long files replaced by samples that can be read in full and repeatedly.
 pub(super) struct SampledInputs {

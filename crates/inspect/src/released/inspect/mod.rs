@@ -10,6 +10,20 @@ use std::path::{Path, PathBuf};
 use csv::ByteRecord;
 use saylau_columns::matrix::{At, CELLS_HELD};
 use saylau_columns::rows::Rows;
+use saylau_draft::amend::plan::Plan;
+use saylau_draft::ask::error::TallyError;
+use saylau_draft::request::Request;
+use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::source;
+use saylau_draft::source::export::{self, Export, FileRead};
+use saylau_draft::source::heads::Head;
+use saylau_draft::source::roles::{Layout, Roles, TableRoles, Why};
+use saylau_guess::open::grids::Grids;
+use saylau_guess::open::register::Register;
+use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::state::rows::RowOptions;
+use saylau_guess::state::{self, OpenFiles, OpenTable};
 use saylau_ingest::{Loaded, Options};
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::read;
@@ -18,27 +32,13 @@ use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_sheets::opening::{Opened, explain};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
+use saylau_statement::Role;
 
 use self::beginnings::SampledInputs;
 use self::statistics::with_statistics;
 use super::forms::{Form, Turned};
 use super::inspected::{Inspected, OddRows, Unnamed};
-use crate::Role;
-use crate::amend::plan::Plan;
-use crate::ask::error::TallyError;
-use crate::open::export::{self, Export, FileRead};
-use crate::open::grids::Grids;
-use crate::open::heads::Head;
-use crate::open::register::Register;
-use crate::open::roles::{Layout, Roles, Why};
-use crate::open::{self};
 use crate::plan::plan_files;
-use crate::propose::totals::reading::{TableReading, TableRoles};
-use crate::request::Request;
-use crate::request::choices::DraftChoices;
-use crate::request::opening::InspectOptions;
-use crate::state::rows::RowOptions;
-use crate::state::{self, OpenFiles, OpenTable};
 
 /// The most examples shown of each kind of non-data row.
 const MAX_ODD_ROWS: usize = 10;
@@ -249,7 +249,7 @@ fn form(open: &OpenTable, totals: &[u64]) -> Form {
 }
 
 fn odd_rows(open: &OpenTable, lines: Vec<u64>) -> OddRows {
-    let row = |(line, row): (u64, open::Row)| {
+    let row = |(line, row): (u64, source::Row)| {
         let (file, line) = open.table.place(line);
         statistics::odd_row(open.files[file].path.display().to_string(), line, &row.cells, open.files[file].delimiter)
     };
@@ -259,7 +259,7 @@ fn odd_rows(open: &OpenTable, lines: Vec<u64>) -> OddRows {
     }
 }
 
-fn file_read(file: &open::File) -> FileRead {
+fn file_read(file: &source::File) -> FileRead {
     FileRead {
         path: file.path.display().to_string(),
         read_as: file.read_as.clone(),
@@ -301,7 +301,7 @@ fn inspect_ballots(
 ) -> Result<Vec<Inspected>, Error> {
     let mut alike: Vec<Vec<Head>> = Vec::new();
     for path in paths {
-        let Some(mut head) = Head::open(path, &open::wanted(&path.display().to_string(), look)?)? else { continue };
+        let Some(mut head) = Head::open(path, &source::wanted(&path.display().to_string(), look)?)? else { continue };
         head.shorten();
         match alike.iter_mut().find(|heads| heads[0].headers == head.headers) {
             Some(heads) => heads.push(head),

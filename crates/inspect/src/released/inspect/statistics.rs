@@ -7,12 +7,12 @@ use saylau_columns::column::{Column, ColumnType, among_figures, shortened};
 use saylau_columns::headers::{self, Says};
 use saylau_columns::matrix::{At, MISSING, Matrix};
 use saylau_columns::relations::{self, Compared, Relation};
+use saylau_draft::source::export::FileRead;
+use saylau_draft::source::roles::{Layout, Roles};
+use saylau_statement::Role;
 use saylau_tally::count::Count;
 use saylau_tally::relations::contradictions;
 
-use crate::Role;
-use crate::open::export::FileRead;
-use crate::open::roles::{Layout, Roles};
 use crate::released::forms::Form;
 use crate::released::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
 

@@ -1,0 +1,84 @@
+//! Holds the user's options against signed results, which say themselves what is elected and how they are read.
+
+use saylau_ingest::below::is_unnamed;
+use saylau_sheets::alike::fold;
+use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::message::say;
+use saylau_tally::text::Language;
+
+use crate::amend::candidates::name;
+use crate::amend::is_second;
+use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::{Answer, Argument, Check};
+use crate::request::choices::DraftKind;
+use crate::request::{ByProfile, Request};
+use crate::side_tables::lists::List;
+
+/// The value of `--column` by which each part numbers its own stations.
+const OWN_NUMBERS: &str = "station=part,station";
+
+/// Refuses an option that would be ignored.
+pub(super) fn ensure_used(
+    Request { choices, hints, filters, profile, is_strict, .. }: &Request,
+) -> Result<(), DraftError> {
+    let given = [
+        ("--seats", choices.seats.is_some()),
+        ("--threshold", choices.bar.is_some()),
+        ("--base", choices.base.is_some()),
+        ("--method", choices.method.is_some()),
+        ("--votes-each", choices.votes_each.is_some()),
+        ("--contest", choices.contest.is_some()),
+        ("--column", choices.columns.iter().any(|column| column != OWN_NUMBERS)),
+        ("--member", choices.member.is_some()),
+        ("--sheet", choices.sheet.is_some()),
+        ("--reading", choices.reading.is_some()),
+        ("--only, --skip", !filters.is_empty()),
+        ("--invalid", !hints.invalid.is_empty()),
+        ("--keep", hints.keep.is_some()),
+        ("--round", hints.is_runoff),
+        ("--profile", matches!(profile, ByProfile::Named(_))),
+        ("--strict", *is_strict),
+    ];
+    match given.into_iter().find(|(_, is_given)| *is_given) {
+        Some((option, _)) => {
+            Err(refused(option, say!("signed results are counted as their commissions read them; remove this setting")))
+        }
+        None => Ok(()),
+    }
+}
+
+/// Whether a contest is of the `--kind` or the `--rule`, if one is given.
+pub(super) fn is_meant(contest: &Contest, Request { choices, .. }: &Request) -> bool {
+    match (choices.kind, choices.rule, &contest.kind) {
+        (DraftKind::Custom, Some(meant), ContestKind::Custom(rule)) => toml::Value::try_from(rule)
+            .is_ok_and(|rule| rule.get("rule").and_then(toml::Value::as_str) == Some(meant.name())),
+        (DraftKind::Custom, None, _)
+        | (DraftKind::President, _, ContestKind::President)
+        | (DraftKind::Majilis | DraftKind::MajilisList | DraftKind::KurultaiList, _, ContestKind::MajilisList)
+        | (DraftKind::Majilis | DraftKind::MajilisConstituency, _, ContestKind::MajilisConstituency)
+        | (DraftKind::Senate, _, ContestKind::Senate)
+        | (DraftKind::Maslikhat, _, ContestKind::Maslikhat { .. })
+        | (DraftKind::Referendum, _, ContestKind::Referendum { .. }) => true,
+        _ => false,
+    }
+}
+
+/// Asks about a name that `--candidates` lacks, on a ballot paper of which it has others.
+pub(super) fn ensure_listed(contests: &[Contest], request: &Request) -> Result<(), TallyError> {
+    let Some(path) = &request.hints.candidates else { return Ok(()) };
+    let listed = List::read(path, &request.look)?.folded();
+    for paper in contests.iter().filter(|contest| !is_second(contest)).flat_map(|contest| &contest.constituencies) {
+        let (known, strange): (Vec<_>, Vec<_>) = paper
+            .options
+            .iter()
+            .filter(|one| !is_unnamed(one))
+            .partition(|one| Language::ALL.iter().any(|language| listed.contains(&fold(one.name.get(*language)))));
+        if let Some(name) = strange.first().filter(|_| !known.is_empty()).map(|one| name(one)) {
+            let answer =
+                Answer::new([Argument::same(name, "NAME").with_placeholder()], say!("another spelling of NAME"));
+            let question = say!("Who is “{name}”? A result has this name, and the table does not.");
+            return Err(DraftError::ask(Check::LowerResults, path.display().to_string(), question, [answer]).into());
+        }
+    }
+    Ok(())
+}
