@@ -124,8 +124,8 @@ fn run_a_benchmark() {
 }
 
 #[test]
-fn the_work_of_a_commission() {
-    follow("docs/guides/commission.md");
+fn correct_a_result() {
+    follow("docs/guides/corrections.md");
 }
 
 #[test]
@@ -154,8 +154,13 @@ fn the_guide_to_ranked_ballots_can_be_followed() {
 }
 
 #[test]
-fn certify_sign_and_print_as_pdf() {
+fn certify_a_result() {
     follow("docs/guides/certify.md");
+}
+
+#[test]
+fn sign_a_result() {
+    follow("docs/guides/sign.md");
 }
 
 #[test]
@@ -169,13 +174,18 @@ fn print_the_protocol() {
 }
 
 #[test]
-fn read_a_file() {
-    follow("docs/guides/inspect.md");
+fn import_totals() {
+    follow("docs/guides/totals.md");
+}
+
+#[test]
+fn use_a_custom_rule() {
+    follow("docs/guides/custom-rules.md");
 }
 
 #[test]
 fn ask_the_law() {
-    follow("docs/guides/ask-the-law.md");
+    follow("docs/guides/legal-questions.md");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! No link of the manual is dead, and no document is missing that a message, a help text or a stored result names.
+//! No link of the manual is dead, and every document that a message, a help text or a stored result names can be found.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -53,6 +53,11 @@ fn documents(text: &str) -> Vec<&str> {
     paths.filter(|path| path.starts_with("docs/") && Path::new(path).extension().is_some()).collect()
 }
 
+/// Returns whether the index's table of moved pages has a row for `document`.
+fn is_moved(index: &str, document: &str) -> bool {
+    index.contains(&format!("\n| `{document}` | ["))
+}
+
 #[test]
 fn every_link_leads_to_a_file_and_a_heading() {
     let mut dead = Vec::new();
@@ -76,20 +81,22 @@ fn the_index_leads_to_every_page() {
     let index = root().join("docs/README.md");
     let text = fs::read_to_string(&index).unwrap();
     let listed: Vec<_> = links(&text).into_iter().map(|link| index.with_file_name(link)).collect();
-    let pages = ["docs/guides", "docs/reference", "docs/development"].map(|part| files(&root().join(part), &["md"]));
+    let pages =
+        ["guides", "concepts", "reference", "development"].map(|part| files(&index.with_file_name(part), &["md"]));
     let left_out: Vec<_> = pages.iter().flatten().filter(|page| !listed.contains(page)).collect();
     assert!(left_out.is_empty(), "add to docs/README.md: {left_out:#?}");
 }
 
 #[test]
-fn every_document_that_the_program_or_a_stored_result_names_is_there() {
+fn named_documents_exist_or_are_listed_as_moved() {
+    let index = fs::read_to_string(root().join("docs/README.md")).unwrap();
     let endings = ["rs", "ftl", "html", "js", "typ", "toml", "json", "txt"];
     let mut missing = Vec::new();
     let mut all = 0;
     for file in ["crates", "fixtures/released"].iter().flat_map(|folder| files(&root().join(folder), &endings)) {
         for document in documents(&String::from_utf8_lossy(&fs::read(&file).unwrap())) {
             all += 1;
-            if !root().join(document).is_file() {
+            if !root().join(document).is_file() && !is_moved(&index, document) {
                 missing.push(format!("{}: {document}", file.display()));
             }
         }
@@ -98,6 +105,6 @@ fn every_document_that_the_program_or_a_stored_result_names_is_there() {
     assert!(all > 100, "{all}");
     // What the messages and the help of releases up to 0.2.0 name.
     for name in ["audit", "describing", "export", "protocol", "record", "vote-toml"] {
-        assert!(root().join(format!("docs/{name}.md")).is_file(), "{name}");
+        assert!(is_moved(&index, &format!("docs/{name}.md")), "{name}");
     }
 }
