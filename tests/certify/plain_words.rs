@@ -245,7 +245,7 @@ fn one_problem_gives_one_message_and_it_comes_first() {
     assert!(refused.starts_with("error[votes-not-a-number]: 5O is not a whole number.\n"), "{refused}");
     assert!(!refused.contains("Line 3"), "{refused}");
     let counted = desk.printed("tally a.csv --kind president --law 1998");
-    assert!(counted.matches("error:").count() == 1 && counted.contains("Found 1 error."), "{counted}");
+    assert!(counted.matches("error[").count() == 1 && counted.contains("Found 1 error."), "{counted}");
 
     desk.save("b.csv", "Precinct,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
     let warned = desk.printed("certify b.csv --rule plurality --seats 1 --date 2024-06-09");

@@ -20,6 +20,7 @@ mod doubts;
 mod dropped_names;
 mod electors;
 mod elsewhere;
+mod false_alarms;
 mod figures;
 mod first_rows;
 mod frames;

@@ -1,6 +1,9 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{}” has the voters of all other places, and nearly their votes. Is it their total?"
+        "«{}» бойынша сайлаушылар саны қалған жерлердің қосындысына тең, ал дауыстар оған жуық. Бұл солардың жиыны ма?"
+        "В «{}» столько же избирателей, сколько во всех остальных местах, и почти столько же голосов. Это их итог?"
     "“{}” has as many voters as another sheet, and they are added up"
         "«{}» парағындағы сайлаушылар саны басқа парақтағымен бірдей, екеуі қосылады"
         "на листе «{}» столько же избирателей, сколько на другом, и они складываются"

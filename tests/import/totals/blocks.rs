@@ -85,10 +85,10 @@ fn titles_that_may_be_places_or_motions_never_pass_in_silence() {
 }
 
 #[test]
-fn a_sheet_that_is_too_long_to_cut_has_a_warning() {
+fn a_sheet_that_is_too_long_to_cut_has_both_its_lists_counted() {
     let rows: Vec<_> = (1..9000).map(|at| format!("{at},{},,{at},{}\n", FOR[at % 3], AGAINST[at % 3])).collect();
-    Election::of(&QUESTION, &format!("Ballot,Vote,,Ballot,Vote\n{}", rows.concat()))
-        .finds(&[], "heads several columns");
+    let said = Election::of(&QUESTION, &format!("Ballot,Vote,,Ballot,Vote\n{}", rows.concat())).certify(&[]).run.said();
+    assert!(said.contains("of 17,998 voted for"), "{said}");
 }
 
 #[test]

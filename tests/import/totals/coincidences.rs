@@ -88,11 +88,12 @@ fn a_name_with_the_sum_of_the_others_counts_in_branches_and_gets_a_warning_elsew
 }
 
 #[test]
-fn a_place_that_is_dropped_under_an_unknown_header_gets_a_warning() {
+fn a_place_that_is_dropped_under_an_unknown_header_is_named() {
     for labels in [["North", "South", "East"], ["101", "102", "103"]] {
         let places: Vec<_> = labels.into_iter().zip([[4, 7, 15], [33, 32, 20], [37, 39, 35]]).collect();
         let (election, same) = (by_names("Lodge", &places), format!("{0}={0}", labels[2]));
-        election.finds(&[], &format!("--same {same}"));
+        let said = election.certify(&[]).run.said();
+        assert!(said.contains(&format!("is not added (“{}”)", labels[2])), "{said}");
         let accepted = ["--same", &same, "--accept=station-sum-of-others", "--reason=It is a place"];
         let options = if labels[2] == "East" { &accepted[..] } else { &accepted[..2] };
         assert_eq!(election.certify(options).votes, "Ash 74, Elm 78, Oak 70");

@@ -248,7 +248,7 @@ fn a_bare_word_among_full_names_denies_no_majority_unasked() {
         Election::of(&PRESIDENT, table).answered("“Tellers”", &["--column", "none=Tellers"]),
         "Ann Ash 55, Bo Elm 47"
     );
-    Election::of(&MAJORITY, table).asks(&[], "“Tellers”");
+    Election::of(&MAJORITY, table).finds(&[], "“Tellers”");
     Election::of(&PRESIDENT, &table.replace("31", "71")).asks(&[], "“Tellers”");
     Election::of(&CLUB, table).finds(&[], "“Tellers” is counted as a candidate");
 }
@@ -288,10 +288,8 @@ fn candidates_who_live_in_flats_are_no_ballots() {
 fn the_grounds_for_rejecting_ballots_are_no_candidates() {
     let table = "Candidate;Votes\nAnn Ash;156\nBo Elm;37\nCy Oak;54\n;\nPapers were rejected as follows:;\nWriting by which the voter could be identified;4\n";
     let ground = "Writing by which the voter could be identified";
-    assert_eq!(
-        Election::of(&CLUB, table).answered(ground, &["--invalid", ground]),
-        "Ann Ash 156, Bo Elm 37, Cy Oak 54"
-    );
+    Election::of(&CLUB, table).finds(&[], ground);
+    assert_eq!(Election::of(&CLUB, table).votes(&["--invalid", ground]), "Ann Ash 156, Bo Elm 37, Cy Oak 54");
 }
 
 #[test]

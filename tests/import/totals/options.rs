@@ -35,7 +35,7 @@ fn an_option_that_cannot_hold_says_so() {
     let marks = ballots("Ash,Elm", &[("x,", 9), (",x", 8), (",v", 3)]);
     Election::of(&MAJORITY, &marks).asks(&["--invalid=v"], "“v” is a mark");
     let totals = "candidate,votes\nAsh,9\nElm,8\nBlank,20\n";
-    Election::of(&MAJORITY, totals).finds(&["--same=Blank=Blank"], "in spite of --same");
+    Election::of(&MAJORITY, totals).finds(&["--same=Blank=Blank"], "“Blank” is not counted as votes");
     let ruled = "choice,votes,status\nAsh,19,ok\nElm,8,ok\nElm,3,test\nElm,2,invalid\n";
     Election::of(&PRESIDENT, ruled).finds(&["--skip=status=test"], "although “status” has “invalid”");
 }

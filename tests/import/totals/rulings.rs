@@ -43,14 +43,7 @@ fn running_totals_are_not_added_up() {
 
 #[test]
 fn a_column_beside_the_votes_may_change_them() {
-    for (header, [ash, elm], warning) in [
-        ("Verified", ["41", "68"], "--column votes=Verified"),
-        ("of which rejected", ["9", "1"], "do not change the votes"),
-        ("Correction", ["-4", "+4"], "do not change the votes"),
-    ] {
-        let table = format!("Candidate,Votes,{header}\nAsh,60,{ash}\nElm,55,{elm}\n");
-        Election::of(&PRESIDENT, &table).finds(&[], warning);
-    }
+    Election::of(&PRESIDENT, "Candidate,Votes,Verified\nAsh,60,41\nElm,55,68\n").finds(&[], "--column votes=Verified");
     assert_eq!(Election::of(&MAJORITY, "Candidate,Votes,Age\nAsh,60,41\nElm,55,68\n").votes(&[]), "Ash 60, Elm 55");
 }
 

@@ -93,7 +93,7 @@ fn offices_above_the_columns_need_not_have_as_many_votes() {
         assert!(said.contains("Cy Oak is elected"), "{said}");
     }
     Election::of(&CLUB, &format!(",Captain,,Coach,\nStation,Ann Ash,Bo Elm,Cy Oak,Di Yew\n{rows}"))
-        .finds(&[], ONE_VOTE);
+        .finds(&[], "if each heads a vote of its own");
 }
 
 #[test]

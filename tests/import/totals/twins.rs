@@ -58,7 +58,7 @@ fn a_point_or_a_sign_tells_motions_apart() {
 }
 
 #[test]
-fn stations_that_shorten_the_names_do_not_each_elect() {
+fn stations_that_shorten_the_names_do_not_each_elect_in_silence() {
     let header = "contest,station,candidate,votes";
     let full = format!(
         "{header}\nChair,101,Ann Ash,12\nChair,101,Bo Elm,7\nTreasurer,101,Cy Oak,20\nTreasurer,101,Di Yew,6\n"
@@ -68,7 +68,8 @@ fn stations_that_shorten_the_names_do_not_each_elect() {
     let same = ["A. Ash=Ann Ash", "B. Elm=Bo Elm", "C. Oak=Cy Oak", "D. Yew=Di Yew"].map(|pair| ["--same", pair]);
     let answer = [&["--column", "station=station"], same.as_flattened()].concat();
     let election = Election::of_files(&CLUB, &[("a.csv", &full), ("b.csv", &short)]);
-    assert_eq!(election.answered("one vote?", &answer), "Ann Ash 17, Bo Elm 32, Cy Oak 35, Di Yew 14");
+    election.finds(&[], "--column station=station");
+    assert_eq!(election.votes(&answer), "Ann Ash 17, Bo Elm 32, Cy Oak 35, Di Yew 14");
 }
 
 #[test]

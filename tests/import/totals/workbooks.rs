@@ -122,7 +122,7 @@ fn forms_without_a_common_candidate_are_not_added_up_unasked() {
         rows.fold("Email,Who should be chair?\n".to_owned(), |all, row| all + &row)
     };
     let election = workbook(&CLUB, &[("North", form(&THREE, 1)), ("South", form(&OTHERS, 101))]);
-    assert_eq!(election.answered("parts of one vote?", &["--sheet", "South"]), "Di Fir 14, Ed Yew 7");
+    assert_eq!(election.answered("places of one vote?", &["--sheet", "South"]), "Di Fir 14, Ed Yew 7");
     let alike = workbook(&CLUB, &[("North", form(&THREE, 1)), ("South", form(&THREE, 101))]);
     assert_eq!(alike.certify(&[]).votes, "Ann Ash 18, Bo Elm 16, Cy Oak 8");
 }

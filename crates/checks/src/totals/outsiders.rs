@@ -1,6 +1,7 @@
 //! Checks whether a candidate may be a total, or a number of voters or ballots in words that nobody listed, and
 //! whether what is taken for the voters may be a list.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{is_not_counted, is_on_the_paper, no_votes};
@@ -10,10 +11,10 @@ use saylau_draft::ask::{Answer, Argument, Check, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::request::choices::DraftKind;
 use saylau_draft::words::choices::{
-    abstains, has_capitals, is_full_name, is_mostly_known, is_personal_name, names_station, role,
+    abstains, has_capitals, is_full_name, is_mostly_known, is_personal_name, is_verb_form, names_station, role,
 };
 use saylau_draft::words::wording::range;
-use saylau_draft::words::{answer, has, has_any, header_role, sum};
+use saylau_draft::words::{answer, has, has_any, header_role, is_all, pairs, sum};
 use saylau_reading::column::Column;
 use saylau_reading::words::{self, Word};
 use saylau_statement::{Role, documented};
@@ -89,16 +90,24 @@ pub(super) fn check_lines(paper: &Paper, everywhere: &BTreeSet<&str>, request: &
         let is_apart = stands_apart(paper, at);
         let traits: [fn(&str) -> bool; 3] = [is_full_name, has_capitals, |name| !is_mostly_known(name)];
         let is_unlike = || is_apart || traits.into_iter().any(|is_usual| is_outside(paper, at, is_usual));
-        let evidence = if is_apart && ((is_odd_word && !is_reconciled) || (has_sides && !request.choices.answers())) {
-            Evidence::Certain
-        } else {
-            Evidence::Weak
+        let is_first_and_least = at == 0
+            && request.choices.kind != DraftKind::Custom
+            && paper.votes.iter().all(|votes| *votes >= paper.votes[at]);
+        let has_figures_of_line = || {
+            let counts_members = has(name, "members") && may_be_voters(paper, at, request);
+            !request.choices.describe_votes() && (counts_members || is_sum(paper, at) || is_lead(paper, at))
         };
+        let is_line = is_odd_word && !is_reconciled && (is_apart || is_first_and_least || has_figures_of_line());
+        let evidence = Evidence::certain_if(is_line || (is_apart && has_sides && !request.choices.answers()));
         let is_odd = is_odd_word || phrases.contains(&name);
+        // Lines such as `Printed` or `Stubs` stand before or after all candidates.
+        let is_term = [0, paper.names.len() - 1].contains(&at)
+            && !paper.law.are_lists
+            && (is_verb_form(name) || is_all(name, "stock"));
         let decides = || paper.depends_on(|_, figure| figure.name == at);
         let is_doubted = evidence == Evidence::Certain
             || (is_odd && is_telling)
-            || ((is_odd || (!is_reconciled && is_unlike())) && decides());
+            || ((is_odd || (!is_reconciled && (is_term || is_unlike()))) && decides());
         if is_doubted && let Some(option) = exclude_option(paper, at) {
             let warning =
                 say!("“{name}” is counted as a candidate; if it is a line of the protocol, {} leaves it out", option);
@@ -274,4 +283,23 @@ fn stands_apart(paper: &Paper, name: usize) -> bool {
     let mut runs = positions.chunk_by(|one, next| one.0 + 1 == next.0);
     positions.iter().any(|(_, is_own)| *is_own)
         && runs.any(|run| 2 * run.len() > positions.len() && run.iter().all(|(_, is_own)| !is_own))
+}
+
+/// Whether a name has the difference between the same two others, or between the leaders, in each of at least three places.
+fn is_lead(paper: &Paper, name: usize) -> bool {
+    let split = |place| {
+        let mut others = paper.votes_in(place);
+        (others.remove(name), others)
+    };
+    let mut all: Vec<_> = paper.places.iter().map(split).collect();
+    let rivals: Vec<usize> = (0..paper.names.len() - 1).collect();
+    let is_between = |all: &[(u64, Vec<u64>)], [one, other]: [&usize; 2]| {
+        all.len() > 2 && all.iter().all(|(own, others)| others[*one].abs_diff(others[*other]) == *own)
+    };
+    pairs(&rivals).any(|pair| is_between(&all, pair)) || {
+        for (_, others) in &mut all {
+            others.sort_unstable_by_key(|votes| Reverse(*votes));
+        }
+        pairs(&rivals).take(1).any(|leaders| is_between(&all, leaders))
+    }
 }

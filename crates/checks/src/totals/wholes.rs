@@ -23,7 +23,8 @@ use super::papers::{Figure, Paper, PlaceResult, SLIP_ONE_IN};
 use super::places::skip_option;
 
 /// Doubts the place with the most votes. Beside numbered stations, one without a number is a question if it outvotes them
-/// all, as their total does when one is missing. Under the law, one with nearly the votes of all others gets a warning.
+/// all, as their total does when one is missing. Under the law, so is one with the voters of all others and nearly
+/// their votes; the votes alone get a warning.
 pub(super) fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let Some(whole) = paper.places.iter().max_by_key(|place| place.votes()).filter(|_| paper.places.len() > 2) else {
         return;
@@ -57,7 +58,23 @@ pub(super) fn check_largest(paper: &Paper, request: &Request, ledger: &mut Ledge
     if slips == 0 || request.choices.kind == DraftKind::Custom || has_digit(&own) || is_way(&own) || has(&own, "way") {
         return;
     }
-    if slips <= rest / SLIP_ONE_IN || (!is_told && others().all(|place| has_digit(&name(place)))) {
+    let (is_near, voters) =
+        (slips <= rest / SLIP_ONE_IN, others().map(|place| place.on_list).collect::<Option<Vec<_>>>().map(sum));
+    if is_near
+        && request.is_unreconciled()
+        && voters.is_some()
+        && whole.on_list == voters
+        && let Some(skip) = skip_option(paper, whole)
+    {
+        let question =
+            say!("“{}” has the voters of all other places, and nearly their votes. Is it their total?", visible(&own));
+        ledger.ask(
+            Check::CountedTotal,
+            &paper.file(),
+            question,
+            [skip_rows([skip]), keep_apart([Argument::same(&own, &own)])],
+        );
+    } else if is_near || (!is_told && others().all(|place| has_digit(&name(place)))) {
         ledger.remark(Check::CountedTotal, may_be_total(&own));
     }
 }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use saylau_columns::headers::{self, Says};
+use saylau_columns::words::{self, Word};
 use saylau_cvr::ballot::is_write_in;
 use saylau_cvr::words::is_abstention;
-use saylau_reading::words::{self, Word};
 use saylau_statement::compile::visible;
 use saylau_statement::{Meaning, Role, documented, says_total};
 use saylau_tally::count::Account;
@@ -15,7 +15,7 @@ use super::figures::is_nil;
 use super::near::in_brackets;
 use super::votes::names_place;
 use super::{Spoilt, abbreviates, has, has_digit, header_role, is, is_all, is_marked, repeated};
-use crate::words::{has_any, is_any};
+use crate::words::{has_any, is_any, lines_of};
 
 /// Whether the name of a choice means an abstention or a blank ballot.
 pub fn abstains(name: &str) -> bool {
@@ -367,4 +367,17 @@ pub fn one_name_each<'t>(pairs: impl Iterator<Item = (&'t str, &'t str)>) -> Opt
     repeated(names.values().copied())
         .is_empty()
         .then(|| names.into_iter().map(|(code, name)| (code.to_owned(), name.to_owned())).collect())
+}
+
+/// Shorter words with the ending of a verb are mostly names: `Khaled`, `Морено`.
+const VERB_LETTERS: usize = 7;
+
+/// Whether a word ends as those do that say what became of ballots or voters: `Printed`, `Изготовлено`, `Келмегендер`.
+pub fn is_verb_form(word: &str) -> bool {
+    let lower = word.to_lowercase();
+    let ends = |meaning| lines_of(meaning).flat_map(|line| &line.phrases).any(|ending| lower.ends_with(ending));
+    word.chars().all(char::is_alphabetic)
+        && word.chars().count() >= VERB_LETTERS
+        && ends("verb-ending")
+        && !ends("name-ending")
 }

@@ -33,7 +33,7 @@ use saylau_statement::Role;
 use saylau_tally::count::Account;
 
 /// A line of `words.txt`: a meaning and its phrases.
-struct Line {
+pub struct Line {
     meaning: &'static str,
     phrases: Vec<&'static str>,
     /// Each phrase, normalised and padded with spaces for whole-word search.
@@ -57,7 +57,7 @@ static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
 });
 
 /// The lines of `words.txt` that list phrases under `meaning`.
-fn lines_of(meaning: &str) -> impl Iterator<Item = &'static Line> {
+pub(crate) fn lines_of(meaning: &str) -> impl Iterator<Item = &'static Line> {
     static BY_MEANING: LazyLock<FxHashMap<&str, Vec<&Line>>> = LazyLock::new(|| {
         let mut all: FxHashMap<&str, Vec<&Line>> = FxHashMap::default();
         LINES.iter().for_each(|line| all.entry(line.meaning).or_default().push(line));
