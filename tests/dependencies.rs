@@ -42,37 +42,32 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     files.filter(|file| file.extension().is_some_and(|ending| ending == "rs")).collect()
 }
 
-#[test]
-fn no_stage_of_inspect_uses_a_later_one() {
+/// The first cells of the rows of the table below a `heading` of the architecture page.
+fn first_cells(heading: &str) -> Vec<String> {
     let page = read("docs/development/architecture.md");
-    let stages: Vec<&str> =
-        page.lines().filter_map(|line| Some(line.strip_prefix("| `")?.split_once("/` | ")?.0)).collect();
-    let folder = root().join("crates/inspect/src");
-    for file in
-        sources(&folder).into_iter().filter(|file| !file.ends_with("src/lib.rs") && !file.ends_with("src/texts.rs"))
-    {
-        let (path, text) = (file.strip_prefix(&folder).unwrap(), fs::read_to_string(&file).unwrap());
-        let own = stages
-            .iter()
-            .position(|stage| path.starts_with(stage))
-            .unwrap_or_else(|| panic!("{} is in no stage", path.display()));
-        let code = text.split("#[cfg(test)]").next().unwrap();
-        for rest in code.split("crate::").skip(1) {
-            let names = rest
-                .strip_prefix('{')
-                .and_then(|list| list.split('}').next())
-                .or_else(|| rest.split([':', ';']).next())
-                .unwrap();
-            for name in names.split(',').map(str::trim) {
-                assert!(
-                    stages[..=own].contains(&name) || ["texts", "Role", "Column"].contains(&name),
-                    "{} uses {name}",
-                    path.display()
-                );
-            }
+    let section = page.split("\n## ").find(|section| section.starts_with(heading)).unwrap();
+    section.lines().filter_map(|line| Some(line.strip_prefix("| `")?.split_once('`')?.0.to_owned())).collect()
+}
+
+#[test]
+fn the_architecture_page_lists_the_routes_in_their_order() {
+    let code = read("crates/inspect/src/plan/routes.rs");
+    let routes: Vec<&str> = code.split("name: \"").skip(1).map(|rest| rest.split_once('"').unwrap().0).collect();
+    assert_eq!(first_cells("Routes"), routes);
+    for file in sources(&root().join("crates/inspect/src")) {
+        for rest in fs::read_to_string(&file).unwrap().split("skip_to(\"").skip(1) {
+            assert!(routes.contains(&rest.split_once('"').unwrap().0), "{} names no route", file.display());
         }
-        let depth = path.components().count() - usize::from(path.ends_with("mod.rs"));
-        assert!(!code.contains(&"super::".repeat(depth)), "{} leaves its stage by `super`", path.display());
+    }
+}
+
+#[test]
+fn the_crates_that_read_files_import_only_those_before_them() {
+    let order = first_cells("Reading");
+    assert_eq!(order, ["draft", "guess", "checks", "inspect"]);
+    for (at, name) in order.iter().enumerate() {
+        let own: Vec<String> = order.iter().filter(|other| imports(name).contains(*other)).cloned().collect();
+        assert_eq!(own, order[..at], "{name}");
     }
 }
 

@@ -87,6 +87,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let View { groups, plan } = looked_at(arguments)?;
     let lines = |language| plan.as_ref().map(|plan| reading::lines(plan, language)).unwrap_or_default();
     let question = |language| plan.as_ref().err().map(|error| error.to_message().get(language).to_owned());
+    let route = plan.as_ref().ok().and_then(|plan| plan.route);
     let mut out = io::stdout().lock();
     if arguments.json {
         let asked = if let Err(TallyError::Draft(error)) = &plan { Some(Failure::from(error.clone())) } else { None };
@@ -95,6 +96,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             (group["reading"], group["question"]) =
                 (lines(Language::English).into(), question(Language::English).into());
             group["questions"] = questions.clone();
+            group["route"] = route.into();
             group
         };
         serde_json::to_writer_pretty(&mut out, &groups.iter().map(as_json).map(with_plan).collect::<Vec<_>>())
@@ -105,7 +107,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let language = arguments.lang.into();
     let phrases = Phrases::of(language);
     let columns = groups.iter().map(|group| Shown { phrases: &phrases, group }.text());
-    for text in columns.chain(lines(language)).chain(question(language)) {
+    let route = route.map(|route| phrases.say("inspect-route", &[("route", route)]));
+    for text in columns.chain(route).chain(lines(language)).chain(question(language)) {
         // The names in a file must not steer the terminal.
         text.lines().try_for_each(|line| writeln!(out, "{}", visible(line)))?;
     }

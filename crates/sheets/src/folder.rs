@@ -18,7 +18,7 @@ use crate::nearest::did_you_mean;
 use crate::opening::{self, MOST_TEXT, Opened, Wanted};
 
 /// The text of a file and what identifies the file.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Bytes {
     /// The file, relative to the folder, with `/` between its parts.
     pub path: String,

@@ -14,7 +14,8 @@ use std::sync::Arc;
 use saylau_tally::digest::{Hasher, hexadecimal};
 
 use crate::early_copy::{EarlyCopies, EarlyCopy};
-use crate::opening::Workbooks;
+use crate::opening::{Wanted, Workbooks};
+use crate::shared::{Shared, Sharing};
 
 /// Bytes that are read by ranges, by several threads at once, and that stay the same until the election is written.
 pub trait ReadAt: Send + Sync {
@@ -41,6 +42,7 @@ pub struct Store {
     held: Arc<BTreeMap<PathBuf, Arc<dyn ReadAt>>>,
     has_disk: bool,
     workbooks: Arc<Workbooks>,
+    shared: Arc<Shared>,
     copies: Option<Arc<EarlyCopies>>,
 }
 
@@ -55,7 +57,7 @@ impl Store {
     /// A store that holds these files. A path that leads to some of them is a folder.
     pub fn new(held: impl IntoIterator<Item = (PathBuf, Arc<dyn ReadAt>)>, has_disk: bool) -> Self {
         let held = held.into_iter().map(|(path, bytes)| (normalised(&path), bytes)).collect();
-        Self { held: Arc::new(held), has_disk, workbooks: Arc::default(), copies: None }
+        Self { held: Arc::new(held), has_disk, workbooks: Arc::default(), shared: Arc::default(), copies: None }
     }
 
     /// The same store, whose long files are copied to the disk of `folder` while they are counted.
@@ -67,6 +69,12 @@ impl Store {
     /// Hands over the whole copies, by the paths of their originals.
     pub fn take_copies(&self) -> BTreeMap<PathBuf, Arc<EarlyCopy>> {
         self.copies.as_deref().map(EarlyCopies::take).unwrap_or_default()
+    }
+
+    /// Opens each short input only once, until the returned guard is dropped.
+    #[doc(hidden)]
+    pub fn share(&self) -> Sharing {
+        self.shared.begin()
     }
 
     /// A path in this store.
@@ -87,7 +95,8 @@ impl Store {
     /// This store with one more file.
     #[must_use]
     pub fn with(&self, path: &Path, bytes: Vec<u8>) -> Self {
-        let mut store = self.clone();
+        // The path may have had other bytes.
+        let mut store = Self { shared: Arc::default(), ..self.clone() };
         Arc::make_mut(&mut store.held).insert(normalised(path), Arc::new(bytes));
         store
     }
@@ -249,6 +258,21 @@ impl InputPath {
     /// The copy that whoever counts this file is to fill, if one is wanted.
     pub fn begin_copy(&self) -> Option<Arc<EarlyCopy>> {
         self.store.copies.as_ref().filter(|_| self.is_on_disk())?.begin(&self.path, self.length()?)
+    }
+
+    /// Returns what `read` makes of this input as it is `wanted`. While the store is shared, `read` runs once for each type
+    /// of value. It also returns the size of its value in bytes. Errors are not kept.
+    #[doc(hidden)]
+    pub fn read_once<T: Clone + Send + Sync + 'static, E>(
+        &self,
+        wanted: &Wanted,
+        read: impl FnOnce() -> Result<(T, usize), E>,
+    ) -> Result<T, E> {
+        self.store.shared.get_or_read(self.path.clone(), wanted, read)
+    }
+
+    pub(crate) fn is_shared(&self) -> bool {
+        self.store.shared.has_room()
     }
 
     pub(crate) fn workbooks(&self) -> &Workbooks {

@@ -41,6 +41,7 @@ pub mod reason;
 pub mod records;
 pub mod reshaped;
 pub mod row_rules;
+mod shared;
 pub mod sheet;
 mod texts;
 pub mod toml_error;

@@ -89,6 +89,7 @@ inspect-contradiction = { $heading } in { $rows } { $rows-plural ->
    *[other] rows
 }, the first at { $place }
 inspect-no-contradictions = no row contradicts itself
+inspect-route = Route: { $route }
 inspect-toml = An election.toml to start from; saylau init writes it into a folder
 inspect-blank = { $cells } blank
 inspect-different = { $values } different

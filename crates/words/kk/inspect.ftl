@@ -38,6 +38,7 @@ inspect-holds-but = { $rows } жолдың { $exceptions } жолынан бас
 inspect-contradictions = Бағандар дұрыс түсінілген болса, тексеру нәтижесі
 inspect-contradiction = { $heading } — { $rows } жолда, біріншісі { $place }
 inspect-no-contradictions = бірде-бір жол өзіне қайшы келмейді
+inspect-route = Оқу тәсілі: { $route }
 inspect-toml = election.toml файлының бастамасы; saylau init оны қалтаға жазады
 inspect-blank = { $cells } бос
 inspect-different = { $values } түрлі

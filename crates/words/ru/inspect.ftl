@@ -114,6 +114,7 @@ inspect-contradiction = { $heading } — в { $rows } { $rows-plural ->
    *[many] строках
 }, впервые в { $place }
 inspect-no-contradictions = ни одна строка не противоречит себе
+inspect-route = Способ чтения: { $route }
 inspect-toml = Начало election.toml; saylau init запишет его в папку
 inspect-blank = { $cells } { $cells-plural ->
     [one] пустая

@@ -10,13 +10,13 @@ use saylau_draft::request::choices::DraftKind;
 use saylau_draft::words::choices::{abstains, heads_status};
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{heads_rejection, heads_units};
-use saylau_draft::words::wording::{quoted_values, value_counts};
+use saylau_draft::words::wording::value_counts;
 use saylau_draft::words::{
     answer, has, has_any, has_digit, header_role, is_address, is_all, is_any, is_marked, is_unknown_name, sum,
 };
 use saylau_guess::propose::totals::reading::TableReading;
 use saylau_guess::state::areas::is_added;
-use saylau_guess::state::columns::column_word;
+use saylau_guess::state::columns::{column_word, quoted_values};
 use saylau_guess::state::headers::is_flag;
 use saylau_guess::state::rows::values;
 use saylau_guess::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
@@ -30,8 +30,7 @@ use saylau_tally::message::say;
 
 use super::papers::{Figure, Paper, PlaceResult};
 use super::{apart, dropped, slips, titles};
-use crate::column;
-use crate::column::LooseColumn;
+use crate::column::{self, LooseColumn};
 use crate::options::check_left_out;
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which

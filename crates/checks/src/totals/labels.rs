@@ -142,17 +142,20 @@ pub(super) fn readings(label: &str) -> impl Iterator<Item = (&str, &str)> {
 fn check_running_totals(paper: &Paper, ledger: &mut Ledger) {
     let (taken, request) = (paper.places[0].taken, paper.law.request);
     let first = &taken.table.columns[0];
+
+    let mut figures = paper.places.iter().flat_map(|place| &place.figures);
+    let mut last = vec![0; paper.names.len()];
+    let only_grow = figures.clone().count() > 2 * last.len()
+        && figures.all(|own| std::mem::replace(&mut last[own.name], own.votes) <= own.votes);
+    if !only_grow {
+        return;
+    }
     let is_said = taken.open.headers.iter().any(|header| has(header, "cumulative"))
         || (paper.places.len() <= MAX_TYPED_ROWS && taken.notes().iter().flatten().any(|note| has(note, "cumulative")));
     let is_in_progress = first.time
         || has(&first.name, "progress")
         || (first.kind == Kind::Share && first.text(taken.table.rows() - 1).starts_with("100"));
-    let mut figures = paper.places.iter().flat_map(|place| &place.figures);
-    let mut last = vec![0; paper.names.len()];
-    if !((is_said || is_in_progress)
-        && figures.clone().count() > 2 * last.len()
-        && figures.all(|own| std::mem::replace(&mut last[own.name], own.votes) <= own.votes))
-    {
+    if !(is_said || is_in_progress) {
         return;
     }
     let end = &paper.places[paper.places.len() - 1];

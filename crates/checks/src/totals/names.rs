@@ -22,6 +22,9 @@ use saylau_tally::message::say;
 use super::papers::{Paper, PlaceResult};
 use crate::names::{Names, Origin, Rows, ask_if_same};
 
+/// The names of a file are compared with those of so many files before it.
+const NEAREST_FILES: usize = 50;
+
 impl Rows for Paper<'_> {
     fn never_meet(&self, one: &str, other: &str) -> bool {
         // Zeros in each other's places suggest two candidates who stand in different places, unless the words are the same.
@@ -136,8 +139,9 @@ fn check_other_files(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
         .filter(|paper| request.choices.decides() && paper.title.is_empty() && paper.has_plain_names())
         .collect();
     for (at, paper) in untitled.iter().enumerate() {
-        for first in
-            untitled[..at].iter().filter(|first| first.names.len() > 1 && first.names.len() == paper.names.len())
+        for first in untitled[at.saturating_sub(NEAREST_FILES)..at]
+            .iter()
+            .filter(|first| first.names.len() > 1 && first.names.len() == paper.names.len())
         {
             let like = |name| {
                 Some((name, *first.names.iter().find(|other| **other == name || may_be_same_name(name, other))?))

@@ -28,6 +28,8 @@ pub struct Plan {
     pub count: Result<Loaded, Error>,
     /// The explanation, for the user, of how the files are read.
     pub reading: Shown,
+    /// The name of the route that read the files.
+    pub route: Option<&'static str>,
     /// The name of the profile that was recognised.
     pub profile: Option<String>,
     /// Whether the files identify who cast each ballot, so that the election's folder must not be published.
@@ -67,6 +69,7 @@ impl Plan {
             draft,
             count,
             reading: Shown::default(),
+            route: None,
             profile: None,
             names_voters: false,
             is_stored: false,

@@ -42,7 +42,8 @@ const LONGEST_CELL: usize = 4000;
 /// The first row is data if its cells that recur below reach half of this, or half of its filled cells if fewer.
 const REPEATED_CELLS_LIMIT: usize = 3;
 
-/// The start of a file or sheet, with its detected dialect and header.
+/// The start of a file or sheet: its name, dialect, titles, header and sampled rows. All routes share it.
+#[derive(Clone)]
 pub struct Head {
     pub path: InputPath,
     pub opening: Wanted,
@@ -74,6 +75,14 @@ pub struct Head {
 impl Head {
     /// Reads the start of a file, and detects its dialect and header; `None` if it has no rows or is markup.
     pub fn open(path: &InputPath, wanted: &Wanted) -> Result<Option<Self>, Error> {
+        path.read_once(wanted, || {
+            let head = Self::read(path, wanted)?;
+            let bytes = head.as_ref().map_or(0, |head| head.text.content.len());
+            Ok((head, bytes))
+        })
+    }
+
+    fn read(path: &InputPath, wanted: &Wanted) -> Result<Option<Self>, Error> {
         let (text, whole) = read_start(path, wanted, SAMPLE_BYTES)?;
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
         let first = in_whole_lines(content, SNIFF_BYTES);

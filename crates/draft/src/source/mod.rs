@@ -17,7 +17,8 @@ mod uneven;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
-use std::sync::Arc;
+use std::ops::Deref;
+use std::sync::{Arc, OnceLock};
 
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::coded::CodedFile;
@@ -38,6 +39,9 @@ pub const HEAD_BYTES: u64 = 256 << 10;
 /// The block size, in bytes, for rereading a table to fetch particular rows.
 const BLOCK_BYTES: usize = 256 << 10;
 
+/// Rows within so many first lines are parsed again, and not kept.
+const FEW_LINES: u64 = 50;
+
 /// A file, or a sheet of a workbook, as it was opened.
 #[derive(Clone)]
 pub struct File {
@@ -52,11 +56,29 @@ pub struct File {
     pub text_bytes: u64,
     pub lacks_line_end: bool,
     /// The first complete lines of the file's text.
-    pub beginning: Arc<[u8]>,
+    pub beginning: FirstLines,
     /// The cells of a long file, for the engine to count.
     pub coded: Option<Arc<CodedFile>>,
     /// Set if the text is only one table of the file or sheet.
     pub cut: Option<CutTable>,
+}
+
+/// The first lines of a text. Their rows are parsed once, since a sheet may have thousands of titles that are each looked up.
+#[derive(Clone)]
+pub struct FirstLines(Arc<(Vec<u8>, OnceLock<BTreeMap<u64, Row>>)>);
+
+impl From<Vec<u8>> for FirstLines {
+    fn from(text: Vec<u8>) -> Self {
+        Self(Arc::new((text, OnceLock::new())))
+    }
+}
+
+impl Deref for FirstLines {
+    type Target = [u8];
+
+    fn deref(&self) -> &[u8] {
+        &self.0.0
+    }
 }
 
 /// One of several tables in a sheet. It is read as a sheet that has its title for a name.
@@ -74,7 +96,7 @@ pub struct CutTable {
 }
 
 /// A row as it is written in a file: its raw text and its cells.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Row {
     pub text: String,
     pub cells: Vec<String>,
@@ -127,9 +149,7 @@ pub fn is_markup(text: &[u8]) -> bool {
 
 /// The sheet names of a workbook; empty unless it has several sheets.
 pub fn sheets(path: &InputPath, wanted: &Wanted) -> Vec<String> {
-    // No sheet has an empty name, so asking for one gives an error that lists them all.
-    let error = path.stream("", &Wanted { sheet: Some(String::new()), ..wanted.clone() }).err();
-    error.map(|error| error.sheets_meant().to_vec()).filter(|sheets| sheets.len() > 1).unwrap_or_default()
+    Some(path.sheet_names(wanted)).filter(|sheets| sheets.len() > 1).unwrap_or_default()
 }
 
 /// Converts `options` into the settings for opening a file. `name` is used only in the error for an unknown encoding.
@@ -186,9 +206,17 @@ impl File {
         let mut lines = lines.clone();
         let mut rows = self.rows_in(ending, first, &lines.split_off(&first));
         let Some(&last) = lines.last() else { return rows };
-        let is_near = last <= memchr::memchr_iter(b'\n', &self.beginning).count() as u64
-            || self.text_bytes <= (self.beginning.len() + BYTE_ORDER_MARK.len()) as u64;
-        let text: Box<dyn Read> = if is_near {
+        let is_whole = self.text_bytes <= (self.beginning.len() + BYTE_ORDER_MARK.len()) as u64;
+        if is_whole && last > FEW_LINES {
+            let all = self
+                .beginning
+                .0
+                .1
+                .get_or_init(|| self.rows_in(&self.beginning[..], 1, &(1..=self.lines() + 1).collect()));
+            rows.extend(lines.iter().filter_map(|line| Some((*line, all.get(line)?.clone()))));
+            return rows;
+        }
+        let text: Box<dyn Read> = if is_whole || last <= self.lines() {
             Box::new(&self.beginning[..])
         } else {
             let Ok(opened) = self.path.stream(&self.name, &self.wanted) else { return rows };
@@ -197,6 +225,11 @@ impl File {
         };
         rows.append(&mut self.rows_in(text, 1, &lines));
         rows
+    }
+
+    /// The number of line ends in its beginning.
+    fn lines(&self) -> u64 {
+        memchr::memchr_iter(b'\n', &self.beginning).count() as u64
     }
 
     /// The rows at these `lines` in a `text` that begins at a `line` of the file.

@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use saylau_reading::column::Column;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
@@ -100,11 +99,6 @@ pub fn sanitized(message: &Message) -> Message {
 pub(crate) fn shell_word(text: &str) -> String {
     let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "=_-.".contains(letter));
     if is_plain && !text.is_empty() { text.to_owned() } else { saylau_tally::text::quoted_word(text) }
-}
-
-/// Quotes the first few values of a table's column.
-pub fn quoted_values(column: &Column) -> Message {
-    quoted_names(&column.texts[1..])
 }
 
 /// Formats a 0-based column index for `--column`, as a range if another column has its number for a header.

@@ -7,6 +7,7 @@ use saylau_draft::request::choices::DraftChoices;
 use saylau_draft::request::columns::ColumnOption;
 use saylau_draft::request::filters::RowFilter;
 use saylau_draft::words::is_address;
+use saylau_draft::words::wording::quoted_names;
 use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::hints::{ColumnHints, Is};
 use saylau_reading::words::{self, Header};
@@ -281,4 +282,9 @@ impl OpenTable {
     pub fn skip_option(&self, at: usize, cell: &str) -> Argument {
         RowFilter::skip(&column_word(self, at), cell).option()
     }
+}
+
+/// Quotes the first few values of a table's column.
+pub fn quoted_values(column: &Column) -> Message {
+    quoted_names(&column.texts[1..])
 }

@@ -211,74 +211,70 @@ fn build_tables(
     let mut of_votes = (0..joined.len()).filter(|at| Register::detect(&joined[*at]).is_none());
     let has_columns = |at: &usize| columns::resolve(&joined[*at], choices).is_ok();
     let first = of_votes.clone().find(has_columns).or_else(|| of_votes.next()).unwrap_or(0);
-    let finished = |(at, mut table): (usize, Table)| {
+    let finished = |(at, table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let choices = &*said.choices_for(&files[0].name, choices);
-        let mut applied = RowOptionEffects::default();
-        let has_short_labels = choices.decides() && labels::write_out(&mut table, &files, said, choices);
-        let mut table = said.filtered(table, &mut applied);
-        for row in files.iter().flat_map(|file| &sheets[&file.name].skipped) {
-            applied.skip_idle_row(row, &table);
-        }
-        let has_gaps = sheet::note_taken_out(&sheets, &mut table);
-        let mut given = if at == first && is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
+        let preparation = Preparation {
+            files,
+            sheets: &sheets,
+            choices,
+            said,
+            applied: RowOptionEffects::default(),
+            is_rearranged: false,
+        };
+        let open = preparation.finish(table, |table| at == first && is_meant(table))?;
+        Ok(OpenTable { untidy: untidy.clone(), is_unwrapped, ..open })
+    };
+    joined.into_iter().enumerate().map(finished).collect()
+}
+
+/// The steps that turn a joined table into an [`OpenTable`].
+struct Preparation<'p> {
+    files: Vec<File>,
+    sheets: &'p BTreeMap<String, Sheet>,
+    choices: &'p DraftChoices,
+    said: RowOptions<'p>,
+    applied: RowOptionEffects,
+    /// Whether a step has changed cells or columns, so that the table is no longer as it is written.
+    is_rearranged: bool,
+}
+
+impl Preparation<'_> {
+    /// Runs all steps. `--column` applies if the filtered table `is_meant`.
+    fn finish(mut self, table: Table, is_meant: impl FnOnce(&Table) -> bool) -> Result<OpenTable, TallyError> {
+        let Self { sheets, choices, said, .. } = self;
+        let mut table = self.select_rows(table);
+        let mut given = if is_meant(&table) { columns::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
-        let has_areas = areas::write_out(&mut table, &given, choices);
-        let has_ways = ways::add_up(&mut table, &given, choices);
-        let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
-        let untold = names(&table);
+        self.is_rearranged |= areas::write_out(&mut table, &given, choices) | ways::add_up(&mut table, &given, choices);
+        let untold = column_names(&table);
         said.for_and_against(&mut table, &mut given, choices);
-        let gathered = files.iter().find_map(|file| sheets[&file.name].document.as_ref());
-        let is_unused = |at: usize| role_of(&given, at).is_none_or(|role| role == Role::Beside);
         let lines_beside = choices.decides().then(|| protocol::lines::beside(&table)).flatten();
-        if let Some(at) = lines_beside.filter(|at| is_unused(*at) && is_unused(at + 1)) {
-            table = without_columns_from(at, table);
-        }
-        let has_suffixes = choices.decides() && without_suffixes(&mut table);
-        series::restore_votes(&mut table);
-        series::number_rows(&mut table);
+        let mut table = self.tidy_columns(table, &given, lines_beside);
+
+        let document = self.files.iter().find_map(|file| sheets[&file.name].document.as_ref());
         let mut areas = areas::roles(&table, &given, choices);
         areas.extend(motions::beside_answers(&table, &given, choices).map(|at| (at, Role::Contest)));
-        let (statement, motions) = state(&mut table, &given, &areas, said.paper, gathered, choices);
+        let (statement, motions) = state(&mut table, &given, &areas, said.paper, document, choices);
         let unused = groups_by_unused(&table, &given);
-        let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
-        let listed = statement::names_hint(&table, said.paper, choices);
-        let documented = statement::hints(statement.as_ref().unwrap_or(&Statement::default()), &table, &no_votes)
-            .into_iter()
-            .chain(listed.filter(|(at, _)| !areas.contains(&(*at, Role::Choice))))
-            .chain(ways::hints(&table, choices))
-            .chain(areas.iter().map(|(at, role)| (*at, columns::hint(*role))))
-            .chain(motions.iter().flat_map(Motions::hints))
-            .filter(|(at, _)| role_of(&given, *at).is_none())
-            .collect();
-        let (mut table, mut remarks) = apply_roles(table, &mut given, documented, &applied.filtered, choices)?;
-        // Motions that stand side by side share a line too.
-        let is_rearranged =
-            (motions.is_none() && table.has_people_side_by_side()) || table.columns.len() < untold.len();
-        let people = is_rearranged.then(|| statement::names_hint(&table, said.paper, choices)).flatten();
-        table = with_roles(table, Vec::from_iter(people));
-        // A column that its role empties, such as one of remarks, keeps its header.
-        let is_emptied = |(name, header): (&String, &String)| name.is_empty() && !header.is_empty();
-        let lost_header = table.columns.len() == untold.len() && names(&table).iter().zip(&untold).any(is_emptied);
-        let headers = if is_rearranged || (given.is_empty() && !lost_header) { names(&table) } else { untold };
-        let (statement, unused) = if is_rearranged { (None, None) } else { (statement, unused) };
-        let has_moved_lines = statement.as_ref().is_some_and(|statement| name_lines(statement, &mut table, choices));
-        let is_rearranged = is_rearranged
-            || gathered.is_some()
-            || has_suffixes
-            || has_short_labels
-            || has_gaps
-            || has_areas
-            || has_ways
-            || motions.as_ref().is_some_and(|motions| motions.has_nils)
-            || has_moved_lines;
-        said.rename(&mut table, choices, &mut applied);
-        blank_ballots(&mut table, choices);
-        join_contests(&mut table);
-        let apart = spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));
-        let table = with_roles(table, apart.into_iter().collect());
+        let hints =
+            self.hints(&table, statement.as_ref(), &areas).into_iter().chain(motions.iter().flat_map(Motions::hints));
+        let documented = hints.filter(|(at, _)| role_of(&given, *at).is_none()).collect();
+        let (table, mut remarks) = apply_roles(table, &mut given, documented, &self.applied.filtered, choices)?;
 
+        // Motions that stand side by side share a line too.
+        let is_reshaped = (motions.is_none() && table.has_people_side_by_side()) || table.columns.len() < untold.len();
+        let people = is_reshaped.then(|| statement::names_hint(&table, said.paper, choices)).flatten();
+        let mut table = with_roles(table, Vec::from_iter(people));
+        let keeps_headers = !is_reshaped && (!given.is_empty() || has_lost_header(&table, &untold));
+        let headers = if keeps_headers { untold } else { column_names(&table) };
+        let (statement, unused) = if is_reshaped { (None, None) } else { (statement, unused) };
+        let has_moved_lines = statement.as_ref().is_some_and(|statement| name_lines(statement, &mut table, choices));
+        let has_nils = motions.as_ref().is_some_and(|motions| motions.has_nils);
+        let table = self.unify_names(table);
         remarks.retain(|column| column.cells.len() == table.rows());
+
+        let Self { files, applied, is_rearranged, .. } = self;
         Ok(OpenTable {
             has_derived: files.iter().any(|file| sheets[&file.name].has_derived()),
             has_motions: motions.is_some(),
@@ -292,15 +288,70 @@ fn build_tables(
             unused,
             remarks,
             paper: said.paper.cloned().unwrap_or_default(),
-            is_rearranged,
-            document: gathered.cloned(),
+            is_rearranged: is_rearranged || is_reshaped || document.is_some() || has_nils || has_moved_lines,
+            document: document.cloned(),
             applied,
-            untidy: untidy.clone(),
-            is_unwrapped,
+            untidy: BTreeMap::new(),
+            is_unwrapped: false,
             lines_beside,
         })
-    };
-    joined.into_iter().enumerate().map(finished).collect()
+    }
+
+    /// Applies `--only` and `--skip`, and notes the rows that the sheets have lost.
+    fn select_rows(&mut self, mut table: Table) -> Table {
+        let Self { sheets, choices, said, .. } = *self;
+        self.is_rearranged |= choices.decides() && labels::write_out(&mut table, &self.files, said, choices);
+        let mut table = said.filtered(table, &mut self.applied);
+        for row in self.files.iter().flat_map(|file| &sheets[&file.name].skipped) {
+            self.applied.skip_idle_row(row, &table);
+        }
+        self.is_rearranged |= sheet::note_taken_out(sheets, &mut table);
+        table
+    }
+
+    /// Removes the lines of a protocol that stand beside the votes, and the suffixes of names.
+    fn tidy_columns(&mut self, mut table: Table, given: &[AssignedRole], lines_beside: Option<usize>) -> Table {
+        let is_unused = |at: usize| role_of(given, at).is_none_or(|role| role == Role::Beside);
+        if let Some(at) = lines_beside.filter(|at| is_unused(*at) && is_unused(at + 1)) {
+            table = without_columns_from(at, table);
+        }
+        self.is_rearranged |= self.choices.decides() && without_suffixes(&mut table);
+        series::restore_votes(&mut table);
+        series::number_rows(&mut table);
+        table
+    }
+
+    /// The roles that documented headers, the ballot paper and the `areas` give to columns.
+    fn hints(&self, table: &Table, statement: Option<&Statement>, areas: &[(usize, Role)]) -> Vec<(usize, Is)> {
+        let Self { choices, said, .. } = self;
+        let no_votes = said.no_votes(table.columns.iter().map(|column| column.name.as_str()), choices);
+        let listed = statement::names_hint(table, said.paper, choices);
+        statement::hints(statement.unwrap_or(&Statement::default()), table, &no_votes)
+            .into_iter()
+            .chain(listed.filter(|(at, _)| !areas.contains(&(*at, Role::Choice))))
+            .chain(ways::hints(table, choices))
+            .chain(areas.iter().map(|(at, role)| (*at, columns::hint(*role))))
+            .collect()
+    }
+
+    /// Applies `--same`, and gives each contest and the blank ballots one name.
+    fn unify_names(&mut self, mut table: Table) -> Table {
+        self.said.rename(&mut table, self.choices, &mut self.applied);
+        blank_ballots(&mut table, self.choices);
+        join_contests(&mut table);
+        let apart = spelt_twice(&table, self.choices).map(|at| (at, Is::Header(words::Header::Contest)));
+        with_roles(table, apart.into_iter().collect())
+    }
+}
+
+fn column_names(table: &Table) -> Vec<String> {
+    table.columns.iter().map(|column| column.name.clone()).collect()
+}
+
+/// Whether a role has emptied a column, such as one of remarks, that had one of these `headers`.
+fn has_lost_header(table: &Table, headers: &[String]) -> bool {
+    let is_emptied = |(column, header): (&Column, &String)| column.name.is_empty() && !header.is_empty();
+    table.columns.len() == headers.len() && table.columns.iter().zip(headers).any(is_emptied)
 }
 
 impl OpenTable {

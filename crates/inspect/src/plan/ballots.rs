@@ -42,7 +42,7 @@ use super::files::{self, DescribedFiles};
 use super::remedies;
 
 /// Larger files are not sampled a second time.
-const MAX_TYPED_BYTES: u64 = 1 << 20;
+pub(super) const MAX_TYPED_BYTES: u64 = 1 << 20;
 
 /// All ballots after grouping, with the other files that were given alongside them.
 struct GroupedBallots {

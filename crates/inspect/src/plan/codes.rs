@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::amend::Election;
 use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::TallyError;
 use saylau_draft::ask::{Answer, Argument};
 use saylau_draft::request::Request;
 use saylau_draft::request::filters::RowFilter;
@@ -17,16 +16,15 @@ use saylau_sheets::opening::Wanted;
 use saylau_statement::Role;
 use saylau_tally::message::say;
 
+use crate::plan::routes::{Routed, Routes};
+
 /// A key has fewer rows.
 const MAX_ROWS: usize = 200;
 
-/// The plan with names in place of codes, if there is a key to them; otherwise the `coded` one.
-pub(super) fn with_names(
-    coded: Plan,
-    request: &Request,
-    plan: impl Fn(&Request) -> Result<Plan, TallyError>,
-) -> Result<Plan, TallyError> {
-    let Some((sheet, key)) = codes(&coded).and_then(|codes| find_key(&codes, request)) else { return Ok(coded) };
+/// Plans the files, and again with names in place of codes if there is a key to them.
+pub(super) fn plan(request: &Request, later: Routes) -> Routed {
+    let coded = later.plan(request)?;
+    let Some((sheet, key)) = codes(&coded).and_then(|codes| find_key(&codes, request)) else { return Ok(Some(coded)) };
     let skip = Vec::from_iter(request.look.sheet.is_none().then(|| RowFilter::skip("sheet", &sheet).unsaid()));
     let (mut hints, mut options) = (request.hints.clone(), skip.iter().map(RowFilter::option).collect::<Vec<_>>());
     let filters = &[request.filters, &skip].concat();
@@ -39,12 +37,12 @@ pub(super) fn with_names(
             hints.same.push((code, name));
         }
     }
-    let mut named = plan(&Request { hints: &hints, filters, ..request.clone() })?;
+    let mut named = later.plan(&Request { hints: &hints, filters, ..request.clone() })?;
     let note = sanitized(&say!("the sheet “{sheet}” says what each code stands for"));
     named.reading.unsettled.push(Answer::new(options, note.clone()));
     let mut election = Election::new(named, request)?;
     election.assume(note)?;
-    election.finished()
+    election.finished().map(Some)
 }
 
 /// The numbers among the choices of the only ballot paper that mostly has those. The key may have passed for another.

@@ -11,7 +11,6 @@ use saylau_draft::source::File;
 use saylau_draft::words::has;
 use saylau_draft::words::votes::{has_office, office, sounds_like_motion};
 use saylau_draft::words::wording::quoted_names;
-use saylau_guess::count::totals::expected_votes;
 use saylau_guess::propose::totals::reading::{TableReading, label};
 use saylau_guess::propose::totals::relation::{are_explained, ways_to_count};
 use saylau_guess::propose::totals::sheets::{are_places, by_candidates};
@@ -24,6 +23,7 @@ use saylau_reading::grid::Class;
 
 use super::classify::{ClassifiedTables, classify_sheets};
 use super::reading::choose_reading;
+use crate::plan::compare::{Agreement, Figures};
 
 /// Whether an option speaks of these `sheets`, so that they count whatever else it takes.
 pub(super) fn are_meant(sheets: &[File], request: &Request) -> bool {
@@ -116,12 +116,15 @@ pub(super) fn assumption(
     let is_complete = |whole: &TableReading| {
         whole.set_aside().is_empty() && whole.has_invalid() == tables.iter().any(TableReading::has_invalid)
     };
-    let votes = whole.filter(is_complete).map(|whole| expected_votes(&[whole], false));
+    let whole = whole.filter(is_complete).map(|whole| Figures::of_tables(&[whole], false));
+    let agrees = |together| {
+        whole.as_ref().is_some_and(|whole| whole.compare(&Figures::of_tables(tables, together)) == Agreement::Same)
+    };
     let labels: Vec<String> = tables.iter().map(label).collect();
     let names = quoted_names(&labels);
-    let (adds_up, assumed, warning) = if votes == Some(expected_votes(tables, false)) {
+    let (adds_up, assumed, warning) = if agrees(false) {
         (false, each_sheet_alone(), kept_apart(&names, &add_up().arguments))
-    } else if votes == Some(expected_votes(tables, true)) {
+    } else if agrees(true) {
         (true, add_up(), added_up(&names, &each_sheet_alone().arguments))
     } else {
         let question = Sign::Tables.question(&names);

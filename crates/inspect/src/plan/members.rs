@@ -2,6 +2,7 @@
 
 use saylau_columns::headers::counts_votes;
 use saylau_columns::words::norm;
+use saylau_draft::amend::Election;
 use saylau_draft::ask::common::leave_out;
 use saylau_draft::ask::ledger::Ledger;
 use saylau_draft::ask::{Answer, Check, Remark};
@@ -21,6 +22,23 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::classify::not_counted;
+use crate::plan::routes::{Routed, Routes};
+
+/// Plans the one sheet that has votes, where the lists of members beside it keep the tables from being read.
+pub(super) fn plan(request: &Request, later: Routes) -> Routed {
+    let (route, whole) = later.plan_with_name(request);
+    let has_failed = route == "tables" && whole.is_err();
+    let Some((sheet, lists)) = has_failed.then(|| sheet_beside_lists(request)).flatten() else {
+        return whole.map(Some);
+    };
+    let mut alone = request.clone();
+    (alone.look.sheet, alone.choices.sheet) = (Some(sheet.as_str()), Some(sheet.clone()));
+    let mut election = Election::new(later.plan(&alone)?, request)?;
+    for list in &lists {
+        election.assume(note(list))?;
+    }
+    election.finished().map(Some)
+}
 
 /// What kind of list all these files or sheets are, unless `--column` says that they have votes.
 pub(super) fn list(heads: &[Head], choices: &DraftChoices) -> Option<MemberList> {
@@ -38,7 +56,7 @@ pub(super) fn is_clerical(path: &InputPath, wanted: &Wanted, choices: &DraftChoi
 
 /// The only sheet of a workbook that is no clerical list, and the names of the others. `None` if one of those has
 /// figures, which may be weights.
-pub(super) fn sheet_beside_lists(Request { paths, look, choices, .. }: &Request) -> Option<(String, Vec<String>)> {
+fn sheet_beside_lists(Request { paths, look, choices, .. }: &Request) -> Option<(String, Vec<String>)> {
     let ([path], wanted) = (*paths, source::wanted("", look).ok().filter(|wanted| wanted.sheet.is_none())?) else {
         return None;
     };

@@ -9,8 +9,6 @@ use saylau_checks::totals::{gaps, refuse_unusable};
 use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::common::{add_up, count_only, each_sheet_alone};
-use saylau_draft::ask::doubt::Sign;
 use saylau_draft::ask::error::{DraftError, TallyError};
 use saylau_draft::ask::ledger::Ledger;
 use saylau_draft::ask::{Answer, Check, Remark};
@@ -23,10 +21,9 @@ use saylau_draft::side_tables::lists::List;
 use saylau_draft::source::File;
 use saylau_draft::source::export::Export;
 use saylau_draft::source::roles::TableRoles;
-use saylau_draft::words::wording::{quoted_names, sanitized};
+use saylau_draft::words::wording::sanitized;
 use saylau_guess::compile::figures::has_abstentions;
 use saylau_guess::compile::source::Source;
-use saylau_guess::compile::totals::contests::from_blank_form;
 use saylau_guess::count::Attempt;
 use saylau_guess::count::totals::{coded_files, count_copy, count_in_place};
 use saylau_guess::open::cut::are_sections;
@@ -39,11 +36,9 @@ use saylau_guess::propose::totals::sheets::{self, may_be_parts, papers};
 use saylau_guess::propose::totals::stations::tell_stations_apart;
 use saylau_guess::propose::totals::weights::weights_question;
 use saylau_guess::propose::totals::{self, long, workbooks};
-use saylau_guess::propose::typed_lists;
 use saylau_guess::state::rows::{RowOptions, with_spellings};
 use saylau_guess::state::{self, OpenFiles, OpenTable};
 use saylau_reading::Verdict;
-use saylau_reading::column::Kind;
 use saylau_reading::verdict::Checked;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::MOST_TEXT;
@@ -57,9 +52,12 @@ use super::classify::{
     voting_sheets,
 };
 use super::reading::choose_reading;
-use super::{alternatives, ballot_sheets, ballots, cut, spellings};
+use super::{alternatives, ballot_sheets, ballots, cut, routes, spellings};
 use crate::explain::evidence::assumed_contests;
 use crate::explain::{self, explain_table};
+use crate::plan::classify::are_minutes;
+use crate::plan::one_table::OneTable;
+use crate::plan::routes::Routed;
 
 /// Opens the request's files as tables or exports, chooses how to read them, and counts them.
 ///
@@ -242,73 +240,19 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     if open.given.is_empty() && list_ballots_alone(open.headers.iter().map(String::as_str)) {
         return Err(DraftError::NoVotes(open.called()).into());
     }
-    let (table, Checked { verdict, check }) = (&open.table, totals::read(open, choices));
+    let Checked { verdict, check } = totals::read(open, choices);
     if let Some(reading) = verdict.first() {
         TableReading::ensure_no_duplicate_file(open, reading)?;
         if let Some(question) = weights_question(open, reading).filter(|_| choices.columns.is_empty()) {
             return Err(question.into());
         }
     }
-    let are_marks = || choices.reading.is_none() && typed_lists::are_marks(table, &verdict);
-    if lists.is_empty()
-        && are_marks()
-        && let Some(plan) = ballots::plan(request, true)?
-    {
+    if let Some(plan) = routes::plan_table(&OneTable { opened, open, lists, verdict: &verdict }, request)? {
         return Ok(plan);
-    }
-    let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
-    if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
-        let plan = ballots::plan_exports(lists, &[], &unread_sheets(opened, lists, request)?, &[], request);
-        if let Err(TallyError::Draft(DraftError::Asked(_) | DraftError::Unmet { .. })) = plan {
-            return plan;
-        }
-        let counted = plan.as_ref().ok().and_then(|plan| plan.count.as_ref().ok());
-        let is_blank =
-            counted.is_some_and(|loaded| matches!(verdict, Verdict::Ask(_)) && typed_lists::are_blank(table, loaded));
-        if let Some(question) = counted
-            .filter(|_| !is_blank && choices.votes_each.is_none())
-            .and_then(|loaded| typed_lists::votes_each_question(&open.called(), loaded, choices))
-        {
-            return Err(question.into());
-        }
-        if !is_blank && (counted.is_some() || verdict.first().is_none()) {
-            return plan;
-        }
-    } else if !lists.is_empty() && !choices.columns.is_empty() {
-        // Reopen the files as a table, so that the `--column` options apply to it.
-        return plan_as_table(request);
-    }
-    // The reader of lists has found no votes in the marks, and the table would be a question.
-    if !lists.is_empty()
-        && choices.decides()
-        && matches!(verdict, Verdict::Ask(_))
-        && are_marks()
-        && let Some(plan) = ballots::plan(request, true)?
-    {
-        return Ok(plan);
-    }
-    if !lists.is_empty()
-        && verdict.first().is_none()
-        && let Some(plan) = ballots::plan_typed(request, |_| true)?
-    {
-        return Ok(plan);
-    }
-    if !lists.is_empty() && !open.is_whole() {
-        return plan_as_table(request);
-    }
-    if verdict.first().is_none()
-        && request.purpose == Purpose::Draft
-        && is_blank_form(open)
-        && choices.columns.is_empty()
-    {
-        refuse_unusable(request.hints)?;
-        return Ok(Plan::new(from_blank_form(open, choices).compile(), Err(no_votes_yet(open))));
     }
     let taken = choose_reading(open, Checked { verdict, check }, choices)
         .map_err(|error| error.offering(&alternatives::other_sheets(&opened.tables[1..])))?;
-    if let Some(plan) = plan_as_ballots(&taken, request)? {
-        return Ok(plan);
-    }
+
     let left_out = opened.markup.iter().map(|file| not_counted(file, &say!("it is no table")));
     let sorted = ClassifiedTables {
         results: vec![taken],
@@ -319,52 +263,14 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     plan_classified(sorted, &[], request)
 }
 
-/// The sheets after the first, which alone is among the `lists`. Asks how those with its headers belong to it.
-fn unread_sheets<'o>(
-    opened: &'o OpenFiles,
-    lists: &[Export],
-    request: &Request,
-) -> Result<Vec<&'o OpenTable>, DraftError> {
-    let (first, others) =
-        (&opened.tables[0], opened.tables[1..].iter().filter(|_| opened.are_sheets && !lists.is_empty()));
-    let alike = others.clone().filter(|other| other.headers == first.headers);
-    let names: Vec<&str> = [first].into_iter().chain(alike).filter_map(|open| open.files[0].sheet()).collect();
-    if names.len() < 2 || !request.choices.decides() {
-        return Ok(others.collect());
-    }
-    let apart = (!is_one_contest(&request.choices)).then(each_sheet_alone);
-    let answers = [add_up()].into_iter().chain(apart).chain([count_only("sheet", names[0])]);
-    Err(DraftError::ask(Check::SeveralTables, first.called(), Sign::Tables.question(&quoted_names(names)), answers))
-}
-
-/// Plans a table whose rows turned out to be ballots by the column of their choice. As a table, they would lose the
-/// constituencies and the spoilt ballots that the law needs.
-fn plan_as_ballots(TableReading { reading, .. }: &TableReading, request: &Request) -> Result<Option<Plan>, TallyError> {
-    let choices = &request.choices;
-    let is_open = choices.kind != DraftKind::Custom && !choices.describe_votes();
-    let [choice] = reading.roles.choices[..] else { return Ok(None) };
-    if !(is_open && reading.facts.ballots && !reading.facts.several_a_row()) {
-        return Ok(None);
-    }
-    let columns = choices.columns.iter().cloned().chain([format!("choice={0}-{0}", choice + 1)]).collect();
-    ballots::plan(
-        &Request { choices: DraftChoices { columns, reading: None, ..choices.clone() }, ..request.clone() },
-        false,
-    )
+/// Plans files that are all minutes.
+pub(super) fn plan_minutes(request: &Request) -> Routed {
+    are_minutes(request).then(|| plan_as_table(request)).transpose()
 }
 
 /// Plans files again as tables of results, after they turned out not to be lists of ballots.
 pub(super) fn plan_as_table(request: &Request) -> Result<Plan, TallyError> {
     plan(&Request { look: InspectOptions { described: true, ..request.look }, ..request.clone() })
-}
-
-/// Whether a table is a blank protocol form: several of its named columns are still empty.
-fn is_blank_form(open: &OpenTable) -> bool {
-    open.table.of_kind(Kind::Empty).filter(|column| !column.name.is_empty()).count() > 1
-}
-
-fn no_votes_yet(open: &OpenTable) -> Error {
-    Error::new(ErrorKind::Empty, open.called(), say!("the file has no votes yet"))
 }
 
 fn unknown_markup(file: &str) -> Error {

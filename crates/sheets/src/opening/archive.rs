@@ -199,6 +199,10 @@ impl Members {
 
     #[doc(hidden)]
     pub fn names_in(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+        path.read_once(wanted, || Ok((Self::read_names(name, path, wanted)?, 0)))
+    }
+
+    fn read_names(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
         let mut raw = path.open().map_err(|error| explain(name, error))?;
         if kind::of(&read_head(name, &mut raw, kind::ENOUGH)?) != Kind::Zip {
             return Ok(None);

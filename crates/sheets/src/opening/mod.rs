@@ -57,6 +57,12 @@ const MOST_TIMES: u64 = 250;
 /// How much of a text is looked at for its encoding.
 const HEAD: usize = 1 << 20;
 
+/// A shared store holds the texts that are shorter than this.
+const MAX_SHARED_BYTES: u64 = 512 << 10;
+
+/// A whole text, how it was read, and the digest of its file.
+type ShortText = (Arc<[u8]>, Option<ReadAs>, Digest);
+
 /// What `election.toml` says about opening a file, and the bounds to keep to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Wanted {
@@ -172,6 +178,48 @@ impl InputPath {
     }
 
     fn stream_into(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        let is_short =
+            copy.is_none() && self.is_shared() && self.length().is_some_and(|length| length <= MAX_SHARED_BYTES);
+        match is_short.then(|| self.short_text(name, wanted)).transpose()?.flatten() {
+            Some((text, read_as, digest)) => {
+                Ok(Opened { text: Box::new(Cursor::new(text)), read_as, stamp: Stamp::of(digest) })
+            }
+            None => self.open_stream(copy, name, wanted),
+        }
+    }
+
+    /// The whole text, unless it is long or damaged. Its reader then meets the damage in its place.
+    fn short_text(&self, name: &str, wanted: &Wanted) -> Result<Option<ShortText>, Error> {
+        self.read_once(wanted, || {
+            let (opened, mut text) = (self.open_stream(None, name, wanted)?, Vec::new());
+            let is_whole = opened
+                .text
+                .take(MAX_SHARED_BYTES)
+                .read_to_end(&mut text)
+                .is_ok_and(|length| (length as u64) < MAX_SHARED_BYTES);
+            let bytes = text.len();
+            Ok((opened.stamp.take().filter(|_| is_whole).map(|digest| (text.into(), opened.read_as, digest)), bytes))
+        })
+    }
+
+    /// The names of the visible sheets of a workbook. Empty for any other file, and if it cannot be read.
+    #[doc(hidden)]
+    pub fn sheet_names(&self, wanted: &Wanted) -> Vec<String> {
+        let names = || {
+            let (length, mut raw) = (self.length()?, self.open().ok()?);
+            let kind = kind::of(&read_head("", &mut raw, kind::ENOUGH).ok()?);
+            raw.rewind().ok()?;
+            let format = match kind {
+                Kind::Zip => archive::look("", &mut raw).ok()?.workbook?,
+                Kind::CompoundFile => workbook::Format::Xls,
+                _ => return None,
+            };
+            workbook::sheet_names(raw, length, format, wanted, self.workbooks())
+        };
+        self.read_once(wanted, || Ok::<_, Error>((names().unwrap_or_default(), 0))).unwrap_or_default()
+    }
+
+    fn open_stream(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
         let mut file = self.open().map_err(|error| explain(name, error))?;
         if let Some(copy) = copy {
             file = Box::new(Copying::new(file, copy));

@@ -1,6 +1,6 @@
 //! Reads a table of control figures. Its headers must be documented ones: a guess could not check a guess.
 
-use saylau_reading::words::norm;
+use saylau_columns::words::norm;
 use saylau_sheets::error::Error;
 use saylau_statement::compile::visible;
 use saylau_statement::{Meaning, Role, documented};

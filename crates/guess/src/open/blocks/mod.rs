@@ -56,7 +56,11 @@ impl Sheet {
         let worksheet = opened.read_as.filter(|read_as| is_workbook(Some(read_as))).and_then(|read_as| read_as.part);
         let unseen = worksheet.map(|sheet| Unseen::of(path, &sha256, &sheet).remarks()).unwrap_or_default();
         let sheet = Self { sha256, unseen, ..sheet };
-        if length < HEAD_BYTES { sheet.with_blocks() } else { Some(sheet) }
+        if length >= HEAD_BYTES {
+            return Some(sheet);
+        }
+        let bytes = sheet.text.len();
+        path.read_once(wanted, || sheet.with_blocks().map(|sheet| (sheet, bytes)).ok_or(())).ok()
     }
 
     /// The first lines of a file or sheet of any length, without a digest; `None` if it is damaged.

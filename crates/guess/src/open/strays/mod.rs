@@ -9,7 +9,9 @@ pub mod search;
 mod tally;
 mod unused;
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use saylau_draft::request::hints::Hints;
 use saylau_draft::source::rows::looks::{
@@ -110,12 +112,14 @@ struct Sheet<'s> {
     absentees: BTreeSet<usize>,
     /// The rows of the tellers' own count.
     tally: BTreeMap<usize, Kind>,
+    inner: OnceCell<Range<usize>>,
 }
 
 impl<'s> Sheet<'s> {
     fn new(headers: &'s [String], rows: &'s [Row], pattern: Pattern<'s>) -> Self {
         let mut sheet = Self {
             headers,
+            inner: OnceCell::new(),
             rows,
             pattern,
             end: 0,
@@ -317,9 +321,7 @@ impl<'s> Sheet<'s> {
     /// has other names below it.
     fn divides(&self, at: usize) -> Option<Division> {
         let (row, pattern) = (&self.rows[at], &self.pattern);
-        let are_ballots = |rows: &[Row]| {
-            rows.iter().filter(|row| pattern.has_vote(row) && pattern.sums(row) == 0).nth(MIN_BALLOTS - 1).is_some()
-        };
+
         // In a single column, an office may be a choice with one vote.
         let is_apart = || self.replaces_key(row) || self.rows[..at].last().is_some_and(|above| is_empty(above));
         let names_vote = |(_, label): (usize, &String)| {
@@ -327,18 +329,24 @@ impl<'s> Sheet<'s> {
                 || ["constituency", "question"].iter().any(|meaning| number_of(label, meaning).is_some())
                 || (office(label).is_some() && is_apart())
         };
-        if !is_alone(row) || pattern.has_vote(row) {
+        if !is_alone(row) || pattern.has_vote(row) || !self.inner.get_or_init(|| self.inner_rows()).contains(&at) {
             return None;
         }
-        let division = if filled(row).all(names_vote) {
-            Division::Named
-        } else {
-            let is_apart = is_apart();
-            let above = (is_apart || self.headers.len() == 1)
-                .then(|| self.mixed_names(self.rows[..at].iter().rev(), is_apart))??;
-            above.is_disjoint(&self.mixed_names(self.rows[at + 1..].iter(), is_apart)?).then_some(Division::OwnNames)?
-        };
-        (are_ballots(&self.rows[..at]) && are_ballots(&self.rows[at..])).then_some(division)
+        if filled(row).all(names_vote) {
+            return Some(Division::Named);
+        }
+        let is_apart = is_apart();
+        let above = (is_apart || self.headers.len() == 1)
+            .then(|| self.mixed_names(self.rows[..at].iter().rev(), is_apart))??;
+        above.is_disjoint(&self.mixed_names(self.rows[at + 1..].iter(), is_apart)?).then_some(Division::OwnNames)
+    }
+
+    /// The rows that have enough ballots both above and below them.
+    fn inner_rows(&self) -> Range<usize> {
+        let is_ballot = |at: &usize| self.pattern.has_vote(&self.rows[*at]) && self.pattern.sums(&self.rows[*at]) == 0;
+        let ballots = (0..self.rows.len()).filter(is_ballot);
+        let ends = ballots.clone().nth(MIN_BALLOTS - 1).zip(ballots.rev().nth(MIN_BALLOTS - 1));
+        ends.map_or(0..0, |(first, last)| first + 1..last + 1)
     }
 
     /// The names on the nearest ballots, or on those `up_to_heading`; `None` if each stands in a single run, as in sorted
@@ -412,49 +420,69 @@ impl<'s> Sheet<'s> {
     /// What a row is that no evident ballot follows.
     fn below_ballots(&self, at: usize) -> Option<Kind> {
         let row = &self.rows[at];
-        let (label, is_apart, is_out_of_place) = (filled(row).next()?.1, at > self.gap, self.is_out_of_place(row));
+        let (column, label) = filled(row).next()?;
+        let (is_apart, is_out_of_place) = (at > self.gap, self.is_out_of_place(row));
         // In a single column an empty row may be a blank ballot.
         let is_suspect = is_apart && self.headers.len() > 1;
+        let names_elected = !is_alone(row) && is_all(label, "elected");
         if self.pattern.has_vote(row) {
             // Whoever signs may be a candidate too.
-            let is_remark = (signs(row) && is_out_of_place) || (names_winner(row) && (is_out_of_place || is_apart));
-            let is_doubtful = is_suspect && (is_out_of_place || signs(row) || is_field(row));
-            let replaces_voter = !is_alone(row) && !self.pattern.may_have_choices_in(filled(row).next()?.0);
-            return match () {
-                () if is_remark => Some(Kind::Remark),
-                () if replaces_voter && is_all(label, "elected") => Some(Kind::Unlikely),
-                () => is_doubtful.then_some(Kind::Doubtful),
-            };
+            if (signs(row) && is_out_of_place) || (names_winner(row) && (is_out_of_place || is_apart)) {
+                return Some(Kind::Remark);
+            } else if names_elected && !self.pattern.may_have_choices_in(column) {
+                return Some(Kind::Unlikely);
+            }
+            return (is_suspect && (is_out_of_place || signs(row) || is_field(row))).then_some(Kind::Doubtful);
         }
-        let (evident, above) = (self.evident.len(), self.evident.partition_point(|other| *other < at));
+        if let Some(kind) = self.signature(at, label) {
+            return Some(kind);
+        }
+        if names_elected && !is_apart && !is_out_of_place {
+            return Some(Kind::Unlikely);
+        }
+        if is_alone(row) && is_spoilt(label) {
+            return (is_out_of_place && is_sentence(label)).then_some(Kind::Doubtful);
+        }
+        let (has_evident, is_odd) = (!self.evident.is_empty(), is_suspect || is_formal(row));
+        if self.evident_above(at).is_empty() && self.is_like_ballot(row) {
+            return (is_odd || (is_apart && has_evident)).then_some(Kind::Doubtful);
+        }
+        if self.is_among_notes(at, label) {
+            return Some(self.remark(row));
+        }
+        let may_be_unnumbered = !has_evident && is_alone(row) && has(label, "unnumbered");
+        (is_odd || (is_out_of_place && !may_be_unnumbered)).then_some(Kind::Doubtful)
+    }
+
+    /// What a row without a vote is, if it has a signature, a seal or an office unlike the last ballot.
+    fn signature(&self, at: usize, label: &str) -> Option<Kind> {
+        let (row, last_ballot) = (&self.rows[at], || &self.rows[self.end - 1]);
+        let (is_apart, is_out_of_place) = (at > self.gap, self.is_out_of_place(row));
+        let is_new = |has: fn(&[String]) -> bool| is_apart && has(row) && !has(last_ballot());
+        if (is_out_of_place && (signs(row) || is_all(label, "seal"))) || is_new(is_signed) {
+            return Some(Kind::Signature);
+        }
+        is_new(names_holder).then_some(if is_out_of_place { Kind::Signature } else { Kind::Unlikely })
+    }
+
+    /// Whether a row without a vote belongs to the notes below the ballots, by its neighbours or by its own words.
+    fn is_among_notes(&self, at: usize, label: &str) -> bool {
+        let (row, above) = (&self.rows[at], self.evident_above(at));
         // The officers of a small board may each have a candidate of their own, or none.
         let may_vote = signs(row) && (self.end < MIN_BALLOTS || !label.contains(' ') && is_alone(row));
-        let is_in_block = (evident > 1 && is_formal(row) && !may_vote)
-            || above > 1
-            || self.evident[..above].iter().any(|other| self.pattern.adds_marks(&self.rows[*other]));
-        let is_label = if is_alone(row) { is_phrase(label) } else { above > 0 || is_formal(row) };
-        let is_beside_evident = above > 0
+        let is_in_block = (self.evident.len() > 1 && is_formal(row) && !may_vote)
+            || above.len() > 1
+            || above.iter().any(|other| self.pattern.adds_marks(&self.rows[*other]));
+        let is_label = if is_alone(row) { is_phrase(label) } else { !above.is_empty() || is_formal(row) };
+        let is_beside_evident = !above.is_empty()
             || self.evident.first().is_some_and(|first| !self.rows[at..*first].iter().any(|row| is_empty(row)));
-        match () {
-            () if is_out_of_place && (signs(row) || is_all(label, "seal")) => Some(Kind::Signature),
-            () if is_apart && is_signed(row) && !is_signed(&self.rows[self.end - 1]) => Some(Kind::Signature),
-            () if is_apart && names_holder(row) && !names_holder(&self.rows[self.end - 1]) => {
-                Some(if is_out_of_place { Kind::Signature } else { Kind::Unlikely })
-            }
-            () if !is_alone(row) && !is_apart && !is_out_of_place && is_all(label, "elected") => Some(Kind::Unlikely),
-            () if is_alone(row) && is_spoilt(label) => {
-                (is_out_of_place && is_sentence(label)).then_some(Kind::Doubtful)
-            }
-            () if above == 0 && self.is_like_ballot(row) => {
-                (is_suspect || is_formal(row) || (is_apart && evident > 0)).then_some(Kind::Doubtful)
-            }
-            () if is_in_block || (is_apart && (is_out_of_place || is_beside_evident)) => Some(self.remark(row)),
-            () if is_out_of_place && is_label => Some(self.remark(row)),
-            () => (is_suspect
-                || is_formal(row)
-                || (is_out_of_place && (evident > 0 || !is_alone(row) || !has(label, "unnumbered"))))
-            .then_some(Kind::Doubtful),
-        }
+        let (is_apart, is_out_of_place) = (at > self.gap, self.is_out_of_place(row));
+        is_in_block || (is_apart && is_beside_evident) || (is_out_of_place && (is_apart || is_label))
+    }
+
+    /// The evident strays above a row.
+    fn evident_above(&self, at: usize) -> &[usize] {
+        &self.evident[..self.evident.partition_point(|other| *other < at)]
     }
 
     /// What a row without a key is that ballots follow.

@@ -16,7 +16,6 @@ use saylau_tally::message::say;
 
 use super::sheets::Sheets;
 use super::votes::{by_titles, labels};
-use crate::plan::parts::plan_request;
 
 /// The most letters of a title in the name of a file, which may have 255 bytes.
 const MAX_NAME: usize = 80;
@@ -81,15 +80,6 @@ impl Sheets<'_> {
 
     /// Plans the blocks in this `arrangement`.
     pub(super) fn plan(&self, arrangement: &Arrangement) -> Result<Plan, TallyError> {
-        self.plan_by(plan_request, arrangement)
-    }
-
-    /// The same with another `planner` for the copies.
-    pub(super) fn plan_by(
-        &self,
-        planner: fn(&Request) -> Result<Plan, TallyError>,
-        arrangement: &Arrangement,
-    ) -> Result<Plan, TallyError> {
         let (request, files) = (self.request, self.files(arrangement));
         let held = files.iter().flatten();
         let store = held.fold(request.store.clone(), |store, (path, text)| store.with(path, text.clone().into_bytes()));
@@ -99,7 +89,7 @@ impl Sheets<'_> {
         let mut inner = Request { paths: &paths, store, hints, filters: &self.filters, ..request.clone() };
         inner.choices.columns = [&self.columns[..], &arrangement.columns].concat();
         inner.open_as_plain_text();
-        let mut plan = planner(&inner)?;
+        let mut plan = self.routes.plan(&inner)?;
 
         let texts: BTreeMap<PathBuf, String> = files.into_iter().flatten().collect();
         let copies = plan.draft.files.extract_if(.., |(path, _)| texts.contains_key(path));

@@ -2,8 +2,7 @@
 
 use std::path::Path;
 
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::error::DraftError;
 use saylau_draft::ask::{Answer, Check};
 use saylau_draft::request::Request;
 use saylau_draft::request::hints::Hints;
@@ -15,11 +14,12 @@ use saylau_sheets::input::InputPath;
 use saylau_statement::Role;
 use saylau_tally::message::say;
 
-use super::figures;
 use super::sheets::{MAX_BLOCKS, may_be_cut, sheets_of};
+use crate::plan::blocks::sheets::{are_too_many, open_sheets};
 use crate::plan::classify::has_minutes;
+use crate::plan::compare::agree;
 use crate::plan::files::files_by_round;
-use crate::plan::parts;
+use crate::plan::routes::{Routed, Routes};
 
 /// The beginnings of so many files or sheets are looked at.
 const MAX_SAMPLED: usize = 8;
@@ -27,8 +27,16 @@ const MAX_SAMPLED: usize = 8;
 /// A title, three sides, an outcome and an empty line.
 const LINES_OF_MOTION: usize = 6;
 
-/// Plans the files as they are. Stops if that would lose a table beside the first, or count minutes as ballots.
-pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
+/// Plans files that cannot be cut as they are. Stops if that would lose a table beside the first, or count minutes as
+/// ballots.
+pub(crate) fn plan(request: &Request, later: Routes) -> Routed {
+    let has_too_many = |rounds: [Vec<Sheet>; 2]| {
+        let sheets = || rounds.iter().flatten();
+        request.choices.reading.is_none() && are_too_many(sheets()) && sheets().any(Sheet::is_side_by_side)
+    };
+    if !open_sheets(request).is_none_or(has_too_many) {
+        return Ok(None);
+    }
     let limit = || {
         let (files, size) = (MAX_BLOCKS, MAX_BYTES >> 10);
         Answer::advice(say!(
@@ -37,12 +45,12 @@ pub(super) fn plan_uncut(request: &Request) -> Result<Plan, TallyError> {
     };
     let names_votes = request.choices.tells(&[Role::Beside, Role::Choice, Role::Option, Role::Votes, Role::Rank]);
     let beginnings = beginnings(request).unwrap_or_default();
-    let is_misread = |sheet: &&Sheet| loses_block(sheet, request) || begins_with_minutes(sheet, request);
+    let is_misread = |sheet: &&Sheet| loses_block(sheet, request, later) || begins_with_minutes(sheet, request);
     if let Some(sheet) = beginnings.iter().filter(|_| !names_votes).find(is_misread) {
         let question = say!("This is not one table, and there is too much of it to be read in parts.");
         return Err(DraftError::ask(Check::TooLong, sheet.path.display().to_string(), question, [limit()]).into());
     }
-    parts::plan_request(request).map_err(|error| {
+    later.uncut().plan(request).map(Some).map_err(|error| {
         let needs_cutting =
             |sheet: &Sheet| sheet.blocks.len() > 1 || in_cells(sheet, request.choices.answers()).is_some();
         error.offering(beginnings.iter().any(needs_cutting).then(limit).as_slice())
@@ -58,7 +66,7 @@ fn beginnings(request: &Request) -> Option<Vec<Sheet>> {
 }
 
 /// Whether a beginning has ballots side by side, and other figures when it is cut than when it is read as one table.
-fn loses_block(sheet: &Sheet, request: &Request) -> bool {
+fn loses_block(sheet: &Sheet, request: &Request, later: Routes) -> bool {
     let mut columns = sheet.blocks.iter().filter(|block| block.holds_ballots()).map(|block| block.column);
     if columns.next().is_none_or(|first| columns.all(|other| other == first)) {
         return false;
@@ -70,8 +78,8 @@ fn loses_block(sheet: &Sheet, request: &Request) -> bool {
         ([in_memory(&sheet.text, request)], Hints { second_round: Vec::new(), ..request.hints.clone() });
     let mut short = Request { paths: &paths, store: paths[0].store().clone(), hints: &hints, ..request.clone() };
     short.open_as_plain_text();
-    let [cut, whole] = [super::by_blocks, parts::plan_request].map(|plan| plan(&short).ok().map(|plan| figures(&plan)));
-    cut.is_none() || cut != whole
+    let [Ok(cut), Ok(whole)] = [later, later.uncut()].map(|routes| routes.plan(&short)) else { return true };
+    !agree(&cut, &whole)
 }
 
 fn in_memory(text: &str, request: &Request) -> InputPath {

@@ -3,12 +3,12 @@
 //! A sheet is counted where it is if that gives the figures of its blocks. Otherwise each block is read as a file.
 
 pub(super) mod copies;
-mod limits;
+pub(super) mod limits;
 mod relation;
-mod roll_calls;
-mod rounds;
+pub(super) mod roll_calls;
+pub(super) mod rounds;
 mod sheets;
-mod typed;
+pub(super) mod typed;
 mod votes;
 
 use saylau_draft::amend::plan::Plan;
@@ -21,79 +21,61 @@ use saylau_draft::request::Request;
 use saylau_draft::request::choices::is_one_contest;
 use saylau_draft::words::has_any;
 use saylau_draft::words::wording::quoted_names;
-use saylau_guess::open::blocks::{Block, Sheet};
-use saylau_tally::count::Account;
+use saylau_guess::open::blocks::Block;
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
 
 use self::relation::Relation;
-use self::sheets::{Sheets, are_too_many, open_sheets, prepare_blocks};
+use self::sheets::{Sheets, open_sheets, prepare_blocks};
 use self::votes::Vote;
 use super::classify::are_minutes;
-use super::parts;
+use crate::plan::compare::agree;
+use crate::plan::routes::{Routed, Routes};
 
 /// The most blocks that a question offers to leave out.
 const MAX_OFFERED: usize = 6;
 
-/// Plans a request, from copies where its files have to be cut.
-pub(super) fn plan(request: &Request) -> Result<Plan, TallyError> {
-    rounds::plan(by_blocks(request), request)
-}
-
-/// Plans a request, by blocks if its ballots have several.
-fn by_blocks(request: &Request) -> Result<Plan, TallyError> {
-    let whole = || parts::plan_request(request);
-    let Some(mut rounds) = open_sheets(request) else { return limits::plan_uncut(request) };
-    if let Some(plan) = typed::plan(&mut rounds, request)? {
-        return Ok(plan);
-    } else if request.choices.reading.is_some() {
-        return whole();
-    } else if are_too_many(rounds.iter().flatten()) && rounds.iter().flatten().any(Sheet::is_side_by_side) {
-        return limits::plan_uncut(request);
-    }
-    let [mut all, runoff] = rounds;
+/// Plans ballots that stand in several blocks.
+pub(super) fn plan(request: &Request, later: Routes) -> Routed {
+    let Some([mut all, runoff]) = open_sheets(request).filter(|_| request.choices.reading.is_none()) else {
+        return Ok(None);
+    };
     if !prepare_blocks(&mut all, &runoff, request) || are_minutes(request) {
-        return roll_calls::plan(all, request);
+        return Ok(None);
     }
-    let sheets = Sheets::new(&all, &runoff, request);
-    if sheets.blocks.is_empty() {
-        return whole();
-    }
-    let told = Relation::ALL.into_iter().find(|relation| request.choices.told().any(|told| relation.is_told_by(&told)));
-    if let Some(relation) = told.filter(|relation| *relation != Relation::Parts) {
-        return sheets.plan_as(relation);
-    }
-    let whole = whole();
-    match told.or_else(|| sheets.evident_relation()) {
-        Some(Relation::Parts) if sheets.are_stations_of_several_votes() => sheets.choose(whole, Relation::Votes, false),
-        _ if told.is_none() && sheets.are_options_for_whole() => sheets.with_warning(whole?, sheets.not_cut()),
-        Some(relation) => sheets.choose(whole, relation, told.is_some()),
-        None => sheets.doubt(whole),
-    }
+    Sheets::new(&all, &runoff, request, later.uncut()).plan_blocks().map(Some)
 }
 
 impl Sheets<'_> {
+    fn plan_blocks(&self) -> Result<Plan, TallyError> {
+        let whole = || self.routes.plan(self.request);
+        if self.blocks.is_empty() {
+            return whole();
+        }
+        let is_told = |relation: &Relation| self.request.choices.told().any(|told| relation.is_told_by(&told));
+        let told = Relation::ALL.into_iter().find(is_told);
+        if let Some(relation) = told.filter(|relation| *relation != Relation::Parts) {
+            return self.plan_as(relation);
+        }
+        match told.or_else(|| self.evident_relation()) {
+            Some(Relation::Parts) if self.are_stations_of_several_votes() => {
+                self.choose(whole(), Relation::Votes, false)
+            }
+            _ if told.is_none() && self.are_options_for_whole() => self.with_warning(whole()?, self.not_cut()),
+            Some(relation) => self.choose(whole(), relation, told.is_some()),
+            None => self.doubt(whole()),
+        }
+    }
+
     /// Takes the `whole` sheets if they have the figures of their blocks in this `relation`, and else the blocks.
     fn choose(&self, whole: Result<Plan, TallyError>, relation: Relation, is_told: bool) -> Result<Plan, TallyError> {
-        let is_stacked_vote = relation == Relation::Parts && !self.is_side_by_side();
         let stated = if is_told { Vec::new() } else { relation.answer().arguments };
         match (whole, self.plan_as(relation)) {
-            // Plain ballots between headings are counted as a form, whose rows may end early.
-            (Ok(whole), Ok(cut)) if whole.groups.is_some() && is_sound(&whole) && has_short_row(&cut) => Ok(cut),
-            (Ok(whole), Ok(cut)) if figures(&whole) == figures(&cut) && (is_sound(&whole) || !is_sound(&cut)) => {
-                Ok(whole)
+            (Ok(whole), Ok(cut)) if is_form_with_short_row(&whole, &cut) => Ok(cut),
+            (Ok(whole), cut) if self.prefers_whole(&whole, cut.as_ref().ok(), relation) => Ok(whole),
+            (Ok(whole), Err(error)) if !is_told && is_unmatched_option(&error) => {
+                self.with_warning(whole, self.not_cut())
             }
-            (Ok(whole), cut)
-                if (is_stacked_vote || self.are_pages()) && is_sound(&whole) && !cut.as_ref().is_ok_and(is_sound) =>
-            {
-                Ok(whole)
-            }
-            (
-                Ok(whole),
-                Err(TallyError::Draft(
-                    DraftError::Unmet { .. } | DraftError::NoColumn { .. } | DraftError::NoContest { .. },
-                )),
-            ) if !is_told => self.with_warning(whole, self.not_cut()),
             (_, Ok(mut cut)) => {
                 cut.reading
                     .unsettled
@@ -108,12 +90,23 @@ impl Sheets<'_> {
         }
     }
 
+    /// Whether the `whole` sheets are counted as well as the blocks that are `cut` from them. The engine then reads the
+    /// originals.
+    fn prefers_whole(&self, whole: &Plan, cut: Option<&Plan>, relation: Relation) -> bool {
+        let is_cut_sound = cut.is_some_and(is_sound);
+        if cut.is_some_and(|cut| agree(whole, cut)) {
+            return is_sound(whole) || !is_cut_sound;
+        }
+        let is_one_list = (relation == Relation::Parts && !self.is_side_by_side()) || self.are_pages();
+        is_one_list && is_sound(whole) && !is_cut_sound
+    }
+
     /// Asks how the blocks belong together, unless the `whole` sheets can be counted in one of the ways.
     fn doubt(&self, whole: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
         let Some(whole) = whole.ok().filter(is_sound) else { return Err(self.question()) };
         let fits = |relation| {
             self.plan_as(relation)
-                .map_or(relation == Relation::Parts && !self.is_side_by_side(), |cut| figures(&cut) == figures(&whole))
+                .map_or(relation == Relation::Parts && !self.is_side_by_side(), |cut| agree(&cut, &whole))
         };
         let blocks = || self.blocks.iter().map(|(_, block, label)| (block, label));
         let first = self.blocks[0].1;
@@ -215,20 +208,16 @@ fn is_sound(plan: &Plan) -> bool {
     plan.count.as_ref().is_ok_and(|loaded| loaded.set_aside.is_empty() || !is_blocked(loaded))
 }
 
-fn has_short_row(plan: &Plan) -> bool {
-    plan.count.as_ref().is_ok_and(|loaded| loaded.findings.iter().any(|finding| finding.code == Code::RowLength))
+/// Whether only the `cut` blocks show a row that ends early. Plain ballots between headings are counted as a form, whose
+/// rows may do so.
+fn is_form_with_short_row(whole: &Plan, cut: &Plan) -> bool {
+    let mut findings = cut.count.iter().flat_map(|loaded| &loaded.findings);
+    whole.groups.is_some() && is_sound(whole) && findings.any(|finding| finding.code == Code::RowLength)
 }
 
-/// The votes and the invalid ballots of each ballot paper, in an order that no name affects.
-pub(super) fn figures(plan: &Plan) -> Option<Vec<(Vec<u64>, u64)>> {
-    let mut all = Vec::new();
-    for count in &plan.count.as_ref().ok()?.counts {
-        for sum in count.sums().ok()?.constituencies.into_values() {
-            let mut votes: Vec<u64> = sum.votes.iter().copied().filter(|votes| *votes > 0).collect();
-            votes.sort_unstable();
-            all.push((votes, sum.account(Account::Invalid).unwrap_or(0)));
-        }
-    }
-    all.sort();
-    Some(all)
+fn is_unmatched_option(error: &TallyError) -> bool {
+    matches!(
+        error,
+        TallyError::Draft(DraftError::Unmet { .. } | DraftError::NoColumn { .. } | DraftError::NoContest { .. })
+    )
 }

@@ -2,7 +2,6 @@
 //! speakers like a division, so such a reading is only offered: `--column voter` states it.
 
 use saylau_draft::amend::Election;
-use saylau_draft::amend::plan::Plan;
 use saylau_draft::ask::error::{DraftError, TallyError, refused};
 use saylau_draft::ask::{Answer, Argument, Check};
 use saylau_draft::request::Request;
@@ -16,17 +15,20 @@ use saylau_tally::message::say;
 
 use super::copies::Arrangement;
 use super::sheets::Sheets;
-use crate::plan::parts::plan_request;
+use crate::plan::blocks::sheets::open_sheets;
+use crate::plan::routes::{Routed, Routes};
 
-/// Plans `all` sheets as they are, unless one is such a roll call.
-pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, TallyError> {
+/// `None` unless a sheet is such a roll call.
+pub(crate) fn plan(request: &Request, later: Routes) -> Routed {
+    let is_open = request.choices.answers() && !request.choices.describe_votes() && request.choices.reading.is_none();
+    let Some([mut all, _]) = is_open.then(|| open_sheets(request)).flatten() else { return Ok(None) };
     let choices = &request.choices;
     let is_skipped = |sheet: &Sheet| {
         request.filters.iter().any(|filter| filter.skips_file(&sheet.path) || filter.skips_sheet(&sheet.label()))
     };
-    let mut sheets = all.iter().filter(|sheet| choices.answers() && !choices.describe_votes() && !is_skipped(sheet));
+    let mut sheets = all.iter().filter(|sheet| !is_skipped(sheet));
     let Some((sheet, roll)) = sheets.find_map(|sheet| Some((sheet, RollCall::find(sheet)?))) else {
-        return plan_request(request);
+        return Ok(None);
     };
     let headers = plain_headers(roll.headers());
     let told = choices.told().filter(|told| told.role == Role::Voter);
@@ -36,14 +38,14 @@ pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, Tally
         if let Some(other) = choices.told().find(|told| told.role != Role::Voter) {
             return Err(refused(&format!("--column {}", other.text), say!("leave it out")).into());
         }
-        let sheets = Sheets { columns: Vec::new(), ..Sheets::new(&all, &[], request) };
+        let sheets = Sheets { columns: Vec::new(), ..Sheets::new(&all, &[], request, later) };
         let mut election = Election::new(sheets.plan(&Arrangement::default())?, request)?;
         election.assume(say!("the roll call is counted from a copy with a row for each vote"))?;
-        return election.finished();
+        return election.finished().map(Some);
     }
     let names: Vec<&str> = roll.members.iter().map(|at| headers[*at][0]).collect();
     let answer = offer(&roll, &names.join("”, “"), sheet, &all);
-    let whole = match plan_request(request) {
+    let whole = match later.plan(request) {
         Err(TallyError::Draft(error)) => return Err(error.offering(&[answer]).into()),
         whole => whole?,
     };
@@ -52,7 +54,7 @@ pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, Tally
     let has_totals = !roll.is_division() && roll.headers().iter().any(|header| words::answer(header) == Some(true));
     let is_misread = contests().any(|contest| names.contains(&contest.id.as_str())) || (all.len() == 1 && !has_totals);
     if !members.is_empty() || whole.count.is_err() || (has_totals && !is_misread) {
-        Ok(whole)
+        Ok(Some(whole))
     } else if is_misread {
         let votes =
             Answer::new([Argument::column("choice", range(&roll.members))], say!("each of these is a vote of its own"));
@@ -69,7 +71,7 @@ pub(super) fn plan(mut all: Vec<Sheet>, request: &Request) -> Result<Plan, Tally
             Check::RollCall,
             sanitized(&say!("“{}” looks like a roll call, and is not counted as one", sheet.label())).into(),
         );
-        election.finished()
+        election.finished().map(Some)
     }
 }
 

@@ -28,24 +28,31 @@ use saylau_tally::message::{Message, say};
 
 use super::copies::Arrangement;
 use super::sheets::{Sheets, open_up_to};
-use super::{by_blocks, figures};
+use crate::plan::compare::{Agreement, Figures};
+use crate::plan::routes::{Routed, Routes};
 
 /// Counting more divisions would delay every small count.
 const MAX_TRIED: usize = 6;
 
 /// A runoff that is said to be there is looked for in longer files. The stations of a nation need about half as much.
-const MAX_STATED_BYTES: u64 = 4 << 20;
+pub(crate) const MAX_STATED_BYTES: u64 = 4 << 20;
 
-/// Takes the plan of the `whole` files, unless these hold a runoff that it does not show.
-pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result<Plan, TallyError> {
+/// Plans files that may hold a runoff.
+pub(crate) fn plan(request: &Request, later: Routes) -> Routed {
     let Request { choices, hints, .. } = request;
     let is_open = (choices.may_have_runoff() || choices.has_both_votes(request.law()))
         && hints.second_round.is_empty()
-        && !hints.is_runoff
-        && !whole.as_ref().is_ok_and(has_runoff);
+        && !hints.is_runoff;
+    is_open.then(|| search(later.plan(request), request, later)).transpose()
+}
+
+/// Takes the plan of the `whole` files, unless these hold a runoff that it does not show.
+fn search(whole: Result<Plan, TallyError>, request: &Request, later: Routes) -> Result<Plan, TallyError> {
+    let Request { choices, hints, .. } = request;
+    let is_open = !whole.as_ref().is_ok_and(has_runoff);
     let bytes = if hints.second_date.is_some() { MAX_STATED_BYTES } else { 0 };
     let Some([all, _]) = is_open.then(|| open_up_to(bytes, request)).flatten() else { return whole };
-    let (sheets, days) = (Sheets::uncut(&all, request), Days { first: request.day, second: hints.second_date });
+    let (sheets, days) = (Sheets::uncut(&all, request, later), Days { first: request.day, second: hints.second_date });
     let mut divisions = Division::all(&sheets.others, days);
     divisions.retain(|division| {
         division.is_named(days) || !(are_places(division) || name_different_votes(&division.labels, choices))
@@ -57,7 +64,7 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
     let found = divisions.iter().take(MAX_TRIED).find_map(|division| {
         let second_date = days_in(&division.labels[1]).find(|day| Some(*day) > request.day);
         let dated = Request { hints: &Hints { second_date, ..request.hints.clone() }, ..request.clone() };
-        let plan = Sheets::uncut(&all, &dated).plan_rounds(division).ok()?;
+        let plan = Sheets::uncut(&all, &dated, later).plan_rounds(division).ok()?;
         runoffs(&plan).iter().any(Runoff::is_evident).then_some((division, second_date, plan))
     });
     let Some((division, day, rounds)) = found else { return whole };
@@ -76,7 +83,7 @@ pub(super) fn plan(whole: Result<Plan, TallyError>, request: &Request) -> Result
         Err(TallyError::Draft(error)) if error.has_answers() => {
             Err(error.led_by(Answer::new([day], is_the_runoff(division))).into())
         }
-        _ => Err(question(division, day, request)),
+        _ => Err(question(division, day, request, later)),
     }
 }
 
@@ -105,14 +112,12 @@ fn has_runoff(plan: &Plan) -> bool {
 
 /// Whether the `whole` files give the first of the two `rounds` alone, or under a society's rule a result for each.
 fn keeps_apart(whole: &Plan, rounds: &Plan, request: &Request) -> bool {
-    let is_society = request.choices.kind == DraftKind::Custom;
-    let (is_certified, are_tables) = (is_certified(whole), whole.are_tables);
-    let [whole, rounds] = [whole, rounds].map(|plan| figures(plan).unwrap_or_default());
-    let longest = |all: &[(Vec<u64>, u64)]| all.iter().map(|(votes, _)| votes.len()).max();
-    is_certified
-        && whole.iter().all(|(votes, _)| rounds.iter().any(|(own, _)| own == votes))
-        && longest(&whole) == longest(&rounds)
-        && if whole.len() < rounds.len() { are_tables } else { is_society }
+    let [own, both] = [whole, rounds].map(Figures::of_plan);
+    if !is_certified(whole) || own.compare(&both) == Agreement::Different {
+        return false;
+    }
+    let lacks_runoff = own.0.len() < both.0.len();
+    if lacks_runoff { whole.are_tables } else { request.choices.kind == DraftKind::Custom }
 }
 
 /// Whether an option says what the parts are.
@@ -139,7 +144,7 @@ fn are_places(division: &Division) -> bool {
                 || (is_second(&words_of_name(label)).is_none() && !sounds_like_runoff(division))))
 }
 
-fn question(division: &Division, day: Argument, request: &Request) -> TallyError {
+fn question(division: &Division, day: Argument, request: &Request, later: Routes) -> TallyError {
     let (label, runoff) = (&division.labels[1], &division.rounds[1][0]);
     let (adding, skipped) = match &division.divider {
         Divider::Sheets if runoff.name.is_none() => {
@@ -150,7 +155,7 @@ fn question(division: &Division, day: Argument, request: &Request) -> TallyError
         Divider::Column(at, header) => (Argument::column("place", at + 1), Some((header.as_str(), label.clone()))),
         Divider::Headers([_, columns]) => (Argument::column("none", range(columns)), None),
     };
-    let is_read = |answered: &Request| by_blocks(answered).map_or_else(|error| error.has_answers(), |_| true);
+    let is_read = |answered: &Request| later.plan(answered).map_or_else(|error| error.has_answers(), |_| true);
     let mut answers = vec![Answer::new([day], say!("yes"))];
     let mut told = request.clone();
     told.choices.columns.push(adding.value.clone());
@@ -193,16 +198,16 @@ impl Sheets<'_> {
         let plan = if are_files && matches!(division.divider, Divider::Sheets) {
             let paths = |sheets: &[Sheet]| sheets.iter().map(|sheet| sheet.path.clone()).collect::<Vec<_>>();
             let hints = &Hints { second_round: paths(second), ..request.hints.clone() };
-            by_blocks(&Request { paths: &paths(first), hints, ..request.clone() })?
+            self.routes.plan(&Request { paths: &paths(first), hints, ..request.clone() })?
         } else {
             let sheets = Sheets {
                 runoff: second,
                 left_out: self.left_out.clone(),
                 filters: self.filters.clone(),
                 others: first.iter().collect(),
-                ..Sheets::uncut(self.all, request)
+                ..Sheets::uncut(self.all, request, self.routes)
             };
-            let mut election = Election::new(sheets.plan_by(by_blocks, &Arrangement::default())?, request)?;
+            let mut election = Election::new(sheets.plan(&Arrangement::default())?, request)?;
             election.assume(say!("each round is counted from a copy that has only its own votes"))?;
             election.finished()?
         };

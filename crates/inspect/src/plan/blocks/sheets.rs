@@ -22,6 +22,7 @@ use super::relation::Relation;
 use super::votes::{self, Vote, by_titles};
 use crate::plan::classify::not_counted;
 use crate::plan::files::files_by_round;
+use crate::plan::routes::Routes;
 use crate::plan::{ballots, members};
 
 /// More files or blocks than this were written by a program.
@@ -142,10 +143,12 @@ pub(super) struct Sheets<'s> {
     pub filters: Vec<RowFilter>,
     pub columns: Vec<String>,
     pub request: &'s Request<'s>,
+    /// The routes by which copies are read.
+    pub routes: Routes,
 }
 
 impl<'s> Sheets<'s> {
-    pub(super) fn new(all: &'s [Sheet], runoff: &'s [Sheet], request: &'s Request<'s>) -> Self {
+    pub(super) fn new(all: &'s [Sheet], runoff: &'s [Sheet], request: &'s Request<'s>, routes: Routes) -> Self {
         let blocks = || {
             all.iter()
                 .flat_map(|sheet| sheet.blocks.iter().map(move |block| (sheet, block)))
@@ -173,6 +176,7 @@ impl<'s> Sheets<'s> {
             filters,
             columns,
             request,
+            routes,
         };
         let labels = votes::labels(&found, &sheets.votes);
         for ((sheet, block), label) in blocks().zip(distinct(labels.iter().map(String::as_str))) {
@@ -213,8 +217,8 @@ impl<'s> Sheets<'s> {
     }
 
     /// The same where each sheet is read as it is.
-    pub(super) fn uncut(all: &'s [Sheet], request: &'s Request<'s>) -> Self {
-        let mut sheets = Self { all, columns: request.choices.columns.clone(), ..Self::new(&[], &[], request) };
+    pub(super) fn uncut(all: &'s [Sheet], request: &'s Request<'s>, routes: Routes) -> Self {
+        let mut sheets = Self { all, columns: request.choices.columns.clone(), ..Self::new(&[], &[], request, routes) };
         sheets.others = all.iter().filter(|sheet| !sheets.skip(sheet, &sheet.label())).collect();
         sheets
     }

@@ -3,7 +3,7 @@
 
 mod added;
 mod clues;
-mod sitting;
+pub(super) mod sitting;
 mod split;
 mod terms;
 pub(super) mod unlike;
@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 
 use saylau_draft::amend::Election;
 use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::{DraftError, TallyError, refused};
-use saylau_draft::ask::{Argument, Check};
+use saylau_draft::ask::Argument;
+use saylau_draft::ask::error::{DraftError, TallyError};
 use saylau_draft::election::Draft;
 use saylau_draft::request::Request;
 use saylau_draft::request::choices::{DraftChoices, DraftKind};
@@ -24,10 +24,10 @@ use saylau_draft::source::files;
 use saylau_ingest::load_folder;
 use saylau_sheets::folder::cannot_read;
 use saylau_sheets::input::InputPath;
-use saylau_tally::message::say;
 
 use self::sitting::Sitting;
-use super::{ballots, codes, plan_files};
+use super::ballots;
+use crate::plan::routes::{Routed, Routes};
 
 /// A subset of the input that is read on its own: certain files, sheets or rows.
 #[derive(Clone, Default)]
@@ -42,6 +42,8 @@ struct Part {
 /// Reads the parts of one request.
 struct PartReader<'r> {
     request: &'r Request<'r>,
+    /// The routes by which each part is read.
+    routes: Routes,
     /// Whether there are several parts, so that an option unused by one may apply to another.
     is_split: bool,
     parts: usize,
@@ -50,7 +52,7 @@ struct PartReader<'r> {
 }
 
 /// Plans the election for the request's files, splitting them into parts if needed, and applies all amendments.
-pub(crate) fn plan_request(request: &Request) -> Result<Plan, TallyError> {
+pub(super) fn plan(request: &Request, later: Routes) -> Routed {
     let hints = request.hints;
     let has_rounds =
         !hints.second_round.is_empty() || hints.second_date.is_some() || split::is_headed_by_rounds(request);
@@ -60,14 +62,14 @@ pub(crate) fn plan_request(request: &Request) -> Result<Plan, TallyError> {
         && !is_sitting()?
         && let Some(plan) = ballots::plan(request, false)?
     {
-        return Election::amended(plan, request, |_| Ok(()));
+        return Election::amended(plan, request, |_| Ok(())).map(Some);
     }
     let (first, second) = split::rounds(request, has_rounds)?;
-    let mut reader = PartReader { request, is_split: second.is_some(), parts: 0, unmet: BTreeMap::new() };
+    let mut reader = PartReader::new(request, later, second.is_some());
     let plan = reader.first_round(&first)?;
     let plan = Election::amended(plan, request, |election| reader.runoff(election, second))?;
     reader.ensure_options_used()?;
-    Ok(plan)
+    Ok(Some(plan))
 }
 
 /// Loads the election stored in `folder` and applies the request's amendments.
@@ -85,11 +87,15 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
     plan.is_stored = true;
     let paths = request.hints.second_round.clone();
     let second = (!paths.is_empty() && !plan.has_lower_commissions()).then(|| Part { paths, ..Part::default() });
-    let mut reader = PartReader { request, is_split: false, parts: 0, unmet: BTreeMap::new() };
+    let mut reader = PartReader::new(request, Routes::ALL.skip_to("unlike-files"), false);
     Election::amended(plan, request, |election| reader.runoff(election, second))
 }
 
-impl PartReader<'_> {
+impl<'r> PartReader<'r> {
+    fn new(request: &'r Request<'r>, routes: Routes, is_split: bool) -> Self {
+        Self { request, routes, is_split, parts: 0, unmet: BTreeMap::new() }
+    }
+
     fn first_round(&mut self, part: &Part) -> Result<Plan, TallyError> {
         let request = self.request;
         let hints = &Hints { second_round: Vec::new(), second_date: None, ..request.hints.clone() };
@@ -103,7 +109,7 @@ impl PartReader<'_> {
         if (choices.kind == DraftKind::Maslikhat || !request.hints.second_round.is_empty())
             && let Some(together) = ballots::plan(whole, false).transpose()
         {
-            return unlike::plan(whole, together);
+            return unlike::join(whole, together);
         }
         let (of_constituencies, of_lists) = split::votes(part, request)?;
         self.is_split |= of_constituencies.is_some() && of_lists.is_some();
@@ -139,52 +145,45 @@ impl PartReader<'_> {
 
     /// Plans one part. An option that matches nothing in it is dropped, since it may apply to another part.
     fn read(&mut self, part: &Part, choices: &DraftChoices, hints: &Hints) -> Result<Plan, TallyError> {
-        let (mut choices, mut hints, mut filters) = (choices.clone(), hints.clone(), self.request.filters.to_vec());
+        let mut options =
+            PartOptions { choices: choices.clone(), hints: hints.clone(), filters: self.request.filters.to_vec() };
         if let [only] = &part.sheets[..] {
-            choices.sheet = Some(only.clone());
+            options.choices.sheet = Some(only.clone());
         }
-        choices.columns.extend_from_slice(&part.columns);
+        options.choices.columns.extend_from_slice(&part.columns);
         self.parts += 1;
-        // A runoff has a day of its own.
-        let day = choices.date.filter(|day| Some(*day) != self.request.choices.date).or(self.request.day);
         loop {
-            let look = InspectOptions {
-                sheet: choices.sheet.as_deref(),
-                described: choices.describe_votes(),
-                ..self.request.look
-            };
-            let (paths, filtered) = (&part.paths, &[&filters[..], &part.filters].concat());
-            let request = Request {
-                paths,
-                look,
-                choices: choices.clone(),
-                hints: &hints,
-                filters: filtered,
-                sheets: &part.sheets,
-                day,
-                ..self.request.clone()
-            };
-            let error = match plan_part(&request) {
+            let error = match self.read_with(part, &options) {
                 Err(TallyError::Draft(error)) if self.is_split => error,
                 planned => return planned,
             };
-            let option = match &error {
-                DraftError::Unmet { option, .. } => option.clone(),
-                DraftError::NoColumn { given, .. } => Argument::new("column", given),
-                DraftError::NoReading(number) => Argument::new("reading", number),
-                _ => return Err(error.into()),
-            };
-            let before = (choices.clone(), hints.clone(), filters.len());
-            filters.retain(|filter| filter.option() != option);
-            hints.same.retain(|(written, name)| Argument::same(written, name) != option);
-            hints.invalid.retain(|name| Argument::invalid(name) != option);
-            choices.columns.retain(|given| Argument::new("column", given) != option);
-            choices.reading = choices.reading.filter(|_| option.name != "reading");
-            if before == (choices.clone(), hints.clone(), filters.len()) {
+            let Some(option) = unmatched_option(&error) else { return Err(error.into()) };
+            let fewer = options.without(&option);
+            if fewer == options {
                 return Err(error.into());
             }
+            options = fewer;
             self.unmet.entry(option).or_insert((0, error)).0 += 1;
         }
+    }
+
+    fn read_with(
+        &self,
+        part: &Part,
+        PartOptions { choices, hints, filters }: &PartOptions,
+    ) -> Result<Plan, TallyError> {
+        let whole = self.request;
+        self.routes.plan(&Request {
+            paths: &part.paths,
+            look: InspectOptions { sheet: choices.sheet.as_deref(), described: choices.describe_votes(), ..whole.look },
+            choices: choices.clone(),
+            hints,
+            filters: &[&filters[..], &part.filters].concat(),
+            sheets: &part.sheets,
+            // A runoff has a day of its own.
+            day: choices.date.filter(|day| Some(*day) != whole.choices.date).or(whole.day),
+            ..whole.clone()
+        })
     }
 
     /// Fails if some option could not be used by any part.
@@ -193,24 +192,32 @@ impl PartReader<'_> {
     }
 }
 
-/// Plans one set of files that are read together, including the special case of a Senate sitting.
-fn plan_part(request: &Request) -> Result<Plan, TallyError> {
-    let Some(Sitting { roll, filters, assumed, warning }) = Sitting::read(request.paths, request)? else {
-        let plan = |request: &Request| plan_files(request).map_err(|unplanned| unplanned.error);
-        return unlike::plan(request, plan(request).and_then(|first| codes::with_names(first, request, plan)));
-    };
-    let request = &Request { filters: &[request.filters, &filters].concat(), ..request.clone() };
-    let plan = ballots::plan(request, false)?.ok_or_else(|| {
-        refused(
-            &roll.path.display().to_string(),
-            say!("the rows say who was present, and none has a vote; give this table as --voters beside the ballots"),
-        )
-    })?;
-    let mut election = Election::new(plan, request)?;
-    election.enter_sitting(roll)?;
-    election.assume(assumed)?;
-    if let Some(warning) = warning {
-        election.warn(Check::BlankBallots, warning);
+/// The options that are tried on one part.
+#[derive(Clone, PartialEq)]
+struct PartOptions {
+    choices: DraftChoices,
+    hints: Hints,
+    filters: Vec<RowFilter>,
+}
+
+impl PartOptions {
+    fn without(&self, option: &Argument) -> Self {
+        let Self { mut choices, mut hints, mut filters } = self.clone();
+        filters.retain(|filter| filter.option() != *option);
+        hints.same.retain(|(written, name)| Argument::same(written, name) != *option);
+        hints.invalid.retain(|name| Argument::invalid(name) != *option);
+        choices.columns.retain(|given| Argument::new("column", given) != *option);
+        choices.reading = choices.reading.filter(|_| option.name != "reading");
+        Self { choices, hints, filters }
     }
-    election.finished()
+}
+
+/// The option that matched nothing, if that is the cause of an `error`.
+fn unmatched_option(error: &DraftError) -> Option<Argument> {
+    match error {
+        DraftError::Unmet { option, .. } => Some(option.clone()),
+        DraftError::NoColumn { given, .. } => Some(Argument::new("column", given)),
+        DraftError::NoReading(number) => Some(Argument::new("reading", number)),
+        _ => None,
+    }
 }

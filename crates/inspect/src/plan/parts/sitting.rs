@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::ask::error::TallyError;
+use saylau_draft::amend::Election;
+use saylau_draft::ask::Check;
+use saylau_draft::ask::error::{TallyError, refused};
 use saylau_draft::request::Request;
 use saylau_draft::request::choices::DraftKind;
 use saylau_draft::request::columns::plain_headers;
@@ -17,8 +19,32 @@ use saylau_statement::Role;
 use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
+use crate::plan::ballots;
+use crate::plan::routes::{Routed, Routes};
+
 /// The largest size, in bytes, of the record of a sitting. The whole country has only a few thousand electors.
-const MAX_BYTES: u64 = 4 << 20;
+pub(crate) const MAX_BYTES: u64 = 4 << 20;
+
+/// Plans the record of a sitting as ballots, with its rows as the voters.
+pub(crate) fn plan(request: &Request, _: Routes) -> Routed {
+    let Some(Sitting { roll, filters, assumed, warning }) = Sitting::read(request.paths, request)? else {
+        return Ok(None);
+    };
+    let request = &Request { filters: &[request.filters, &filters].concat(), ..request.clone() };
+    let plan = ballots::plan(request, false)?.ok_or_else(|| {
+        refused(
+            &roll.path.display().to_string(),
+            say!("the rows say who was present, and none has a vote; give this table as --voters beside the ballots"),
+        )
+    })?;
+    let mut election = Election::new(plan, request)?;
+    election.enter_sitting(roll)?;
+    election.assume(assumed)?;
+    if let Some(warning) = warning {
+        election.warn(Check::BlankBallots, warning);
+    }
+    election.finished().map(Some)
+}
 
 /// The record of a sitting that elects a senator, prepared to be read both as ballots and as a voter roll.
 pub(super) struct Sitting {

@@ -37,8 +37,10 @@ use saylau_tally::text::Language;
 
 use super::{Part, PartReader, added, clues};
 use crate::plan::blocks::copies::distinct;
+use crate::plan::compare::Figures;
 use crate::plan::files::files_by_round;
-use crate::plan::{blocks, members};
+use crate::plan::members;
+use crate::plan::routes::{Routed, Routes};
 
 /// More files, or more bytes in all, are not kept by hand.
 const MAX_FILES: usize = 100;
@@ -106,8 +108,13 @@ fn differ_in_yes(heads: &[Head]) -> bool {
     count_distinct(heads.iter().filter_map(words)) > 1
 }
 
+/// Plans the files together, or else each alone.
+pub(crate) fn plan(request: &Request, later: Routes) -> Routed {
+    join(request, later.plan(request)).map(Some)
+}
+
 /// Plans the files of a request each alone, unless reading them `together` has done what the user says.
-pub(super) fn plan(request: &Request, mut together: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
+pub(super) fn join(request: &Request, mut together: Result<Plan, TallyError>) -> Result<Plan, TallyError> {
     if let Some(further) = together.as_mut().ok().and_then(|plan| plan.further_sheets.take()) {
         return with_further_sheets(together?, &further, request);
     }
@@ -186,9 +193,8 @@ fn with_further_sheets(together: Plan, further: &FurtherSheets, request: &Reques
 
 /// Whether the number of ballots that the user expects is that of a `plan`.
 fn confirms(controls: &Controls, plan: &Plan) -> bool {
-    let ballots =
-        blocks::figures(plan).map(|all| sum(all.into_iter().flat_map(|(votes, invalid)| [sum(votes), invalid])));
-    ballots.is_some() && ballots == controls.of_election.get("ballots").copied()
+    let ballots = sum(Figures::of_plan(plan).0.into_iter().flat_map(|(votes, invalid)| [sum(votes), invalid]));
+    plan.count.is_ok() && controls.of_election.get("ballots") == Some(&ballots)
 }
 
 fn lost_sheets_question(further: &FurtherSheets, request: &Request) -> TallyError {
@@ -397,7 +403,7 @@ fn plan_each(heads: &[&Head], request: &Request) -> Result<Vec<Plan>, TallyError
         let columns = add_up().arguments.into_iter().filter(|_| are_places).map(|option| option.value).collect();
         Part { paths: vec![head.path.clone()], columns, ..Part::default() }
     };
-    let reader = || PartReader { request, is_split: true, parts: 0, unmet: BTreeMap::new() };
+    let reader = || PartReader::new(request, Routes::ALL.skip_to("sitting"), true);
     let bare = &Hints { same: Vec::new(), keep: None, ..request.hints.clone() };
     let trial = |head, positions, hints: &Hints| reader().read(&part(head), &with(positions), hints).ok();
     // Totals have no voter whose answer could be kept.

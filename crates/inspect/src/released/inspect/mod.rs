@@ -38,7 +38,7 @@ use self::beginnings::SampledInputs;
 use self::statistics::with_statistics;
 use super::forms::{Form, Turned};
 use super::inspected::{Inspected, OddRows, Unnamed};
-use crate::plan::plan_files;
+use crate::plan::routes::Routes;
 
 /// The most examples shown of each kind of non-data row.
 const MAX_ODD_ROWS: usize = 10;
@@ -66,9 +66,14 @@ pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspec
 pub fn view(request: &Request) -> Result<View, Error> {
     let beginnings = SampledInputs::new(request)?;
     let request = &Request { paths: &beginnings.paths, store: beginnings.store.clone(), ..request.clone() };
-    let planned = plan_files(request);
-    let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| plan.groups.is_some());
-    let plan = planned.map_err(|unplanned| unplanned.error);
+    let _sharing = request.store.share();
+    // A question about ballots is told from others by its route, which `member-lists` would hide.
+    let mut planned = Routes::ALL.skip_to("profile").plan_with_name(request);
+    if matches!(planned, ("tables", Err(_))) {
+        planned = Routes::ALL.skip_to("member-lists").plan_with_name(request);
+    }
+    let (route, plan) = planned;
+    let are_ballots = plan.as_ref().map_or(route == "ballots", |plan| plan.groups.is_some());
     if let Some(forms) = plan.as_ref().ok().map(|plan| &plan.forms).filter(|forms| !forms.is_empty()) {
         let mut groups: Vec<Inspected> = forms.iter().cloned().map(inspect_export).collect();
         beginnings.restore_names(&mut groups);

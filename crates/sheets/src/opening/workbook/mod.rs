@@ -72,12 +72,48 @@ pub(super) fn open(
     books: &Workbooks,
 ) -> Result<Opened, Error> {
     refuse_settings(name, wanted)?;
+    opened(name, &*read_book(name, raw, format, wanted, books)?, wanted)
+}
+
+fn read_book(
+    name: &str,
+    raw: Box<dyn Seekable>,
+    format: Format,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Arc<Book>, Error> {
     let (file, stamp) = Digested::new(raw);
     let mut content = Vec::new();
     let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
     bounded::Bounded::new(file, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
     let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
-    opened(name, &Book::new(content, digest, format, wanted, books), wanted)
+    Ok(Book::new(content, digest, format, wanted, books))
+}
+
+/// The names of the visible sheets of a workbook of this `length`; `None` if it cannot be read.
+pub(super) fn sheet_names(
+    mut raw: Box<dyn Seekable>,
+    length: u64,
+    format: Format,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Option<Vec<String>> {
+    refuse_settings("", wanted).ok()?;
+    raw.rewind().ok()?;
+    let book = Book::last(&mut raw, length, wanted, books).or_else(|| {
+        raw.rewind().ok()?;
+        read_book("", raw, format, wanted, books).ok()
+    })?;
+    let taken = &mut *book.taken.lock().unwrap_or_else(PoisonError::into_inner);
+    let list = || {
+        if taken.sheets.is_empty() {
+            let content = checked_content("", &book, taken, wanted)?;
+            let Some((all, _)) = library("", format, &content, wanted)? else { return ods::names(&content, wanted) };
+            taken.sheets = all;
+        }
+        names("", &taken.sheets, &Wanted::default())
+    };
+    catch_unwind(AssertUnwindSafe(list)).ok()?.ok()
 }
 
 /// The same, if a file of this length is the workbook that was opened last.
@@ -124,8 +160,8 @@ fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
     Ok(Opened { text: Box::new(Cursor::new(text)), read_as: Some(read_as), stamp: Stamp::of(book.digest.clone()) })
 }
 
-/// The name and the text of the sheet that is wanted.
-fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
+/// The bytes of a workbook, once they are safe for the library.
+fn checked_content<'b>(name: &str, book: &'b Book, taken: &mut Taken, wanted: &Wanted) -> Result<Cow<'b, [u8]>, Error> {
     let (most, format) = (wanted.max_bytes.unwrap_or(MOST_TEXT), book.format);
     let mut content = Cow::from(&book.content[..]);
     match format {
@@ -135,14 +171,31 @@ fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Re
         Format::Xlsb => refuse_bomb(name, &content, most).and_then(|()| refuse_busy(name, &content))?,
     }
     taken.is_checked = true;
-    let (all, mut read) = match format {
-        Format::Xlsx => of_xlsx(name, &content, wanted.delimiter, most)?,
-        Format::Xlsb => xlsb::read(name, &content, wanted.delimiter, most)?,
-        Format::Xls => xls::read(name, &content, wanted.delimiter, most)?,
-        Format::Ods => {
-            let (sheet, text) = ods::read(name, Cursor::new(&content), wanted, most)?;
-            return book.finish(taken, name, &sheet, text).map(|text| (sheet, text));
-        }
+    Ok(content)
+}
+
+/// `None` for OpenDocument, whose sheets can only be read in order.
+fn library<'l>(
+    name: &'l str,
+    format: Format,
+    content: &'l [u8],
+    wanted: &Wanted,
+) -> Result<Option<Library<'l>>, Error> {
+    let read = match format {
+        Format::Xlsx => of_xlsx,
+        Format::Xlsb => xlsb::read,
+        Format::Xls => xls::read,
+        Format::Ods => return Ok(None),
+    };
+    read(name, content, wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT)).map(Some)
+}
+
+/// The name and the text of the sheet that is wanted.
+fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
+    let content = checked_content(name, book, taken, wanted)?;
+    let Some((all, mut read)) = library(name, book.format, &content, wanted)? else {
+        let (sheet, text) = ods::read(name, &content, wanted)?;
+        return book.finish(taken, name, &sheet, text).map(|text| (sheet, text));
     };
     taken.sheets = all;
     let (sheet, text) = choose(name, &taken.sheets, wanted, &mut read)?;

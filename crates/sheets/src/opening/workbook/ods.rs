@@ -13,24 +13,56 @@ use saylau_tally::message::{ToMessage, say};
 use zip::ZipArchive;
 
 use crate::error::{Error, ErrorKind};
-use crate::opening::Wanted;
 use crate::opening::workbook::cell::{number, truth};
 use crate::opening::workbook::one_of;
 use crate::opening::workbook::text::SheetText;
 use crate::opening::workbook::unseen::{Unseen, with_footnotes};
+use crate::opening::{MOST_TEXT, Wanted};
 
 /// Reads the sheet that is asked for, or the first that is not empty: its name and text.
-pub(super) fn read(
-    name: &str,
-    content: Cursor<&[u8]>,
-    wanted: &Wanted,
-    most: u64,
-) -> Result<(String, SheetText), Error> {
-    let mut zip = ZipArchive::new(content).map_err(|error| broken(name, &error.to_string()))?;
+pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(String, SheetText), Error> {
+    let is_meant = |sheet: &str, is_hidden: bool| wanted.sheet.as_ref().map_or(!is_hidden, |asked| asked == sheet);
+    let found = search(name, content, wanted, &is_meant)?;
+    let empty = || Error::new(ErrorKind::Empty, name, say!("there is nothing in the sheets of the workbook"));
+    if let Some((sheet, mut text)) = found.chosen {
+        text.unseen.sheets = found.hidden;
+        return if text.is_empty() { Err(empty()) } else { Ok((sheet, text)) };
+    }
+    if let Some(asked) = &wanted.sheet {
+        one_of(name, asked, &found.others.iter().map(String::as_str).collect::<Vec<_>>())
+            .map_err(|error| error.sheets(found.visible()))?;
+    }
+    Err(empty())
+}
+
+/// The names of the visible sheets.
+pub(super) fn names(content: &[u8], wanted: &Wanted) -> Result<Vec<String>, Error> {
+    Ok(search("", content, wanted, &|_, _| false)?.visible())
+}
+
+/// The sheet that was searched for, and the names of the others that were passed.
+#[derive(Default)]
+struct Found {
+    chosen: Option<(String, SheetText)>,
+    others: Vec<String>,
+    hidden: Vec<String>,
+}
+
+impl Found {
+    fn visible(&self) -> Vec<String> {
+        self.others.iter().filter(|sheet| !self.hidden.contains(sheet)).cloned().collect()
+    }
+}
+
+/// Reads the first sheet that `is_meant` by its name and by whether it is hidden.
+fn search(name: &str, content: &[u8], wanted: &Wanted, is_meant: &dyn Fn(&str, bool) -> bool) -> Result<Found, Error> {
+    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+    let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
     let file = zip.by_name("content.xml").map_err(|error| broken(name, &error.to_string()))?;
     let mut xml = Reader::from_reader(BufReader::new(file));
     xml.config_mut().expand_empty_elements = true;
-    Sheets { name, xml, buffer: Vec::new(), wanted, most, hidden: BTreeSet::new(), raised: BTreeSet::new() }.choose()
+    Sheets { name, xml, buffer: Vec::new(), wanted, most, hidden: BTreeSet::new(), raised: BTreeSet::new() }
+        .search(is_meant)
 }
 
 fn broken(name: &str, why: &dyn ToMessage) -> Error {
@@ -99,9 +131,9 @@ struct Sheets<'a, R> {
 }
 
 impl<R: BufRead> Sheets<'_, R> {
-    fn choose(mut self) -> Result<(String, SheetText), Error> {
+    fn search(mut self, is_meant: &dyn Fn(&str, bool) -> bool) -> Result<Found, Error> {
         let mut style = String::new();
-        let (mut seen, mut unseen, mut chosen) = (Vec::new(), Vec::new(), None);
+        let mut found = Found::default();
         loop {
             match self.next()? {
                 Event::Start(start) => match start.name().as_ref() {
@@ -121,19 +153,18 @@ impl<R: BufRead> Sheets<'_, R> {
                         let sheet = self.attribute(&start, "table:name")?.unwrap_or_default();
                         let styled = self.attribute(&start, "table:style-name")?.unwrap_or_default();
                         let is_hidden = self.hidden.contains(&styled);
-                        let meant =
-                            chosen.is_none() && self.wanted.sheet.as_ref().map_or(!is_hidden, |asked| *asked == sheet);
+                        let meant = found.chosen.is_none() && is_meant(&sheet, is_hidden);
                         let text = self.sheet(meant)?;
                         if meant && (self.wanted.sheet.is_some() || !text.is_empty()) {
-                            chosen = Some((sheet, text));
+                            found.chosen = Some((sheet, text));
                             // The other sheets are read only for their names.
                             if self.hidden.is_empty() {
                                 break;
                             }
                             continue;
                         }
-                        unseen.extend(is_hidden.then(|| sheet.clone()));
-                        seen.push(sheet);
+                        found.hidden.extend(is_hidden.then(|| sheet.clone()));
+                        found.others.push(sheet);
                     }
                     _ => {}
                 },
@@ -141,20 +172,7 @@ impl<R: BufRead> Sheets<'_, R> {
                 _ => {}
             }
         }
-        if let Some((sheet, mut text)) = chosen {
-            text.unseen.sheets = unseen;
-            return if text.is_empty() { Err(self.empty()) } else { Ok((sheet, text)) };
-        }
-        if let Some(asked) = &self.wanted.sheet {
-            one_of(self.name, asked, &seen.iter().map(String::as_str).collect::<Vec<_>>()).map_err(|error| {
-                error.sheets(seen.iter().filter(|sheet| !unseen.contains(sheet)).cloned().collect())
-            })?;
-        }
-        Err(self.empty())
-    }
-
-    fn empty(&self) -> Error {
-        Error::new(ErrorKind::Empty, self.name, say!("there is nothing in the sheets of the workbook"))
+        Ok(found)
     }
 
     fn next(&mut self) -> Result<Event<'static>, Error> {

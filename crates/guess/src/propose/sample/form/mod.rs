@@ -3,6 +3,8 @@
 //! Result tables and lists of people also have names and numbers, so evidence is needed: a voter, a timestamp, a
 //! weight, ranks, or the user's options.
 
+mod evidence;
+
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::{are_weights, weighted_voters};
@@ -22,12 +24,11 @@ use saylau_statement::compile::visible;
 use saylau_statement::{Paper, Role};
 use saylau_tally::message::{Message, say};
 
-use super::cells::{is_answer, takes_no_side};
+use self::evidence::Evidence;
+use super::cells::is_answer;
 use super::columns::{Column, Kind, Sample, Voter, is_figure};
 use super::grids::{self, Grid};
-use super::header::Numbered;
-use super::questions::{self, RanksOrScores, UNTITLED, is_voted_on};
-use super::typed;
+use super::questions::{self, RanksOrScores, is_voted_on};
 use super::voters::Voters;
 
 /// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
@@ -151,110 +152,6 @@ impl FormEvidence {
             own_places,
         }
     }
-
-    /// Whether rows with these `questions` are ballots, given the number of unexplained numeric columns (`figures`).
-    fn are_ballots(&self, sample: &Sample, questions: &[Question], figures: usize, asked: &FormContext) -> bool {
-        let (is_voted, is_ranked) =
-            (questions.iter().any(|question| is_voted_on(sample, question)), questions.iter().any(Question::is_ranked));
-        // Only the reader of forms tells contests apart by the first row of a header.
-        let titled = questions.iter().filter(|question| {
-            asked.choices.decides()
-                && question.holds == Holds::Marks
-                && !question.title.is_empty()
-                && question.title != UNTITLED
-        });
-        let motions = titled.clone().filter(|question| question.candidates.iter().all(|name| is_answer(name)));
-        let repeats_names = |question: &Question| {
-            let mut columns = question.positions().map(|at| &sample.columns[at]);
-            question.holds == Holds::Marks
-                && columns.all(|column| column.is_told && column.values.keys().all(|cell| *cell == column.candidate()))
-        };
-        if asked.insists
-            || sample.told.iter().any(|told| told.role == Role::Choice && sample.are_parts(&told.columns))
-            || questions.iter().any(repeats_names)
-            || (figures == 0 && ballots_of_marks(sample, questions, asked).is_some())
-            || (figures == 0 && asked.may_be_list && self.own_places.is_empty() && is_more_than_list(sample, questions))
-            || (asked.may_be_typed && self.own_places.is_empty() && typed::are_votes(sample, questions, asked))
-            || (asked.choices.decides()
-                && self.own_places.is_empty()
-                && sample.sides().is_some()
-                && (asked.may_be_list || sample.voter().is_some() || questions.iter().any(is_marked_by_no))
-                && self::figures(sample).all(|at| sample.counts_up(at)))
-            || (asked.choices.answers()
-                && motions.count() == questions.len().max(2)
-                && self.own_places.is_empty()
-                && self::figures(sample).all(|at| sample.counts_up(at)))
-            || (figures == 0
-                && asked.choices.answers()
-                && self.own_places.is_empty()
-                && has_hidden_motion(sample, questions, asked))
-            || sample.header.is_survey
-            || (figures == 0 && sample.header.rows == 2 && self.own_places.is_empty() && titled.count() > 1)
-            || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))
-        {
-            return true;
-        } else if self.is_form {
-            return (self.named.is_some() || self.places.is_empty() || is_ranked) && figures <= questions.len();
-        } else if self.named.is_some() {
-            let most = usize::from(self.named == Some(Voter::Member) || sample.has_answers());
-            // Each deputy has a constituency of their own and each gardener a plot, but a protocol would have figures.
-            let are_motions = asked.choices.answers()
-                && questions.iter().flat_map(Question::positions).all(|at| sample.columns[at].mostly(is_answer));
-            let is_roll_call = (are_motions || sample.own_constituency().is_some())
-                && figures == 0
-                && is_voted
-                && asked.choices.decides()
-                && questions.iter().all(|question| question.holds == Holds::Names);
-            return is_roll_call
-                || (figures <= most && (is_voted || asked.choices.decides()) && !self.may_be_protocols);
-        }
-        let columns = || questions.iter().flat_map(Question::positions).map(|at| &sample.columns[at]);
-        let is_weighed =
-            sample.first(Kind::Is(Role::Weight)).is_some_and(|at| !has(&sample.columns[at].heading.text, "portion"));
-        let abstains = columns().any(|column| column.mostly(is_answer) && column.count_cells(takes_no_side) > 0);
-        let has_several = |question: &Question| {
-            let is_titled = sample.columns[question.columns[0].0].heading.of.is_some();
-            (is_titled && asked.choices.votes_each > Some(1))
-                || Grid::new(sample, &question.positions().collect::<Vec<_>>()).has_several()
-        };
-        // The table reader would take each response number for a station, and publish it.
-        let approves = sample.first(Kind::Voter(Voter::Response)).is_some()
-            && sample.rows.len() > FEW_ROWS
-            && matches!(questions, [only] if only.holds == Holds::Marks && has_several(only));
-        // The reader of lists would make a contest of each of `Vote 1` and `Vote 2`.
-        let may_be_numbered = sample.first(Kind::Is(Role::Ballot)).is_some() || !asked.choices.has_one_vote();
-        let has_slots = questions.iter().any(|question| {
-            let is_numbered = |at: &Position| Numbered::parse(&sample.columns[at.0].heading.text).is_some();
-            question.holds == Holds::Names
-                && question.columns.len() > 1
-                && (asked.choices.votes_each > Some(1) || (may_be_numbered && question.columns.iter().all(is_numbered)))
-        });
-        let has_several_votes = has_slots
-            || sample.has_rivals
-            || ((asked.has_strays || sample.columns.iter().any(Column::names_tellers))
-                && asked.choices.votes_each > Some(1)
-                && questions.iter().all(|question| question.separator.is_some()))
-            || (sample.counts_marks && self.places.is_empty() && asked.choices.votes_each > Some(1));
-        // Serial numbers in the order in which the ballots left the box: all different, and of one length.
-        let are_serials = |at: usize| {
-            let numbers = &sample.columns[at].values;
-            numbers.len() == sample.rows.len()
-                && numbers.len() > FEW_ROWS
-                && count_distinct(numbers.keys().map(|number| number.len())) == 1
-        };
-        let are_no_totals = || {
-            columns().all(|column| column.is_told)
-                || self::figures(sample).all(|at| sample.counts_up(at) || (at == 0 && are_serials(at)))
-        };
-        // A `Number` that does not count up may say how many ballots have the ranking.
-        let has_rankings = is_ranked
-            && asked.choices.counts_rounds()
-            && sample.all(Kind::Voter(Voter::Response)).all(|at| sample.counts_up(at));
-        (figures == 0 || ((has_several_votes || has_rankings) && are_no_totals()))
-            && (is_voted || has_rankings)
-            && self.own_places.is_empty()
-            && (is_ranked || has_several_votes || (self.places.is_empty() && (is_weighed || abstains || approves)))
-    }
 }
 
 /// Whether numbered ballots have what the reader of typed lists would miscount: it loses a ballot that is blank in all of
@@ -359,7 +256,7 @@ pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<
         || (!around.is_form && questions.iter().any(has_totals))
         || lists_votes
         || lists_answers
-        || !around.are_ballots(sample, &questions, figures.len(), asked)
+        || !(Evidence { form: &around, sample, questions: &questions, figures: figures.len(), asked }).are_ballots()
         || (100 * voters < ONE_ROW_EACH_PERCENT * rows && voter < Some(Voter::Headed) && !is_long)
     {
         return Ok(None);

@@ -1,0 +1,77 @@
+//! Keeps what has been read from short inputs, so that each is opened once while several readings of it are tried.
+
+use std::any::{Any, TypeId};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use crate::opening::Wanted;
+
+/// The most bytes of text that the kept values stand for.
+const MAX_BYTES: usize = 8 << 20;
+
+type Key = (TypeId, PathBuf, Wanted);
+
+/// The values that are kept of the inputs of one store.
+#[derive(Default)]
+pub(crate) struct Shared(Mutex<Values>);
+
+#[derive(Default)]
+struct Values {
+    all: BTreeMap<Key, Arc<dyn Any + Send + Sync>>,
+    /// How many more bytes may be kept. It is 0 unless a [`Sharing`] exists.
+    room: usize,
+}
+
+/// Lets the readers of a store share what they have read, until it is dropped.
+#[must_use]
+pub struct Sharing(Option<Arc<Shared>>);
+
+impl Drop for Sharing {
+    fn drop(&mut self) {
+        if let Some(shared) = &self.0 {
+            *shared.values() = Values::default();
+        }
+    }
+}
+
+impl Shared {
+    fn values(&self) -> MutexGuard<'_, Values> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Begins to keep values, unless an outer guard does so already.
+    pub(crate) fn begin(self: &Arc<Self>) -> Sharing {
+        let mut values = self.values();
+        let is_outermost = values.room == 0 && values.all.is_empty();
+        if is_outermost {
+            values.room = MAX_BYTES;
+        }
+        Sharing(is_outermost.then(|| Arc::clone(self)))
+    }
+
+    pub(crate) fn has_room(&self) -> bool {
+        self.values().room > 0
+    }
+
+    /// Returns the kept value, or else reads it. `read` also returns the size of its value in bytes.
+    pub(crate) fn get_or_read<T: Clone + Send + Sync + 'static, E>(
+        &self,
+        path: PathBuf,
+        wanted: &Wanted,
+        read: impl FnOnce() -> Result<(T, usize), E>,
+    ) -> Result<T, E> {
+        let key = (TypeId::of::<T>(), path, wanted.clone());
+        let kept = self.values().all.get(&key).cloned();
+        if let Some(value) = kept.as_deref().and_then(|value| value.downcast_ref::<T>()) {
+            return Ok(value.clone());
+        }
+        let (value, bytes) = read()?;
+        let mut values = self.values();
+        if values.room > 0 {
+            values.room = values.room.saturating_sub(bytes);
+            values.all.insert(key, Arc::new(value.clone()));
+        }
+        Ok(value)
+    }
+}
