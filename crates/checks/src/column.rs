@@ -4,11 +4,9 @@
 use jiff::civil::Date;
 use saylau_columns::words::{Word, is_way};
 use saylau_draft::ask::common::skip_rows;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{DraftKind, Request, RowFilter};
 use saylau_draft::words::times::days_in;
 use saylau_draft::words::wording::{position_among, truncated, value_counts};
 use saylau_draft::words::{Spoilt, has, has_any, is_all, is_flag, is_marked};

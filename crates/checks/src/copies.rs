@@ -2,8 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use saylau_draft::ask::common::{correct_file, keep_apart, skip_rows};
-use saylau_draft::ask::doubt::{Doubt, Evidence};
-use saylau_draft::ask::{Answer, Argument};
+use saylau_draft::ask::{Answer, Argument, Doubt, Evidence};
 use saylau_tally::message::say;
 
 /// The votes of a station, or of a whole file or sheet.

@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{count_apart, take_out_repeat};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
+use saylau_draft::request::DraftKind;
 use saylau_draft::words::near::folded_words;
 use saylau_draft::words::votes::is_way_of_voting;
 use saylau_draft::words::wording::quoted_names;

@@ -7,12 +7,11 @@ use saylau_columns::words::year_of;
 use saylau_draft::ask::common::{
     add_constituencies, count_apart, count_only, each_file_elects, each_sheet_alone, is_the_runoff, leave_out,
 };
-use saylau_draft::ask::doubt::{Doubt, Sign, both_counted};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::ask::doubt::both_counted;
+use saylau_draft::ask::{Answer, Argument, Check, Doubt, Ledger, Sign};
+use saylau_draft::request::choices::is_one_contest;
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{DraftChoices, DraftKind, Request, RowFilter};
 use saylau_draft::words::choices::has_yes;
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{names_place, number_of, office, sounds_like_motion, without_stage};

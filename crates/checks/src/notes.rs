@@ -3,8 +3,7 @@
 
 use std::cell::{Cell, OnceCell};
 
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::side_tables::lists::List;
 use saylau_draft::words::choices::is_sentence;

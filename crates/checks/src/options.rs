@@ -1,9 +1,7 @@
 //! Finds options that may have been meant to reach further, on ballots and in totals alike.
 
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check};
-use saylau_draft::request::filters::RowFilter;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::ask::{Argument, Check, Ledger};
+use saylau_draft::request::{Hints, RowFilter};
 use saylau_sheets::alike::fold;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;

@@ -1,8 +1,7 @@
 //! Checks that the names of one vote meet each other. Where they fall into sets that share no place, there are several
 //! ballot papers.
 
-use saylau_draft::ask::doubt::{Doubt, Evidence};
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Doubt, Evidence};
 use saylau_draft::words::near::is_short_for;
 use saylau_draft::words::votes::is_remote_voting;
 use saylau_draft::words::wording::quoted_names;

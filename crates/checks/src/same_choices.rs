@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::add_up;
 use saylau_draft::ask::doubt::kept_apart;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Check, Remark};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::ask::{Check, Ledger, Remark};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::forms::is_transliterated;
 use saylau_draft::words::near::is_short_for;
 use saylau_draft::words::notes::split_remark;

@@ -4,13 +4,11 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::begins_total;
 use saylau_draft::ask::common::{no_votes, skip_rows};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::{RowFilter, filter_option, leaves_out};
-use saylau_draft::source;
-use saylau_draft::source::heads::Head;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
+use saylau_draft::request::filters::{filter_option, leaves_out};
+use saylau_draft::request::{Request, RowFilter};
 use saylau_draft::source::rows::{Division, Kind, Stray};
+use saylau_draft::source::{self, Head};
 use saylau_draft::words::choices::is_personal_name;
 use saylau_draft::words::wording::range;
 use saylau_draft::words::{Spoilt, answer, has, is_marked, is_unknown_name, suggested_role};

@@ -1,8 +1,7 @@
 //! Checks whether a table was read the wrong way round, with its candidates for places or voters. It adds up either way.
 
 use saylau_columns::words::Account;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check, Remark};
+use saylau_draft::ask::{Argument, Check, Ledger, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{are_people, is_personal_name, role};
 use saylau_draft::words::votes::{heads_votes, names_part, names_unit};

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::{add_parts, keep_apart};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check};
+use saylau_draft::ask::{Argument, Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{has_yes, is_personal_name, role};
 use saylau_draft::words::near::may_be_same_name;

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::year_of;
 use saylau_draft::ask::common::leave_out;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Check};
+use saylau_draft::ask::{Answer, Check, Ledger};
 use saylau_draft::law::Tally;
 use saylau_draft::words::choices::{counts_invalid, is_personal_name};
 use saylau_draft::words::figures::{digit_runs, leading_figure, station_number};

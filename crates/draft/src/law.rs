@@ -13,8 +13,7 @@ use saylau_tally::text::{Id, Text};
 
 use crate::election;
 use crate::election::contest::{CONTEST, contest};
-use crate::request::Request;
-use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::{DraftChoices, DraftKind, Request};
 use crate::words::choices::role;
 use crate::words::{answer, sum};
 

@@ -17,36 +17,19 @@
 //! # Ok::<(), saylau_inspect::TallyError>(())
 //! ```
 
-#[doc(hidden)]
-pub use saylau_draft::ask;
 mod explain;
 mod plan;
 mod released;
 mod texts;
 
 #[doc(hidden)]
-pub use self::plan::continued;
-#[doc(hidden)]
-pub use self::plan::plan;
-pub use self::released::Proven;
-pub use self::released::Settled;
-pub use self::released::Tally;
-pub use self::released::draft;
-pub use self::released::forms::Form;
-pub use self::released::forms::Turned;
-#[doc(hidden)]
-pub use self::released::inspect::View;
+pub use self::plan::{continued, plan};
+pub use self::released::forms::{Form, Turned};
 pub use self::released::inspect::inspect;
 #[doc(hidden)]
-pub use self::released::inspect::view;
-pub use self::released::inspected::Contradiction;
-pub use self::released::inspected::Inspected;
-pub use self::released::inspected::OddRow;
-pub use self::released::inspected::OddRows;
-pub use self::released::inspected::Unnamed;
-pub use self::released::settled;
-pub use self::released::sheets_with_votes;
-pub use self::released::tally;
+pub use self::released::inspect::{View, view};
+pub use self::released::inspected::{Contradiction, Inspected, OddRow, OddRows, Unnamed};
+pub use self::released::{Proven, Settled, Tally, draft, settled, sheets_with_votes, tally};
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};
@@ -58,25 +41,14 @@ pub use saylau_draft::amend::lapsed::lapse_warning;
 pub use saylau_draft::amend::list_settings::with_list_settings;
 #[doc(hidden)]
 pub use saylau_draft::amend::plan::Plan;
-pub use saylau_draft::ask::error::DraftError;
-pub use saylau_draft::ask::error::TallyError;
+#[doc(hidden)]
+pub use saylau_draft::ask;
+pub use saylau_draft::ask::error::{DraftError, TallyError};
 pub use saylau_draft::election::Draft;
-pub use saylau_draft::election::beginning::Beginning;
-pub use saylau_draft::election::beginning::NewContest;
-pub use saylau_draft::election::beginning::NewMember;
-pub use saylau_draft::election::beginning::NewOption;
-pub use saylau_draft::election::beginning::NewStation;
-pub use saylau_draft::election::beginning::Signatories;
+pub use saylau_draft::election::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 #[doc(hidden)]
 pub use saylau_draft::election::members::Members;
-#[doc(hidden)]
-pub use saylau_draft::request::ByProfile;
-#[doc(hidden)]
-pub use saylau_draft::request::Purpose;
-#[doc(hidden)]
-pub use saylau_draft::request::Request;
-pub use saylau_draft::request::choices::DraftChoices;
-pub use saylau_draft::request::choices::DraftKind;
+pub use saylau_draft::request::choices::{DraftChoices, DraftKind};
 #[doc(hidden)]
 pub use saylau_draft::request::controls::Controls;
 #[doc(hidden)]
@@ -84,36 +56,23 @@ pub use saylau_draft::request::decisions::Decisions;
 #[doc(hidden)]
 pub use saylau_draft::request::filters::RowFilter;
 #[doc(hidden)]
-pub use saylau_draft::request::hints::Hints;
-#[doc(hidden)]
-pub use saylau_draft::request::hints::Voters;
+pub use saylau_draft::request::hints::{Hints, Voters};
 #[doc(hidden)]
 pub use saylau_draft::request::levels::Levels;
-pub use saylau_draft::request::opening::BYTES;
-pub use saylau_draft::request::opening::InspectOptions;
+pub use saylau_draft::request::opening::{BYTES, InspectOptions};
 pub use saylau_draft::request::profiles::Profile;
 #[doc(hidden)]
-pub use saylau_draft::shown::Shown;
+pub use saylau_draft::request::{ByProfile, Purpose, Request};
 #[doc(hidden)]
-pub use saylau_draft::shown::ShownColumn;
-#[doc(hidden)]
-pub use saylau_draft::shown::ShownRow;
-#[doc(hidden)]
-pub use saylau_draft::shown::ShownRows;
+pub use saylau_draft::shown::{Shown, ShownColumn, ShownRow, ShownRows};
 pub use saylau_draft::source::export::FileRead;
 #[doc(hidden)]
 pub use saylau_draft::source::files::is_clutter;
 #[doc(hidden)]
-pub use saylau_draft::source::first_rows::FirstRows;
+pub use saylau_draft::source::first_rows::{FirstRows, first_rows};
 #[doc(hidden)]
-pub use saylau_draft::source::first_rows::first_rows;
-#[doc(hidden)]
-pub use saylau_draft::source::results::is_result;
-#[doc(hidden)]
-pub use saylau_draft::source::results::results_in;
-pub use saylau_draft::source::roles::Layout;
-pub use saylau_draft::source::roles::Roles;
-pub use saylau_draft::source::roles::Why;
+pub use saylau_draft::source::results::{is_result, results_in};
+pub use saylau_draft::source::roles::{Layout, Roles, Why};
 #[doc(hidden)]
 pub use saylau_statement::compile::law_toml;
 #[doc(hidden)]

@@ -1,7 +1,6 @@
 //! Checks that the votes against a motion are counted against it.
 
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::words::{Spoilt, answer, is_all};
 use saylau_guess::propose::ballots::BallotSet;
 use saylau_statement::compile::visible;

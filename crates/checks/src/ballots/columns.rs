@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_columns::words::Word;
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::law::Tally;
 use saylau_draft::words::wording::value_counts;
 use saylau_draft::words::{self, Spoilt};

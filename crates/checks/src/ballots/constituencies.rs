@@ -4,9 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 use saylau_draft::ask::common::{add_constituencies, add_up, count_only, each_file_elects, each_sheet_alone};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
+use saylau_draft::request::DraftKind;
 use saylau_guess::propose::ballots::contests::{Contest, Election, ONLY_CONSTITUENCY, Part, Vote};
 use saylau_guess::propose::ballots::names::Meaning;
 use saylau_guess::propose::ballots::table::{ALL, NEARLY_ALL};

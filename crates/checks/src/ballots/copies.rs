@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::leave_out;
-use saylau_draft::ask::doubt::{Evidence, both_counted};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::doubt::both_counted;
+use saylau_draft::ask::{Answer, Argument, Check, Evidence, Ledger};
 use saylau_draft::source::files::are_the_same_bytes;
 use saylau_guess::propose::ballots::BallotSet;
 use saylau_guess::propose::sample::FileSet;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use saylau_draft::ask::common::each_sheet_alone;
 use saylau_draft::ask::{Answer, Argument, Check};
 use saylau_draft::election::Draft;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::DraftKind;
 use saylau_draft::words::count_distinct;
 use saylau_guess::propose::ballots::BallotSet;
 use saylau_guess::propose::{BallotContext, Stop, typed_lists};

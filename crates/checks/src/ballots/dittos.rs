@@ -4,10 +4,9 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::{lack_contest, skip_rows};
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger};
+use saylau_draft::request::RowFilter;
+use saylau_draft::request::filters::filter_option;
 use saylau_draft::words::is_ditto;
 use saylau_guess::propose::BallotContext;
 use saylau_guess::propose::ballots::BallotSet;

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Check};
+use saylau_draft::ask::{Answer, Check, Ledger};
 use saylau_draft::law::Tally;
 use saylau_draft::words::choices::{counts_invalid, role};
 use saylau_draft::words::sum;

@@ -20,8 +20,7 @@ pub mod votes;
 mod weights;
 
 use saylau_draft::ask::common::may_be_runoff;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{has_capitals, is_personal_name};
 use saylau_draft::words::figures::first_number;

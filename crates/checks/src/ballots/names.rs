@@ -4,12 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_cvr::ballot::folded;
 use saylau_draft::ask::common::{counted_as_blank, is_not_counted, no_votes, skip_rows};
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger};
 use saylau_draft::law::{Law, Tally};
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{Request, RowFilter};
 use saylau_draft::words::choices::{is_written_as_name, may_be_nominee, role};
 use saylau_draft::words::near::meant_by;
 use saylau_draft::words::wording::range;

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_columns::words::Word;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::words::choices::{is_full_name, role};
 use saylau_draft::words::near::is_sure_spelling;
 use saylau_draft::words::wording::quoted_names;

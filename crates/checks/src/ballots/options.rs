@@ -1,7 +1,6 @@
 //! Checks that `--invalid` and `--same` reach the ballots that they name.
 
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::words::{has_digit, is_marked, match_key, repeated};
 use saylau_guess::propose::ballots::BallotSet;
 use saylau_guess::propose::ballots::names::Meaning;

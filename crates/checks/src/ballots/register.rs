@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::source::heads::Head;
+use saylau_draft::ask::{Check, Ledger};
+use saylau_draft::source::Head;
 use saylau_guess::open::members::weights;
 use saylau_guess::propose::sample::FileSet;
 use saylau_statement::compile::visible;

@@ -3,10 +3,8 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::skip_rows;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::filters::RowFilter;
-use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
+use saylau_draft::request::{InspectOptions, RowFilter};
 use saylau_draft::side_tables::lists::List;
 use saylau_draft::side_tables::roll;
 use saylau_draft::words::match_key;

@@ -2,11 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::Check;
 use saylau_draft::ask::error::stray_quote;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::request::Request;
-use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::ask::{Check, Ledger};
+use saylau_draft::request::{InspectOptions, Request};
 use saylau_draft::source;
 use saylau_draft::words::wording::file_name;
 use saylau_guess::propose::ballots::BallotSet;

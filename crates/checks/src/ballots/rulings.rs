@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::Word;
 use saylau_draft::ask::common::{counted_in_favour, skip_rows};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{DraftChoices, DraftKind, RowFilter};
 use saylau_draft::source::rows::Stray;
 use saylau_draft::words::choices::{heads_status, is_sentence};
 use saylau_draft::words::notes::{Ruling, heads_remarks, is_trivial};

@@ -1,8 +1,7 @@
 //! Holds the ballots of a file against the total below them.
 
-use saylau_draft::ask::Check;
 use saylau_draft::ask::common::{as_counted, correct_file};
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::words::wording::file_name;
 use saylau_guess::propose::ballots::BallotSet;

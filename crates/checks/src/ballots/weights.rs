@@ -1,8 +1,7 @@
 //! Checks the numbers beside ballots: they may be weights that are not applied, or be applied and be none.
 
 use saylau_draft::ask::common::{are_weights, may_be_weights};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::words;
 use saylau_draft::words::figures::weight_in;
 use saylau_guess::propose::ballots::BallotSet;

@@ -13,13 +13,9 @@ use std::collections::BTreeSet;
 
 use saylau_cvr::ballot::folded;
 use saylau_cvr::describe::FileContest;
-use saylau_draft::ask::doubt::Doubt;
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
-use saylau_draft::source;
-use saylau_draft::source::heads::Head;
+use saylau_draft::ask::{Doubt, DraftError, Ledger};
+use saylau_draft::request::{DraftKind, Request};
+use saylau_draft::source::{self, Head};
 use saylau_draft::words::choices::names_the_choice;
 use saylau_draft::words::is_marked;
 use saylau_guess::open::long::LongFile;

@@ -1,8 +1,7 @@
 //! Finds columns beside a motion that may say whose answer counts.
 
 use saylau_columns::words::Word;
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::law::Law;
 use saylau_draft::request::Request;
 use saylau_draft::words::{answer, has};

@@ -4,11 +4,10 @@ use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_draft::ask::common::{as_counted, skip_rows};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Check};
+use saylau_draft::ask::{Answer, Check, Ledger};
 use saylau_draft::law::Law;
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{Request, RowFilter};
 use saylau_draft::words::choices::role;
 use saylau_draft::words::{Spoilt, count_distinct, has_digit, is_named, suggested_role};
 use saylau_guess::propose::runoff::Runoff;

@@ -4,11 +4,8 @@ use std::collections::BTreeSet;
 
 use saylau_cvr::boxes::is_slip;
 use saylau_draft::ask::common::{add_parts, keep_apart};
-use saylau_draft::ask::doubt::{Doubt, Sign};
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::ask::{Answer, Argument, Doubt, DraftError, Ledger, Sign};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::votes::{are_parts_of_vote, may_name_vote};
 use saylau_draft::words::wording::{quoted_names, range};
 use saylau_draft::words::{Spoilt, choice_key, has, is_marked};

@@ -3,11 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{may_name_votes, parts_ballots};
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::votes::{heads_motions, heads_units, may_name_vote};
 use saylau_draft::words::{Spoilt, has, is_address, is_all, is_ditto, suggested_role};
 use saylau_guess::propose::sample::cells::{is_answer, may_be_title};

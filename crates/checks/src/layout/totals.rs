@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::slice::from_ref;
 
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger, Remark};
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::choices::{is_one_name, is_personal_name, is_position};
 use saylau_draft::words::figures::opening_figure;
 use saylau_draft::words::wording::range;

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::may_be_weights;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check, Remark};
+use saylau_draft::ask::{Argument, Check, Ledger, Remark};
 use saylau_draft::law::Law;
 use saylau_draft::request::Request;
 use saylau_draft::words::figures::{ONE_VOTE, could_weigh, weight_in, without_common_unit};

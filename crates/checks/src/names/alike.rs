@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::words::choices::{is_personal_name, role};
 use saylau_draft::words::near::{
     differ_by_initials, differ_by_label, folded_words, in_brackets, is_cut, is_one_slip, may_be_local_spelling,

@@ -3,8 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check};
+use saylau_draft::ask::{Argument, Check, Ledger};
 use saylau_draft::words::choices::is_personal_name;
 use saylau_draft::words::forms::{are_initials_of, have_same_initials, is_declined, is_transliterated, share_surname};
 use saylau_tally::message::say;

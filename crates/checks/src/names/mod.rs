@@ -10,10 +10,9 @@ mod short;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{add_parts, keep_apart};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::law::{Law, Tally};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{AGAINST_ALL, is_account_name, is_personal_name, role, stands_for_others};
 use saylau_draft::words::near::{is_short_for, meant_by};
 use saylau_draft::words::neighbours::near_names;

@@ -2,7 +2,7 @@
 
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::{Word, account, has_total, hints_at_account};
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::DraftKind;
 use saylau_draft::words::choices::{has_capitals, is_account_name, is_full_name, is_mostly_known, is_sentence, role};
 use saylau_draft::words::votes::{may_name_vote, names_part};
 use saylau_draft::words::{self, abbreviates, has_any, is_any, sum};

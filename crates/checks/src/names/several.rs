@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::keep_apart;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
+use saylau_draft::request::DraftKind;
 use saylau_draft::words::choices::{bare_name, is_personal_name};
 use saylau_draft::words::figures::first_number;
 use saylau_draft::words::{has, repeated, sum};

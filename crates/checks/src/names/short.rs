@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::words::choices::{bare_name, is_personal_name, role};
 use saylau_draft::words::near::{differ_by_initials, folded_words, is_short_for};
 use saylau_draft::words::{count_distinct, is_all};

@@ -2,10 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::doubt::Sign;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Ledger, Sign};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::has_yes;
 use saylau_draft::words::header_role;
 use saylau_draft::words::votes::sounds_like_motion;

@@ -2,11 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::Check;
 use saylau_draft::ask::common::{add_constituencies, add_parts, count_apart, keep_apart};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Check, Ledger};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::role;
 use saylau_draft::words::times::days_in;
 use saylau_guess::propose::totals::reading::TableReading;

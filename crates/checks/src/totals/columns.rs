@@ -2,11 +2,8 @@
 //! `--strict`.
 
 use saylau_draft::ask::common::{add_parts, correct_file, counted_in_favour, keep_apart, no_votes};
-use saylau_draft::ask::doubt::{Doubt, Sign};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, Doubt, Ledger, Remark, Sign};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::{abstains, heads_status};
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{heads_rejection, heads_units};

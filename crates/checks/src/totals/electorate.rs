@@ -1,8 +1,7 @@
 //! Checks the voters that a quorum rests on.
 
 use saylau_draft::ask::common::{add_parts, may_be_further_voters};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::words::votes::names_box;
 use saylau_draft::words::wording::{quoted_names, range};

@@ -5,11 +5,10 @@ use std::collections::BTreeSet;
 
 use saylau_columns::cell::has_only_digits;
 use saylau_draft::ask::common::{copy_invalid, count_only, is_the_runoff, leave_out};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::law::Tally;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use saylau_draft::request::choices::is_one_contest;
+use saylau_draft::request::{DraftChoices, DraftKind, Request};
 use saylau_draft::source::File;
 use saylau_draft::words::choices::{has_capitals, role};
 use saylau_draft::words::wording::{file_name, sanitized};

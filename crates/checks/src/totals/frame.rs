@@ -1,8 +1,7 @@
 //! Checks the figures above and below a table: they may be further votes, or show that it lacks a row.
 
 use saylau_columns::headers::{self, Says};
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{is_head_count, may_be_line, role};
 use saylau_draft::words::{has, has_any, has_digit, header_role, is_all, sum, whole_number};

@@ -3,11 +3,9 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::{correct_file, lack_contest};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::ask::{Argument, Check, Ledger, Remark};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{DraftChoices, DraftKind, Request, RowFilter};
 use saylau_draft::words::choices::{has_capitals, is_full_name, is_protocol_line, role};
 use saylau_draft::words::wording::sanitized;
 use saylau_draft::words::{has_digit, sum};

@@ -4,8 +4,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::counted_as_blank;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::is_sentence;
 use saylau_draft::words::wording::sanitized;

@@ -1,10 +1,8 @@
 //! Checks whether the label of a place says that its figures are no further votes.
 
 use saylau_draft::ask::common::{as_counted, correct_file};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::RowFilter;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
+use saylau_draft::request::{Request, RowFilter};
 use saylau_draft::words::notes::split_remark;
 use saylau_draft::words::times::days_in;
 use saylau_draft::words::{count_distinct, has, has_any, has_digit, is_all, is_any};

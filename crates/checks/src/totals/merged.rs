@@ -4,12 +4,9 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{add_parts, each_sheet_alone, may_name_votes};
-use saylau_draft::ask::doubt::{Doubt, Sign};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::ask::{Argument, Check, Doubt, Ledger, Sign};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{DraftKind, Request, RowFilter};
 use saylau_draft::words::choices::{has_yes, role};
 use saylau_draft::words::votes::{heads_units, is_way_of_voting, names_place};
 use saylau_draft::words::wording::{quoted_names, range};

@@ -34,13 +34,11 @@ mod ways;
 pub(crate) mod wholes;
 mod worded;
 
-use saylau_draft::ask::Check;
-use saylau_draft::ask::error::{DraftError, refused};
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::error::refused;
+use saylau_draft::ask::{Check, DraftError, Ledger};
 use saylau_draft::law::Law;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, is_one_contest};
-use saylau_draft::request::hints::Hints;
+use saylau_draft::request::choices::is_one_contest;
+use saylau_draft::request::{DraftChoices, Hints, Request};
 use saylau_guess::propose::totals::reading::TableReading;
 use saylau_guess::propose::totals::sheets::are_places;
 use saylau_guess::state::OpenTable;

@@ -3,12 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{add_parts, add_up, correct_file, count_apart, keep_apart};
-use saylau_draft::ask::doubt::{Doubt, Evidence, Sign};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Doubt, Evidence, Ledger, Sign};
 use saylau_draft::law::Tally;
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{Request, RowFilter};
 use saylau_draft::words::tallies::outcome;
 use saylau_draft::words::votes::{heads_motions, is_way_of_voting};
 use saylau_draft::words::wording::{quoted_names, range};

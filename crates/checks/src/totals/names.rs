@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::no_votes;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::law::Tally;
 use saylau_draft::request::{Purpose, Request};
 use saylau_draft::words::answer;

@@ -4,8 +4,7 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check};
+use saylau_draft::ask::{Argument, Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::source::Row;
 use saylau_draft::words::choices::is_sentence;

@@ -5,11 +5,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{is_not_counted, is_on_the_paper, no_votes};
-use saylau_draft::ask::doubt::{Doubt, Evidence};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, Doubt, Evidence, Ledger, Remark};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::{
     abstains, has_capitals, is_full_name, is_mostly_known, is_personal_name, is_verb_form, names_station, role,
 };

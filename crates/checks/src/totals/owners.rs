@@ -3,9 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::choices::is_personal_name;
 use saylau_draft::words::has;
 use saylau_draft::words::votes::{may_name_vote, names_place};

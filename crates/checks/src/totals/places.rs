@@ -4,11 +4,8 @@ use std::collections::BTreeSet;
 
 use saylau_columns::numbering::Numbering;
 use saylau_draft::ask::common::leave_out;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
-use saylau_draft::request::filters::RowFilter;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
+use saylau_draft::request::{DraftKind, Request, RowFilter};
 use saylau_draft::words::wording::{joined, sanitized};
 use saylau_draft::words::{has, sum};
 use saylau_guess::propose::totals::accounts::row_sum;

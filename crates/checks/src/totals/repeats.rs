@@ -2,9 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::Check;
 use saylau_draft::ask::common::may_be_summary;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::words::choices::role;
 use saylau_draft::words::votes::names_place;
 use saylau_draft::words::{are_distinct, is_all, repeated};

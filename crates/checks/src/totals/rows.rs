@@ -5,10 +5,9 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 use saylau_draft::ask::common::no_votes;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::{RowFilter, filter_option};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
+use saylau_draft::request::filters::filter_option;
+use saylau_draft::request::{Request, RowFilter};
 use saylau_draft::words::choices::is_sentence;
 use saylau_draft::words::figures::{digit_runs, is_figure};
 use saylau_draft::words::{Spoilt, has, has_digit, is_address};

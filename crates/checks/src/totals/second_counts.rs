@@ -3,9 +3,8 @@
 use std::hash::Hash;
 
 use rustc_hash::FxHashMap;
-use saylau_draft::ask::Check;
-use saylau_draft::ask::doubt::{Evidence, both_counted};
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::doubt::both_counted;
+use saylau_draft::ask::{Check, Evidence, Ledger};
 use saylau_draft::words::figures::first_number;
 use saylau_draft::words::votes::{names_box, names_place};
 use saylau_draft::words::{consists_of, has, has_digit, header_role, is_all, place_key, whole_number};

@@ -1,8 +1,7 @@
 //! Finds votes that a lost or a stray separator has turned into a note.
 
 use saylau_columns::cell::has_only_digits;
-use saylau_draft::ask::Check;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::words::choices::has_capitals;
 use saylau_draft::words::figures::digit_runs;
 use saylau_draft::words::times::names_day;

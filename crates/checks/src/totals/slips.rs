@@ -1,8 +1,7 @@
 //! Finds mistyped figures that changed the reading of a short table, so that the engine never sees them.
 
 use saylau_draft::ask::common::{correct_file, no_votes};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::words::choices::{is_full_name, is_personal_name};
 use saylau_draft::words::figures::{digit_runs, is_figure, opening_figure, without_words};
 use saylau_draft::words::votes::{heads_units, heads_way};

@@ -2,8 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use saylau_draft::ask::common::correct_file;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::words::wording::range;
 use saylau_draft::words::{has, sum};

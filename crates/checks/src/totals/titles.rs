@@ -1,9 +1,7 @@
 //! Doubts whether stacked tables or files are places or votes, where their titles do not bear the reading out.
 
 use saylau_draft::ask::common::{add_parts, keep_apart};
-use saylau_draft::ask::doubt::{Doubt, Sign};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Argument, Check};
+use saylau_draft::ask::{Argument, Check, Doubt, Ledger, Sign};
 use saylau_draft::request::Request;
 use saylau_draft::words::is_named;
 use saylau_draft::words::votes::names_place;

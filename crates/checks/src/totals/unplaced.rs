@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
-use saylau_draft::ask::Answer;
 use saylau_draft::ask::common::{add_up, as_counted, leave_out};
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Answer, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::words::figures::station_number;
 use saylau_draft::words::votes::{is_unnamed, names_box};

@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::{Word, year_of};
 use saylau_draft::ask::common::correct_file;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{is_mostly_known, role};
 use saylau_draft::words::figures::spells;

@@ -3,11 +3,8 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::{correct_file, keep_apart};
-use saylau_draft::ask::doubt::Sign;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark, Sign};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::votes::heads_way;
 use saylau_draft::words::wording::{quoted_names, range, sanitized};
 use saylau_draft::words::{has, has_any, has_digit, is_all, suggested_role, sum};

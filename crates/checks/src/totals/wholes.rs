@@ -4,10 +4,8 @@ use std::collections::BTreeSet;
 
 use saylau_columns::numbering::Numbering;
 use saylau_draft::ask::common::{keep_apart, skip_rows};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Answer, Argument, Check, Ledger};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::{has, has_digit, sum};
 use saylau_guess::propose::totals::columns::unnumbered_total;
 use saylau_guess::propose::totals::reading::{TableReading, label};

@@ -2,9 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::Check;
 use saylau_draft::ask::common::is_not_counted;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{is_no_vote, may_be_nominee};
 use saylau_draft::words::sum;

@@ -12,8 +12,7 @@ use toml_edit::{Table, value};
 
 use super::text::tables;
 use super::{Election, is_second};
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Check};
+use crate::ask::{Answer, Check, DraftError, TallyError};
 use crate::request::law::lacks_day;
 use crate::side_tables::lists::facts::{Facts, Withdrawal};
 use crate::side_tables::lists::{Candidate, List};

@@ -13,7 +13,8 @@ use toml_edit::{Array, Item, Table, value};
 
 use super::text::{number, tables};
 use super::{Election, is_second};
-use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::error::refused;
+use crate::ask::{DraftError, TallyError};
 use crate::side_tables::lists::List;
 use crate::words::match_key;
 use crate::words::votes::office;

@@ -11,7 +11,7 @@ use toml_edit::{Item, Table};
 
 use super::text::tables;
 use super::{Election, is_second};
-use crate::ask::error::TallyError;
+use crate::ask::TallyError;
 use crate::side_tables::lists::List;
 use crate::words::times::days_in;
 use crate::words::wording::quoted_names;

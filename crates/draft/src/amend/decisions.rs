@@ -12,7 +12,8 @@ use toml_edit::{Array, Table, value};
 
 use super::text::{day, name, tables};
 use super::{Election, is_second};
-use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::error::refused;
+use crate::ask::{DraftError, TallyError};
 use crate::request::Purpose;
 use crate::request::decisions::Decisions;
 use crate::words::match_key;

@@ -15,11 +15,8 @@ use saylau_tally::message::{Message, say};
 
 use super::Election;
 use crate::ask::common::{correct_file, is_on_the_paper};
-use crate::ask::error::TallyError;
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Argument, Check};
-use crate::request::Purpose;
-use crate::request::filters::RowFilter;
+use crate::ask::{Answer, Argument, Check, Ledger, TallyError};
+use crate::request::{Purpose, RowFilter};
 use crate::words::suggested_role;
 use crate::words::wording::{joined, quoted_names};
 

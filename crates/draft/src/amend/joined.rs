@@ -10,10 +10,10 @@ use toml_edit::{InlineTable, Item, Table, Value, value};
 use super::plan::Plan;
 use super::text::{ElectionText, inner, is_of_totals, name, number, tables};
 use super::{Election, is_same_file};
-use crate::ask::Check;
 use crate::ask::common::one_vote;
-use crate::ask::error::{DraftError, TallyError, refused};
-use crate::request::choices::DraftKind;
+use crate::ask::error::refused;
+use crate::ask::{Check, DraftError, TallyError};
+use crate::request::DraftKind;
 
 impl Election<'_> {
     /// Merges the party-list vote `lists` into this constituency vote and returns the combined plan.

@@ -15,8 +15,7 @@ use toml_edit::Table;
 use super::Election;
 use super::plan::Plan;
 use super::text::{ElectionText, name, tables, text_of};
-use crate::ask::Check;
-use crate::ask::error::TallyError;
+use crate::ask::{Check, TallyError};
 use crate::request::Request;
 
 /// The `[[notice]]` of `election.toml` that takes the place of a decision whose question is no longer asked.

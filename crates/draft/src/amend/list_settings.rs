@@ -14,8 +14,8 @@ use toml_edit::{Array, InlineTable, Item, Table, Value, value};
 use super::Election;
 use super::candidates::name;
 use super::text::{ElectionText, inner, number};
-use crate::ask::Argument;
-use crate::ask::error::{DraftError, TallyError, refused};
+use crate::ask::error::refused;
+use crate::ask::{Argument, DraftError, TallyError};
 use crate::words::choices::stands_for_others;
 
 impl Election<'_> {

@@ -39,11 +39,10 @@ use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_path
 use saylau_tally::message::{Message, say};
 use toml_edit::value;
 
-use self::plan::Plan;
+pub use self::plan::Plan;
 use self::text::ElectionText;
-use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::ledger::Ledger;
-use crate::ask::{Check, Remark};
+use crate::ask::error::refused;
+use crate::ask::{Check, DraftError, Ledger, Remark, TallyError};
 use crate::request::Request;
 use crate::request::decisions::Decisions;
 use crate::request::levels::Levels;

@@ -5,7 +5,8 @@ use saylau_tally::text::{Language, is_control};
 use toml_edit::{Item, value};
 
 use super::Election;
-use crate::ask::error::{TallyError, refused};
+use crate::ask::TallyError;
+use crate::ask::error::refused;
 
 impl Election<'_> {
     pub(super) fn enter_part(&mut self) -> Result<(), TallyError> {

@@ -8,9 +8,8 @@ use saylau_tally::message::say;
 
 use super::Election;
 use super::text::{ElectionText, name};
-use crate::ask::error::TallyError;
-use crate::ask::{Answer, Argument, Check};
-use crate::request::choices::DraftKind;
+use crate::ask::{Answer, Argument, Check, TallyError};
+use crate::request::DraftKind;
 use crate::words::has_any;
 
 /// How the identifier of a term's contest begins.

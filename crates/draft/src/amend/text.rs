@@ -7,7 +7,7 @@ use saylau_tally::message::Message;
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
 
-use crate::ask::error::DraftError;
+use crate::ask::DraftError;
 
 /// The keys of the arrays of tables that can be copied from one `election.toml` into another.
 const MERGEABLE_KEYS: [&str; 6] = ["contest", "source", "reading", "original", "assumption", "warning"];

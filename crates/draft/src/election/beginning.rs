@@ -11,7 +11,7 @@ use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::members::{Member, Members};
-use crate::request::choices::DraftKind;
+use crate::request::DraftKind;
 use crate::words::choices;
 
 /// The setup of an election before polling day: its ballot papers, stations and commission.

@@ -6,7 +6,7 @@ use saylau_statement::compile::{BallotOption, Contest, Rule, visible};
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
-use crate::request::choices::{DraftChoices, DraftKind};
+use crate::request::{DraftChoices, DraftKind};
 use crate::words::answer;
 
 /// The id of a contest that is the only one.

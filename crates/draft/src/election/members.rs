@@ -10,7 +10,7 @@ use saylau_tally::commission::{Commission, Role};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::public_key::PublicKey;
 
-use crate::request::opening::InspectOptions;
+use crate::request::InspectOptions;
 use crate::side_tables::lists::List;
 use crate::words::{self, has_any};
 

@@ -17,7 +17,7 @@ use saylau_statement::compile::{Election, Toml};
 use saylau_statement::{Assumed, Open};
 use saylau_tally::message::Message;
 
-use crate::request::choices::DraftChoices;
+use crate::request::DraftChoices;
 
 /// A drafted `election.toml`, and the names that its input files get in the election folder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

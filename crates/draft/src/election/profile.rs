@@ -11,7 +11,7 @@ use super::contest::{contest, paper};
 use super::{Draft, Stated};
 use crate::election;
 use crate::election::options::from_names;
-use crate::request::choices::DraftChoices;
+use crate::request::DraftChoices;
 use crate::request::profiles::Profile;
 use crate::source::folder::name_paths;
 

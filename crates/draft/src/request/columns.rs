@@ -5,8 +5,7 @@ use saylau_statement::{Role, role_names};
 use saylau_tally::message::Message;
 
 use super::choices::DraftChoices;
-use crate::ask::Check;
-use crate::ask::error::DraftError;
+use crate::ask::{Check, DraftError};
 
 /// What `--column` calls the headers of a table, where they name its motions.
 pub const HEADER: &str = "header";

@@ -7,8 +7,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::columns::resolve_positions;
-use crate::ask::Argument;
-use crate::ask::error::DraftError;
+use crate::ask::{Argument, DraftError};
 
 /// The `--skip` or `--only` option for the rows with `value` in column `at`.
 pub fn filter_option(headers: &[String], at: usize, value: &str, make: fn(&str, &str) -> RowFilter) -> Argument {

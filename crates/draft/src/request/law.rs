@@ -5,7 +5,7 @@ use saylau_tally::message::{Message, say};
 
 use super::choices::DraftKind;
 use super::{Purpose, Request};
-use crate::ask::error::DraftError;
+use crate::ask::DraftError;
 
 /// The error for a day that cannot be placed before or after the vote.
 pub(crate) fn lacks_day() -> DraftError {

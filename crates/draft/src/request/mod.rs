@@ -19,13 +19,13 @@ use saylau_ingest::grouped::Digests;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
 
-use self::choices::{DraftChoices, DraftKind};
+pub use self::choices::{DraftChoices, DraftKind};
 use self::controls::Controls;
 use self::decisions::Decisions;
-use self::filters::RowFilter;
-use self::hints::Hints;
+pub use self::filters::RowFilter;
+pub use self::hints::Hints;
 use self::levels::Levels;
-use self::opening::InspectOptions;
+pub use self::opening::InspectOptions;
 use self::profiles::Profile;
 
 /// The input files together with all the user's options.

@@ -8,7 +8,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::finding::{Code, Finding, Severity};
 
-use crate::ask::error::DraftError;
+use crate::ask::DraftError;
 
 macro_rules! shipped {
     ($($name:literal)*) => { &[$(($name, include_str!(concat!("../../profiles/", $name, ".toml")))),*] };

@@ -7,8 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_statement::Role;
 use saylau_tally::message::Message;
 
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Remark};
+use crate::ask::{Answer, Ledger, Remark};
 use crate::shown::summary::ColumnSummary;
 
 /// The explanation, for the user, of how files are read.

@@ -25,8 +25,8 @@ use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
 use super::roles::{Layout, Roles, Why};
-use crate::ask::error::DraftError;
-use crate::request::choices::DraftChoices;
+use crate::ask::DraftError;
+use crate::request::DraftChoices;
 use crate::request::columns::{ColumnOption, plain_headers};
 use crate::words::choices::{heads_status, names_the_choice};
 use crate::words::{header_role, is_all, is_flag, whole_number};

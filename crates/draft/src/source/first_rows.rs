@@ -5,7 +5,7 @@ use saylau_sheets::input::InputPath;
 
 use super::files;
 use super::heads::Head;
-use crate::request::opening::InspectOptions;
+use crate::request::InspectOptions;
 use crate::source;
 
 /// The number of rows in a preview.

@@ -31,7 +31,8 @@ use saylau_sheets::width::LONGEST_HEADER;
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
-use crate::request::opening::InspectOptions;
+pub use self::heads::Head;
+use crate::request::InspectOptions;
 
 /// How many bytes at the start of a file are used to detect its type.
 pub const HEAD_BYTES: u64 = 256 << 10;

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::election::Stated;
 use saylau_draft::election::beginning::to_csv;
+use saylau_draft::election::options::{from_names, name_numbers};
 use saylau_draft::election::originals::Originals;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::source::folder::name_paths;
 use saylau_draft::source::lines::defused;
 use saylau_reading::invariants::Misfit;
@@ -19,7 +20,6 @@ use super::election;
 use super::figures::Figures;
 use super::totals::contests::{Contest, lack_an_answer, state_contests};
 use crate::propose::totals::stations::Copied;
-use saylau_draft::election::options::{from_names, name_numbers};
 
 /// States the election of copied figures, and writes their CSV file. Each contest has an entry in `blanks`.
 pub(crate) fn from_copy(copy: &Figures, blanks: &[Option<usize>], choices: &DraftChoices) -> Stated {

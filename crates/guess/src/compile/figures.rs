@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::election::originals::Originals;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::{DraftChoices, Request};
 use saylau_draft::source::File;
 use saylau_draft::words::answer;
 use saylau_draft::words::choices::abstains;

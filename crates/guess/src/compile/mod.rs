@@ -13,7 +13,7 @@ pub mod source;
 pub mod totals;
 
 use saylau_draft::election;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_statement::compile::Election;
 use saylau_tally::message::Message;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::source::File;
 use saylau_draft::source::folder::{LISTED, free, own_folder};
 use saylau_sheets::input::InputPath;

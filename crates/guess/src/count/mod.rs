@@ -2,12 +2,10 @@
 
 pub mod totals;
 
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::{Answer, Check};
+use saylau_draft::ask::{Answer, Check, DraftError};
 use saylau_draft::election::originals::Originals;
 use saylau_draft::election::{Draft, Stated};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::{DraftChoices, Request};
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::DraftHints;
 use saylau_sheets::error::Error;

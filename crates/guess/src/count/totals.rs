@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use saylau_draft::ask::Check;
-use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{Check, DraftError, TallyError};
 use saylau_draft::request::Request;
 use saylau_draft::words::wording::in_sheet;
 use saylau_ingest::Loaded;

@@ -6,10 +6,9 @@ use std::sync::Arc;
 
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
-use saylau_draft::request::choices::DraftChoices;
-use saylau_draft::request::filters::RowFilter;
-use saylau_draft::request::opening::{InspectOptions, LONG_TABLE_SAMPLE_BYTES};
+use saylau_draft::request::opening::LONG_TABLE_SAMPLE_BYTES;
 use saylau_draft::request::profiles::with_display_names;
+use saylau_draft::request::{DraftChoices, InspectOptions, RowFilter};
 use saylau_draft::source::export::{Export, has_stated_choice};
 use saylau_draft::source::{File, HEAD_BYTES, files, is_markup, read_head, read_sample, sheets, wanted};
 use saylau_reading::{Grid, grid};

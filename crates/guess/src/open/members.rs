@@ -3,7 +3,7 @@
 
 use saylau_columns::headers::counts_votes;
 use saylau_columns::words::Word;
-use saylau_draft::source::heads::Head;
+use saylau_draft::source::Head;
 use saylau_draft::source::rows::MIN_BALLOTS;
 use saylau_draft::words::choices::{is_personal_name, names_the_choice};
 use saylau_draft::words::figures::could_weigh;

@@ -10,10 +10,8 @@ pub mod vote_names;
 
 use std::collections::BTreeSet;
 
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::{Answer, Check};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::hints::Hints;
+use saylau_draft::ask::{Answer, Check, DraftError, TallyError};
+use saylau_draft::request::{DraftChoices, DraftKind, Hints};
 use saylau_statement::{DraftRule, Paper};
 use saylau_tally::law::Edition;
 use saylau_tally::message::Message;

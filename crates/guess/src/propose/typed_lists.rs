@@ -3,10 +3,9 @@
 
 use saylau_columns::column::is_mark;
 use saylau_cvr::describe::FileContest;
-use saylau_draft::ask::Check;
 use saylau_draft::ask::common::how_many_votes;
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::ask::{Check, DraftError};
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::heads_weight;
 use saylau_ingest::Loaded;
 use saylau_reading::column::{Column, Groups, Kind};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::count_distinct;
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{elected_body, number_of, office};

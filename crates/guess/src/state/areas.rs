@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{may_be_line, names_station, role};
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{constituency_numbers, heads_units, number_of};

@@ -1,11 +1,9 @@
 //! Applies the user's `--column` options to a table. A column gets the role that it is given, or the command fails and
 //! says why.
 
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::{Argument, Check};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::ask::{Argument, Check, DraftError};
 use saylau_draft::request::columns::ColumnOption;
-use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::{DraftChoices, RowFilter};
 use saylau_draft::words::is_address;
 use saylau_draft::words::wording::quoted_names;
 use saylau_reading::column::{Column, Figure, Kind};

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::source::File;
 use saylau_draft::words::votes::{heads_motions, heads_units, may_name_vote};
 use saylau_draft::words::wording::sanitized;

@@ -19,9 +19,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use saylau_columns::words;
-use saylau_draft::ask::error::{TallyError, stray_quote};
-use saylau_draft::request::choices::DraftChoices;
-use saylau_draft::request::opening::{BYTES, InspectOptions};
+use saylau_draft::ask::TallyError;
+use saylau_draft::ask::error::stray_quote;
+use saylau_draft::request::opening::BYTES;
+use saylau_draft::request::{DraftChoices, InspectOptions};
 use saylau_draft::source::export::Export;
 use saylau_draft::source::{File, Row};
 use saylau_reading::column::{Column, Groups, Kind};

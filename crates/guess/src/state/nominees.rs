@@ -1,7 +1,7 @@
 //! Recognises a table with a row for each candidate, whose headers do not say where the votes are: `Name,Result`, or
 //! `Candidate,Box 1,Box 2`. The guesser would take its rows for ballots or places as readily.
 
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{counts_invalid, names_station};
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::may_name_vote;

@@ -3,12 +3,10 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::ask::Argument;
-use saylau_draft::ask::error::{DraftError, refused};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::filters::{RowFilter, leaves_out};
-use saylau_draft::request::hints::Hints;
+use saylau_draft::ask::error::refused;
+use saylau_draft::ask::{Argument, DraftError};
+use saylau_draft::request::filters::leaves_out;
+use saylau_draft::request::{DraftChoices, DraftKind, Hints, Request, RowFilter};
 use saylau_draft::source::{File, sheets};
 use saylau_draft::words::choices::{AGAINST_ALL, counts_invalid, is_no_vote};
 use saylau_draft::words::wording::{sanitized, value_counts};

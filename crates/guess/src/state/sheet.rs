@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::Argument;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::wording::quoted_names;
 use saylau_reading::grid::Class;
 use saylau_reading::{Grid, Table};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::{choices, is_all, is_any};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Groups, Kind};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::repeat_n;
 
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{are_people, is_personal_name, role};
 use saylau_draft::words::near::in_brackets;
 use saylau_draft::words::votes::{heads_way, may_name_vote};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_checks::layout::is_titled;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::shown::summary::ColumnSummary;
 use saylau_draft::shown::{Shown, ShownColumn};
 use saylau_draft::words::wording::{EXAMPLES, joined, quoted_names, truncated};

@@ -7,7 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_checks::totals::percentages::missing_votes;
 use saylau_checks::totals::sums::excessive_total;
 use saylau_draft::ask::Argument;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::wording::{column_names, first_few, joined, sanitized};
 use saylau_guess::propose::totals::reading::TableReading;
 use saylau_guess::state::columns::{column_word, role_of};

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::column::Column;
 use saylau_draft::ask::Argument;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::shown::summary::ColumnSummary;
 use saylau_draft::shown::{Shown, ShownColumn};
 use saylau_draft::source::export::{Export, Members};

@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use saylau_columns::column::is_mark;
 use saylau_draft::ask::common::{correct_file, count_only, leave_out, weighted_voters};
 use saylau_draft::ask::{Answer, Argument};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::{DraftChoices, DraftKind, RowFilter};
 use saylau_draft::words::choices::{
     abstains, are_people, has_capitals, is_personal_name, is_protocol_line, names_station, role,
 };

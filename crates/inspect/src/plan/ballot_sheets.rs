@@ -1,11 +1,9 @@
 //! Plans a society's workbook with ballots on several sheets. As tables, the sheets show whether they are one vote, but
 //! only the reader of ballots tells a ballot from a signature or a sum.
 
-use saylau_draft::amend::Election;
-use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::{Election, Plan};
 use saylau_draft::ask::common::{add_up, each_sheet_alone};
-use saylau_draft::ask::error::TallyError;
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Ledger, TallyError};
 use saylau_draft::request::Request;
 use saylau_draft::source::rows::Stray;
 use saylau_guess::propose::totals::reading::TableReading;

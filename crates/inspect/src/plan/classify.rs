@@ -1,15 +1,11 @@
 //! Sorts tables into those of results, registers, and those that are not counted.
 
 use saylau_draft::ask::common::leave_out;
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::{Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::ask::{Check, DraftError, Remark, TallyError};
 use saylau_draft::request::columns::HEADER;
-use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::request::{DraftChoices, InspectOptions, Request};
 use saylau_draft::source::export::Export;
-use saylau_draft::source::heads::Head;
-use saylau_draft::source::wanted;
+use saylau_draft::source::{Head, wanted};
 use saylau_draft::words::choices::counts_invalid;
 use saylau_draft::words::wording::{file_name, sanitized};
 use saylau_draft::words::{has, heads_blank};

@@ -2,13 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::amend::Election;
-use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::{Election, Plan};
 use saylau_draft::ask::{Answer, Argument};
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::RowFilter;
-use saylau_draft::source::heads::Head;
-use saylau_draft::source::{sheets, wanted};
+use saylau_draft::request::{Request, RowFilter};
+use saylau_draft::source::{Head, sheets, wanted};
 use saylau_draft::words::choices::role;
 use saylau_draft::words::wording::sanitized;
 use saylau_draft::words::{Spoilt, has, suggested_role, whole_number};

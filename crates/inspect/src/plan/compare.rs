@@ -1,6 +1,6 @@
 //! Compares the figures of two readings of the same files.
 
-use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::Plan;
 use saylau_guess::count::totals::expected_votes;
 use saylau_guess::propose::totals::reading::TableReading;
 use saylau_tally::count::{Account, Count};

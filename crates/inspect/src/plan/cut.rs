@@ -2,11 +2,9 @@
 
 use saylau_columns::words::is_signature;
 use saylau_draft::ask::common::{add_up, each_sheet_alone};
-use saylau_draft::ask::doubt::{Sign, added_up, kept_apart};
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::{Argument, Check, Remark};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::ask::doubt::{added_up, kept_apart};
+use saylau_draft::ask::{Argument, Check, DraftError, Remark, Sign, TallyError};
+use saylau_draft::request::{DraftChoices, DraftKind, Request};
 use saylau_draft::source::File;
 use saylau_draft::words::has;
 use saylau_draft::words::votes::{has_office, office, sounds_like_motion};

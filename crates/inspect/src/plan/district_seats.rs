@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::{TallyError, refused};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::amend::Plan;
+use saylau_draft::ask::TallyError;
+use saylau_draft::ask::error::refused;
 use saylau_draft::request::columns::plain_headers;
-use saylau_draft::request::{Purpose, Request};
+use saylau_draft::request::{DraftChoices, Purpose, Request};
 use saylau_draft::words::whole_number;
 use saylau_guess::open::grids::Grids;
 use saylau_guess::state::rows::{RowOptions, with_spellings};

@@ -29,10 +29,8 @@ use std::env;
 use std::fs::File;
 use std::io::{self, Read};
 
-use saylau_draft::amend::below;
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::Answer;
-use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::amend::{Plan, below};
+use saylau_draft::ask::{Answer, DraftError, TallyError};
 use saylau_draft::request::columns::ColumnOption;
 use saylau_draft::request::{Purpose, Request};
 use saylau_sheets::error::{Error, ErrorKind};

@@ -1,13 +1,11 @@
 //! The routes for a single table that may hold something else than totals.
 
 use saylau_checks::totals::refuse_unusable;
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::Check;
+use saylau_draft::amend::Plan;
 use saylau_draft::ask::common::{add_up, count_only, each_sheet_alone};
-use saylau_draft::ask::doubt::Sign;
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::request::choices::{DraftChoices, DraftKind, is_one_contest};
-use saylau_draft::request::{Purpose, Request};
+use saylau_draft::ask::{Check, DraftError, Sign, TallyError};
+use saylau_draft::request::choices::is_one_contest;
+use saylau_draft::request::{DraftChoices, DraftKind, Purpose, Request};
 use saylau_draft::source::export::Export;
 use saylau_draft::words::wording::quoted_names;
 use saylau_guess::compile::totals::contests::from_blank_form;

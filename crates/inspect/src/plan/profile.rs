@@ -1,13 +1,10 @@
 //! The route for files that a publisher's profile describes.
 
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::amend::Plan;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger};
 use saylau_draft::election::Draft;
-use saylau_draft::request::choices::DraftKind;
 use saylau_draft::request::profiles::Profile;
-use saylau_draft::request::{ByProfile, Purpose, Request};
+use saylau_draft::request::{ByProfile, DraftKind, Purpose, Request};
 use saylau_guess::count::is_countable;
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};

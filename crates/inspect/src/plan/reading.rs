@@ -2,9 +2,8 @@
 //! way to resolve it.
 
 use saylau_draft::ask::common::{each_sheet_alone, is_the_runoff};
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::{self, Answer, Argument, Check};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::ask::{self, Answer, Argument, Check, DraftError, TallyError};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::wording::sanitized;
 use saylau_guess::open::register::Register;
 use saylau_guess::propose::totals::accepted::{IN_SEVERAL_FILES, accept};

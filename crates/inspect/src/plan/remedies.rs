@@ -1,16 +1,11 @@
 //! Names the remedies that concern a whole file, when a question or an objection of the engine stops the count.
 
-use saylau_draft::amend::is_blocked;
-use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::{Plan, is_blocked};
 use saylau_draft::ask::common::{add_up, count_apart, leave_out, may_be_summary, save_sheets};
-use saylau_draft::ask::doubt::Sign;
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Question, Remark};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger, Question, Remark, Sign, TallyError};
 use saylau_draft::request::columns::HEADER;
 use saylau_draft::request::{Purpose, Request};
-use saylau_draft::source::heads::Head;
-use saylau_draft::source::{files, wanted};
+use saylau_draft::source::{Head, files, wanted};
 use saylau_draft::words::padded;
 use saylau_draft::words::wording::quoted_names;
 use saylau_guess::propose::totals::sheets::is_summary;

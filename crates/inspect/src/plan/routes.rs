@@ -5,8 +5,8 @@
 
 use std::cell::LazyCell;
 
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::amend::Plan;
+use saylau_draft::ask::{DraftError, TallyError};
 use saylau_draft::request::Request;
 use saylau_guess::open::cut;
 use saylau_sheets::input::InputPath;

@@ -6,10 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_checks::names::Rows;
 use saylau_checks::totals::papers::{Paper, PlaceResult};
-use saylau_draft::ask::error::TallyError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Ledger, TallyError};
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::side_tables::lists::{Candidate, List};
 use saylau_draft::words::choices::{AGAINST_ALL, bare_name, role};
 use saylau_draft::words::near::may_be_same_name;

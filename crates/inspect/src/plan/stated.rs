@@ -1,8 +1,7 @@
 //! The route for a file that says what it holds, so that no other layout is searched for.
 
 use saylau_draft::request::Request;
-use saylau_draft::source::heads::{self, Head};
-use saylau_draft::source::wanted;
+use saylau_draft::source::{Head, heads, wanted};
 use saylau_draft::words::are_distinct;
 use saylau_guess::open::cut;
 use saylau_sheets::opening::is_workbook;

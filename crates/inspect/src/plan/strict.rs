@@ -3,13 +3,10 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check, Question};
+use saylau_draft::amend::Plan;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger, Question};
 use saylau_draft::election::in_memory_input;
-use saylau_draft::request::Request;
-use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::{Request, RowFilter};
 use saylau_draft::side_tables::lists::List;
 use saylau_ingest::Loaded;
 use saylau_tally::election::Role;

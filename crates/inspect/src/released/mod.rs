@@ -6,11 +6,9 @@ pub(crate) mod inspected;
 
 use std::path::PathBuf;
 
-use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::ask::{DraftError, TallyError};
 use saylau_draft::election::Draft;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::opening::InspectOptions;
-use saylau_draft::request::{Purpose, Request};
+use saylau_draft::request::{DraftChoices, DraftKind, InspectOptions, Purpose, Request};
 use saylau_ingest::{Loaded, Options};
 use saylau_sheets::input::Store;
 use saylau_tally::message::ToMessage;

@@ -11,8 +11,7 @@ use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
 use super::whole::respelt;
-use crate::ask::error::{DraftError, TallyError};
-use crate::ask::{Answer, Argument, Check};
+use crate::ask::{Answer, Argument, Check, DraftError, TallyError};
 use crate::request::Request;
 use crate::source::folder;
 use crate::source::results::{entries, is_result, results_in};

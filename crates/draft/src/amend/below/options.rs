@@ -8,10 +8,9 @@ use saylau_tally::text::Language;
 
 use crate::amend::candidates::name;
 use crate::amend::is_second;
-use crate::ask::error::{DraftError, TallyError, refused};
-use crate::ask::{Answer, Argument, Check};
-use crate::request::choices::DraftKind;
-use crate::request::{ByProfile, Request};
+use crate::ask::error::refused;
+use crate::ask::{Answer, Argument, Check, DraftError, TallyError};
+use crate::request::{ByProfile, DraftKind, Request};
 use crate::side_tables::lists::List;
 
 /// The value of `--column` by which each part numbers its own stations.

@@ -15,9 +15,8 @@ use crate::amend::candidates::name;
 use crate::amend::is_second;
 use crate::amend::runoff::numbered;
 use crate::amend::terms::TERM;
-use crate::ask::error::DraftError;
-use crate::ask::{Answer, Argument, Check};
-use crate::request::hints::Hints;
+use crate::ask::{Answer, Argument, Check, DraftError};
+use crate::request::Hints;
 use crate::words::choices::can_be_id;
 use crate::words::match_key;
 

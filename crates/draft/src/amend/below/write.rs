@@ -9,7 +9,7 @@ use toml_edit::{Array, Item, Table, value};
 use super::whole::Whole;
 use crate::amend::is_second;
 use crate::amend::text::{ElectionText, day, name, number, tables, with_id};
-use crate::request::choices::DraftKind;
+use crate::request::DraftKind;
 
 pub(super) fn translated(text: &Text) -> Item {
     name(|language| text.get(language).to_owned())

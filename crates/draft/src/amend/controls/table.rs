@@ -8,7 +8,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::Row;
-use crate::ask::ledger::Ledger;
+use crate::ask::Ledger;
 use crate::request::controls::FIGURES;
 use crate::side_tables::lists::List;
 use crate::words::rounds::is_second;

@@ -13,7 +13,7 @@ use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Table, Value, value};
 
 use crate::amend::text::number;
-use crate::ask::ledger::Ledger;
+use crate::ask::Ledger;
 use crate::side_tables::lists::List;
 use crate::side_tables::roll;
 use crate::words::choices::counts_invalid;

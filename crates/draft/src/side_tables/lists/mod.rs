@@ -20,11 +20,9 @@ use saylau_tally::message::{Message, say};
 use self::facts::{FactColumns, Facts};
 use crate::ask::common::may_be_further_voters;
 use crate::ask::error::{stray_quote, wrong_length};
-use crate::ask::ledger::Ledger;
-use crate::ask::{Answer, Check};
-use crate::request::opening::InspectOptions;
-use crate::source::heads::{self, Head};
-use crate::source::{self, files};
+use crate::ask::{Answer, Check, Ledger};
+use crate::request::InspectOptions;
+use crate::source::{self, Head, files, heads};
 use crate::words::votes::area_key;
 use crate::words::{self, has_any, has_digit, match_key, suggested_role};
 

@@ -6,12 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use saylau_cvr::votes_in;
-use saylau_draft::ask::Check;
-use saylau_draft::ask::error::DraftError;
+use saylau_draft::ask::{Check, DraftError};
 use saylau_draft::election::Stated;
 use saylau_draft::election::contest::{contest, paper};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::hints::Hints;
+use saylau_draft::election::options::name_numbers;
+use saylau_draft::request::{DraftChoices, DraftKind, Hints};
 use saylau_draft::words::choices::can_be_id;
 use saylau_statement::DraftRule;
 use saylau_statement::compile::{
@@ -25,7 +24,6 @@ use super::source::{Contents, Source, opened_as, state_sources};
 use super::totals::contests;
 use crate::propose::ballots::contests::{Contest, Vote};
 use crate::propose::totals::remarks::Remarks;
-use saylau_draft::election::options::name_numbers;
 
 /// Everything found in the ballot files and the files alongside them: the input for drafting their election.
 pub struct Ballots<'b> {

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use saylau_cvr::votes_in;
-use saylau_draft::ask::error::DraftError;
+use saylau_draft::ask::DraftError;
 use saylau_draft::election::Stated;
 use saylau_draft::election::contest::{CONTEST, contest, may_stand, missing_answer, paper};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::source::folder::name_paths;
 use saylau_statement::compile::{
     self, BallotOption, Constituencies, Constituency, Election, Layout, Opening, VotesEach, visible,

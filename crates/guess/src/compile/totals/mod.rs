@@ -10,7 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashSet;
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_draft::election::contest::{CONTEST, may_stand};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::election::options::{from_headers, from_names, name_numbers};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::source::File;
 use saylau_draft::words::choices::{can_be_id, role};
 use saylau_reading::facts::NAMELESS;
@@ -30,7 +31,6 @@ use crate::propose::totals::reading::{TableReading, standing};
 use crate::state::OpenTable;
 use crate::state::columns::seats_columns;
 use crate::state::headers::is_spelt_twice;
-use saylau_draft::election::options::{from_headers, from_names, name_numbers};
 
 /// A table of totals as a source, with what the draft needs to know of its contests.
 #[derive(Clone, Default)]

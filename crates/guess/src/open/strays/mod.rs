@@ -13,7 +13,7 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use saylau_draft::request::hints::Hints;
+use saylau_draft::request::Hints;
 use saylau_draft::source::rows::looks::{
     filled, is_alone, is_empty, is_field, is_footer, is_formal, is_key, is_phrase, is_rule, is_signed, is_spoilt,
     is_worded, names_holder, names_winner, punctuation, signs,

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 use std::io::{Read, Seek, SeekFrom};
 
-use saylau_draft::source::heads::{Head, SNIFF_BYTES, rows};
+use saylau_draft::source::Head;
+use saylau_draft::source::heads::{SNIFF_BYTES, rows};
 use saylau_draft::source::rows::{Row, Stray};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::Bytes;

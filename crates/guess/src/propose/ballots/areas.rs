@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::DraftKind;
 use saylau_draft::words::choices::role;
 use saylau_draft::words::votes::{constituency_numbers, number_of};
 use saylau_draft::words::{self, Spoilt, are_distinct, count_distinct};

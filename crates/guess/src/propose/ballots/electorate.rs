@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::amend::voters::{Electorate, Lines};
 use saylau_draft::request::Request;
-use saylau_draft::source;
-use saylau_draft::source::heads::Head;
+use saylau_draft::source::{self, Head};
 use saylau_draft::words::{are_distinct, count_distinct, whole_number};
 use saylau_sheets::opening::Wanted;
 use saylau_tally::count::Account;

@@ -4,10 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
-use saylau_draft::ask::Check;
 use saylau_draft::ask::common::how_many_votes;
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::{Check, Ledger};
+use saylau_draft::request::DraftKind;
 use saylau_draft::side_tables::lists::Candidate;
 use saylau_draft::side_tables::lists::facts::Facts;
 use saylau_draft::words::choices::{AGAINST_ALL, can_be_id, counts_invalid, is_personal_name, role};

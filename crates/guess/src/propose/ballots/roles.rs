@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 use saylau_columns::words::Word;
 use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::DraftKind;
 use saylau_draft::words::choices::is_written_as_name;
 use saylau_draft::words::votes::{heads_motions, names_place, office};
 use saylau_draft::words::wording::range;

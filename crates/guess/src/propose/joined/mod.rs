@@ -5,8 +5,7 @@ pub mod overlaps;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::{Word, key};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::bare_name;
 use saylau_draft::words::figures::first_number;
 use saylau_draft::words::forms::is_transliterated;

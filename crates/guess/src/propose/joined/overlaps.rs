@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::year_of;
 use saylau_draft::ask::common::{leave_out, name_as_place};
-use saylau_draft::ask::doubt::{Doubt, Evidence};
-use saylau_draft::ask::{Answer, Check, Remark};
+use saylau_draft::ask::{Answer, Check, Doubt, Evidence, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::source::files::are_the_same_bytes;
 use saylau_draft::words::figures::{digit_runs, first_number};

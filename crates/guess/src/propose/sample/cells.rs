@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::request::Hints;
 use saylau_draft::words::near::{differ_on_purpose, is_sure_spelling};
 use saylau_draft::words::{self, Spoilt, is_all, is_any};
 use saylau_sheets::form::Question;

@@ -7,7 +7,7 @@ use std::ops::RangeBounds;
 
 use saylau_columns::cell::has_only_digits;
 use saylau_cvr::boxes::is_slip;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::request::Hints;
 use saylau_draft::words::{Spoilt, answer, has, is_all, is_any, is_marked, is_unanswered};
 use saylau_sheets::form::{Holds, Position, Question, Weight};
 

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use saylau_columns::words::norm;
 use saylau_cvr::boxes::is_slip;
-use saylau_draft::source::heads::{Head, is_in_table};
+use saylau_draft::source::Head;
+use saylau_draft::source::heads::is_in_table;
 use saylau_draft::source::rows::above::width;
 use saylau_draft::words::{answer, has, is_all, is_any, is_marked, phrase_index, repeated};
 

@@ -4,9 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use saylau_cvr::boxes::is_slip;
-use saylau_draft::ask::doubt::Sign;
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Sign};
 use saylau_draft::words::choices::names_the_choice;
 use saylau_draft::words::votes::{are_parts_of_vote, may_name_vote};
 use saylau_draft::words::wording::quoted_names;

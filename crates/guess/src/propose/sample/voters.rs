@@ -3,8 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError};
 use saylau_draft::words::{are_distinct, has, suggested_role, times};
 use saylau_sheets::form::{self, Keep, Position, Weight};
 use saylau_statement::compile::visible;

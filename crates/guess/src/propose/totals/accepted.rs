@@ -1,7 +1,7 @@
 //! Accepts one of the guesser's readings of a table, where the options or the ballot paper settle its doubts.
 
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::ask::{DraftError, TallyError};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{abstains, bare_name, is_personal_name, is_written_as_name, role};
 use saylau_draft::words::{answer, has, is_unknown_name};
 use saylau_reading::column::{Column, Kind};

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::amend::voters::Lines;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::votes::bare_constituency;
 use saylau_draft::words::{has_digit, header_role, place_key};
 use saylau_reading::column::{Column, Kind};

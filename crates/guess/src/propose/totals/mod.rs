@@ -21,7 +21,7 @@ pub mod strays;
 pub mod weights;
 pub mod workbooks;
 
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_reading::forms::Roles;
 use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES, checked, checked_after};
 use saylau_reading::{Reading, Table, Verdict};

@@ -1,8 +1,8 @@
 //! The reasons for which a table has no usable reading: lost cells, or a further table in its rows.
 
-use saylau_draft::ask::error::{DraftError, TallyError, stray_quote, wrong_length};
-use saylau_draft::ask::{Answer, Check};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::ask::error::{stray_quote, wrong_length};
+use saylau_draft::ask::{Answer, Check, DraftError, TallyError};
+use saylau_draft::request::DraftChoices;
 use saylau_reading::Verdict;
 use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;

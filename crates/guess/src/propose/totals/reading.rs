@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashSet;
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_draft::ask::Argument;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::request::Hints;
 use saylau_draft::source::roles::{Layout, Roles, TableRoles, Why};
 use saylau_draft::words::choices::{account_named_by, column_of_names, has_yes, one_name_each, role};
 use saylau_draft::words::wording::{column_names, sanitized};

@@ -4,10 +4,10 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::{self, Account, Word, begins_total, ends_in_total, key, norm};
-use saylau_draft::ask::Check;
 use saylau_draft::ask::common::{correct_file, count_only, leave_out};
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::request::choices::{DraftChoices, DraftKind, is_one_contest};
+use saylau_draft::ask::{Check, DraftError};
+use saylau_draft::request::choices::is_one_contest;
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{is_personal_name, role};
 use saylau_draft::words::figures::{first_number, station_number};
 use saylau_draft::words::near::may_be_same_name;

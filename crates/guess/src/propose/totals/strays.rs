@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::request::Request;
-use saylau_draft::source::heads::Head;
+use saylau_draft::source::Head;
 use saylau_draft::source::rows::Stray;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;

@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::{are_weights, weighted_voters};
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError};
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::choices::{has_capitals, is_personal_name};
 use saylau_draft::words::figures::{could_weigh, weight_in};
 use saylau_draft::words::votes::{number_of, office};

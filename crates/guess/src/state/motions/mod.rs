@@ -6,7 +6,7 @@ pub(super) mod side_by_side;
 
 use std::collections::BTreeSet;
 
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::choices::{abstains, is_mostly_known, is_personal_name, role};
 use saylau_draft::words::figures::{is_figure, is_nil};
 use saylau_draft::words::tallies::is_spoken_of;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::request::columns::{ColumnOption, HEADER};
 use saylau_draft::words::figures::{is_figure, is_nil};
 use saylau_draft::words::tallies::{is_spoken_of, outcome};

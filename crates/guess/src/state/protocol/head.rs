@@ -1,7 +1,7 @@
 //! Finds the header of the candidates in a protocol that is laid out as a document, and says what its columns hold.
 
 use saylau_columns::words::{self, Header, Word};
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::choices::role;
 use saylau_draft::words::figures::is_figure;
 use saylau_draft::words::{Spoilt, has, header_role, is_all};

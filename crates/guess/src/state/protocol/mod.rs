@@ -7,7 +7,7 @@ mod scattered;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_draft::request::choices::DraftChoices;
+use saylau_draft::request::DraftChoices;
 use saylau_draft::words::choices::{
     account_named_by, counts_invalid, has_capitals, heads_station, is_full_name, is_no_vote, is_protocol_line,
     may_count_votes, role, sounds_like_line,

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::headers::labels_shares;
 use saylau_columns::words::{self, Account};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{has_capitals, heads_station, is_full_name, is_protocol_line, may_be_line, role};
 use saylau_draft::words::figures::{is_figure, labelled_figure, station_number, without_words};
 use saylau_draft::words::{Spoilt, has, has_digit, is_all, is_named, is_named_any, repeated, whole_number};

@@ -3,12 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use saylau_draft::amend::Election;
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::TallyError;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::amend::{Election, Plan};
+use saylau_draft::ask::{Answer, Argument, Check, TallyError};
+use saylau_draft::request::{Hints, Request};
 use saylau_draft::words::wording::{in_sheet, sanitized};
 use saylau_guess::open::blocks::Sheet;
 use saylau_sheets::input::InputPath;

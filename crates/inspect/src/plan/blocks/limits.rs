@@ -2,10 +2,8 @@
 
 use std::path::Path;
 
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::{Answer, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::ask::{Answer, Check, DraftError};
+use saylau_draft::request::{Hints, Request};
 use saylau_draft::source;
 use saylau_guess::open::blocks::Sheet;
 use saylau_guess::open::cut::MAX_BYTES;

@@ -11,12 +11,10 @@ mod sheets;
 pub(super) mod typed;
 mod votes;
 
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::amend::{Election, is_blocked};
+use saylau_draft::amend::{Election, Plan, is_blocked};
 use saylau_draft::ask::common::{add_up, each_sheet_alone, leave_out};
-use saylau_draft::ask::doubt::{Sign, added_up, kept_apart};
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::{Answer, Argument, Check, Remark};
+use saylau_draft::ask::doubt::{added_up, kept_apart};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Remark, Sign, TallyError};
 use saylau_draft::request::Request;
 use saylau_draft::request::choices::is_one_contest;
 use saylau_draft::words::has_any;

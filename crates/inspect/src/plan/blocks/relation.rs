@@ -1,12 +1,11 @@
 //! Says how blocks belong together where that is evident, and lays them out as files accordingly.
 
-use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::Plan;
 use saylau_draft::ask::common::{add_up, count_apart, each_sheet_alone};
-use saylau_draft::ask::error::TallyError;
-use saylau_draft::ask::{Answer, Argument};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftKind, is_one_contest};
+use saylau_draft::ask::{Answer, Argument, TallyError};
+use saylau_draft::request::choices::is_one_contest;
 use saylau_draft::request::columns::ColumnOption;
+use saylau_draft::request::{DraftKind, Request};
 use saylau_tally::message::say;
 
 use super::copies::{Arrangement, distinct};

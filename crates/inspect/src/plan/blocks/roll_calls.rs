@@ -2,8 +2,8 @@
 //! speakers like a division, so such a reading is only offered: `--column voter` states it.
 
 use saylau_draft::amend::Election;
-use saylau_draft::ask::error::{DraftError, TallyError, refused};
-use saylau_draft::ask::{Answer, Argument, Check};
+use saylau_draft::ask::error::refused;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, TallyError};
 use saylau_draft::request::Request;
 use saylau_draft::request::columns::plain_headers;
 use saylau_draft::words;

@@ -2,15 +2,10 @@
 //! they do. Without it, a part with votes for just the two who lead in the rest is a question.
 
 use saylau_columns::words::Word;
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::amend::{Election, is_blocked};
+use saylau_draft::amend::{Election, Plan, is_blocked};
 use saylau_draft::ask::common::{leave_out, may_be_runoff};
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
-use saylau_draft::request::filters::RowFilter;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, TallyError};
+use saylau_draft::request::{DraftKind, Hints, Request, RowFilter};
 use saylau_draft::words::rounds::{Days, is_second, round_named};
 use saylau_draft::words::times::{days_in, has_day};
 use saylau_draft::words::votes::names_place;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words::{Word, is_signature, is_way, key, norm};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{names_part, office};
 use saylau_draft::words::{

@@ -4,13 +4,10 @@
 use std::collections::BTreeMap;
 
 use saylau_draft::amend::joined::rows_of_contest;
-use saylau_draft::amend::plan::Plan;
 use saylau_draft::amend::text::{ElectionText, inner, is_of_totals, tables, text_of};
-use saylau_draft::amend::{Election, has_gaps, is_blocked};
-use saylau_draft::ask::Check;
+use saylau_draft::amend::{Election, Plan, has_gaps, is_blocked};
 use saylau_draft::ask::common::take_out_repeat;
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::ledger::Ledger;
+use saylau_draft::ask::{Check, DraftError, Ledger, TallyError};
 use saylau_draft::election::Draft;
 use saylau_draft::words::sum;
 use saylau_draft::words::wording::quoted_names;

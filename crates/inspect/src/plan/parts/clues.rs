@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 
 use saylau_columns::words::Word;
-use saylau_draft::amend::plan::Plan;
+use saylau_draft::amend::Plan;
+use saylau_draft::request::RowFilter;
 use saylau_draft::request::columns::plain_headers;
-use saylau_draft::request::filters::{RowFilter, leaves_out};
-use saylau_draft::source::heads::{HEADER_SEARCH_ROWS, Head};
+use saylau_draft::request::filters::leaves_out;
+use saylau_draft::source::Head;
+use saylau_draft::source::heads::HEADER_SEARCH_ROWS;
 use saylau_draft::words::figures::station_number;
 use saylau_draft::words::votes::{is_unnamed, names_box};
 use saylau_draft::words::{has_digit, header_role, is_address, whole_number, words_of_name};

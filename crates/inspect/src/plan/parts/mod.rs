@@ -10,16 +10,10 @@ pub(super) mod unlike;
 
 use std::collections::BTreeMap;
 
-use saylau_draft::amend::Election;
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::Argument;
-use saylau_draft::ask::error::{DraftError, TallyError};
+use saylau_draft::amend::{Election, Plan};
+use saylau_draft::ask::{Argument, DraftError, TallyError};
 use saylau_draft::election::Draft;
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::filters::RowFilter;
-use saylau_draft::request::hints::Hints;
-use saylau_draft::request::opening::InspectOptions;
+use saylau_draft::request::{DraftChoices, DraftKind, Hints, InspectOptions, Request, RowFilter};
 use saylau_draft::source::files;
 use saylau_ingest::load_folder;
 use saylau_sheets::folder::cannot_read;

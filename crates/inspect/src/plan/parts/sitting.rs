@@ -3,12 +3,10 @@
 use std::collections::BTreeSet;
 
 use saylau_draft::amend::Election;
-use saylau_draft::ask::Check;
-use saylau_draft::ask::error::{TallyError, refused};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::DraftKind;
+use saylau_draft::ask::error::refused;
+use saylau_draft::ask::{Check, TallyError};
 use saylau_draft::request::columns::plain_headers;
-use saylau_draft::request::filters::RowFilter;
+use saylau_draft::request::{DraftKind, Request, RowFilter};
 use saylau_draft::side_tables::lists::List;
 use saylau_draft::side_tables::roll::{self, is_present};
 use saylau_draft::source::files;

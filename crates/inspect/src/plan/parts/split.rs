@@ -2,14 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::ask::error::{DraftError, TallyError, refused};
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::filters::RowFilter;
-use saylau_draft::request::opening::{BYTES, InspectOptions};
-use saylau_draft::source::heads::Head;
-use saylau_draft::source::{self, File, files};
+use saylau_draft::ask::error::refused;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, TallyError};
+use saylau_draft::request::opening::BYTES;
+use saylau_draft::request::{DraftChoices, DraftKind, InspectOptions, Request, RowFilter};
+use saylau_draft::source::{self, File, Head, files};
 use saylau_draft::words::choices::role;
 use saylau_draft::words::rounds::{self, is_second, round_named};
 use saylau_draft::words::{has, is_named, match_key};

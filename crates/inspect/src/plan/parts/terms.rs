@@ -3,12 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use saylau_draft::amend::Election;
-use saylau_draft::amend::plan::Plan;
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
-use saylau_draft::request::hints::Hints;
+use saylau_draft::amend::{Election, Plan};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, TallyError};
+use saylau_draft::request::{DraftChoices, DraftKind, Hints};
 use saylau_draft::source::files;
 use saylau_draft::words::{has, suggested_role, whole};
 use saylau_reading::column::Column;

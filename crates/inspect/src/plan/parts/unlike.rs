@@ -4,20 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_checks::joined::repeated_voters;
-use saylau_draft::amend::plan::{FurtherSheets, Plan};
-use saylau_draft::amend::{Election, is_blocked};
+use saylau_draft::amend::plan::FurtherSheets;
+use saylau_draft::amend::{Election, Plan, is_blocked};
 use saylau_draft::ask::common::{
     add_up, as_counted, count_only, each_sheet_alone, leave_out, name_as_place, save_sheets,
 };
-use saylau_draft::ask::error::{DraftError, TallyError};
-use saylau_draft::ask::ledger::Ledger;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::Request;
-use saylau_draft::request::choices::{DraftChoices, DraftKind};
+use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger, TallyError};
 use saylau_draft::request::controls::Controls;
-use saylau_draft::request::hints::Hints;
-use saylau_draft::source::heads::Head;
-use saylau_draft::source::{sheets, wanted};
+use saylau_draft::request::{DraftChoices, DraftKind, Hints, Request};
+use saylau_draft::source::{Head, sheets, wanted};
 use saylau_draft::words::wording::file_name;
 use saylau_draft::words::{answer, count_distinct, sum};
 use saylau_guess::count::is_countable;

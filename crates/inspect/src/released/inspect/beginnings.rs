@@ -3,8 +3,8 @@
 use std::io::{self, Read};
 use std::path::Path;
 
-use saylau_draft::request::Request;
-use saylau_draft::request::opening::{BYTES, InspectOptions, LONG_TABLE_SAMPLE_BYTES};
+use saylau_draft::request::opening::{BYTES, LONG_TABLE_SAMPLE_BYTES};
+use saylau_draft::request::{InspectOptions, Request};
 use saylau_draft::source::export::FileRead;
 use saylau_draft::source::{files, is_markup, wanted};
 use saylau_sheets::error::Error;

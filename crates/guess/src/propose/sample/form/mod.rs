@@ -8,10 +8,8 @@ mod evidence;
 use std::collections::BTreeSet;
 
 use saylau_draft::ask::common::{are_weights, weighted_voters};
-use saylau_draft::ask::error::DraftError;
-use saylau_draft::ask::{Answer, Argument, Check};
-use saylau_draft::request::choices::DraftChoices;
-use saylau_draft::request::hints::Hints;
+use saylau_draft::ask::{Answer, Argument, Check, DraftError};
+use saylau_draft::request::{DraftChoices, Hints};
 use saylau_draft::words::choices::{is_protocol_line, role};
 use saylau_draft::words::votes::{heads_votes, is_remote_voting, names_part};
 use saylau_draft::words::wording::{quoted_names, range};
