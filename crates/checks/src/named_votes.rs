@@ -15,9 +15,8 @@ use saylau_draft::request::{DraftChoices, DraftKind, Request, RowFilter};
 use saylau_draft::words::choices::has_yes;
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{names_place, number_of, office, sounds_like_motion, without_stage};
-use saylau_draft::words::wording::quoted_names;
 use saylau_draft::words::{
-    count_distinct, has, has_any, has_digit, header_role, is_all, is_named, repeated, words_of_name,
+    count_distinct, has, has_any, has_digit, header_role, is_all, is_named, quoted_names, repeated, words_of_name,
 };
 use saylau_guess::propose::vote_names::{By, Named};
 use saylau_statement::compile::visible;

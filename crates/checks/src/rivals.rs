@@ -4,8 +4,7 @@
 use saylau_draft::ask::{Answer, Argument, Check, Doubt, Evidence};
 use saylau_draft::words::near::is_short_for;
 use saylau_draft::words::votes::is_remote_voting;
-use saylau_draft::words::wording::quoted_names;
-use saylau_draft::words::{has_digit, is_named};
+use saylau_draft::words::{has_digit, is_named, quoted_names};
 use saylau_reading::disjoint::DisjointSets;
 use saylau_tally::message::{Message, say};
 

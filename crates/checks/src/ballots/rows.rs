@@ -6,7 +6,7 @@ use saylau_draft::ask::error::stray_quote;
 use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::{InspectOptions, Request};
 use saylau_draft::source;
-use saylau_draft::words::wording::file_name;
+use saylau_draft::words::file_name;
 use saylau_guess::propose::ballots::BallotSet;
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::blocks::Blocks;

@@ -3,7 +3,7 @@
 use saylau_draft::ask::common::{as_counted, correct_file};
 use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::Request;
-use saylau_draft::words::wording::file_name;
+use saylau_draft::words::file_name;
 use saylau_guess::propose::ballots::BallotSet;
 use saylau_statement::compile::visible;
 use saylau_tally::message::say;

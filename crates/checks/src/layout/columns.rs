@@ -11,10 +11,9 @@ use saylau_draft::words::address::addresses_voter;
 use saylau_draft::words::choices::{are_people, is_personal_name, is_written_as_name, names_the_choice};
 use saylau_draft::words::notes::heads_remarks;
 use saylau_draft::words::votes::{heads_rejection, heads_units};
-use saylau_draft::words::wording::{quoted_names, range};
 use saylau_draft::words::{
     has, has_any, has_digit, heads_voters, is, is_address, is_all, is_any, is_flag, is_marked, is_unknown_name,
-    suggested_role, whole_number,
+    quoted_names, range, suggested_role, whole_number,
 };
 use saylau_guess::propose::sample::cells::{is_answer, takes_no_side};
 use saylau_guess::propose::sample::questions::heads_vote;

@@ -22,7 +22,7 @@ use saylau_guess::open::long::LongFile;
 use saylau_guess::propose::ballots::BallotSet;
 use saylau_guess::propose::ballots::contests::{Election, Part};
 use saylau_guess::propose::sample::questions::UNTITLED;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_sheets::opening::Wanted;
 use saylau_statement::compile::ColumnSource;
 

@@ -26,7 +26,8 @@ impl Layout<'_> {
     pub(super) fn check_tests(&self, request: &Request, ledger: &mut Ledger) {
         let is_number = |at: &usize| matches!(suggested_role(&self.headers[*at]), Some(Role::Ballot | Role::RowNumber));
         for at in (0..self.headers.len()).filter(is_number) {
-            let is_test = |cell: &str| has_digit(cell) && is_named(cell, "test");
+            let is_test =
+                |cell: &str| has_digit(cell) && cell.matches(char::is_alphabetic).count() > 2 && is_named(cell, "test");
             let is_skipped = |cell: &str| request.filters.iter().any(|filter| !filter.is_only() && filter.fits(cell));
             let cells = || self.rows.iter().map(|row| row[at].as_str());
             let tests: BTreeSet<&str> = cells().filter(|cell| is_test(cell) && !is_skipped(cell)).collect();

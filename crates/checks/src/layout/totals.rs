@@ -8,9 +8,8 @@ use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger, Remark};
 use saylau_draft::request::DraftChoices;
 use saylau_draft::words::choices::{is_one_name, is_personal_name, is_position};
 use saylau_draft::words::figures::opening_figure;
-use saylau_draft::words::wording::range;
 use saylau_draft::words::{
-    Spoilt, answer, choice_key, count_distinct, has_digit, heads_voters, suggested_role, whole_number,
+    Spoilt, answer, choice_key, count_distinct, has_digit, heads_voters, range, suggested_role, whole_number,
 };
 use saylau_statement::compile::visible;
 use saylau_statement::{Role, documented, says_total};

@@ -16,8 +16,7 @@ use saylau_draft::request::{DraftChoices, DraftKind};
 use saylau_draft::words::choices::{AGAINST_ALL, is_account_name, is_personal_name, role, stands_for_others};
 use saylau_draft::words::near::{is_short_for, meant_by};
 use saylau_draft::words::neighbours::near_names;
-use saylau_draft::words::wording::{joined, sanitized};
-use saylau_draft::words::{abbreviates, answer, sum};
+use saylau_draft::words::{abbreviates, answer, joined, sanitized, sum};
 use saylau_statement::DraftRule;
 use saylau_tally::message::{Message, say};
 

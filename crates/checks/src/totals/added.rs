@@ -7,7 +7,7 @@ use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::has_yes;
 use saylau_draft::words::header_role;
 use saylau_draft::words::votes::sounds_like_motion;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::propose::totals::sheets::are_places;
 use saylau_guess::propose::totals::stations::{titles_above, titles_of_file};
 use saylau_guess::propose::vote_names::names_vote;

@@ -7,7 +7,7 @@ use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::role;
 use saylau_draft::words::times::days_in;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::propose::totals::sheets::are_sheets;
 use saylau_guess::state::columns::{quoted_values, role_of};
 use saylau_reading::column::{Column, Groups, Kind};

@@ -11,7 +11,7 @@ use saylau_draft::words::wording::value_counts;
 use saylau_draft::words::{
     answer, has, has_any, has_digit, header_role, is_address, is_all, is_any, is_marked, is_unknown_name, sum,
 };
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::areas::is_added;
 use saylau_guess::state::columns::{column_word, quoted_values};
 use saylau_guess::state::headers::is_flag;

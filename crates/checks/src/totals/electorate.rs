@@ -4,9 +4,8 @@ use saylau_draft::ask::common::{add_parts, may_be_further_voters};
 use saylau_draft::ask::{Answer, Argument, Check, Ledger, Remark};
 use saylau_draft::request::Request;
 use saylau_draft::words::votes::names_box;
-use saylau_draft::words::wording::{quoted_names, range};
-use saylau_draft::words::{has, has_any, sum};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_draft::words::{has, has_any, quoted_names, range, sum};
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::protocol::lines::{
     counts_absent, counts_voters, labelled, may_count_people, of_voters, voters_in_parts,
 };

@@ -5,7 +5,7 @@ use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{is_head_count, may_be_line, role};
 use saylau_draft::words::{has, has_any, has_digit, header_role, is_all, sum, whole_number};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::protocol::lines;
 use saylau_statement::compile::visible;
 use saylau_tally::count::Account;

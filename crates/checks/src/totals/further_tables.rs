@@ -1,8 +1,8 @@
 //! Asks about a sheet that has a further table which the reading does not tell from the first.
 
 use saylau_draft::ask::{Check, Ledger};
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::propose::totals::objections::{SIDE_BY_SIDE, save_each};
-use saylau_guess::propose::totals::reading::TableReading;
 use saylau_reading::column::Column;
 use saylau_reading::words::Account;
 use saylau_statement::Role;

@@ -39,7 +39,7 @@ use saylau_draft::ask::{Check, DraftError, Ledger};
 use saylau_draft::law::Law;
 use saylau_draft::request::choices::is_one_contest;
 use saylau_draft::request::{DraftChoices, Hints, Request};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::propose::totals::sheets::are_places;
 use saylau_guess::state::OpenTable;
 use saylau_tally::message::say;

@@ -10,7 +10,7 @@ use saylau_draft::source::Row;
 use saylau_draft::words::choices::is_sentence;
 use saylau_draft::words::notes::{Ruling, heads_remarks, is_routine};
 use saylau_draft::words::{has, has_digit, is_all, whole_number};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::protocol::lines::may_count_people;
 use saylau_guess::state::{MAX_CATEGORIES, MAX_TYPED_ROWS};
 use saylau_reading::column::{Column, Kind};

@@ -10,8 +10,7 @@ use saylau_draft::request::{DraftKind, Request};
 use saylau_draft::words::choices::{
     abstains, has_capitals, is_full_name, is_mostly_known, is_personal_name, is_verb_form, names_station, role,
 };
-use saylau_draft::words::wording::range;
-use saylau_draft::words::{answer, has, has_any, header_role, is_all, pairs, sum};
+use saylau_draft::words::{answer, has, has_any, header_role, is_all, pairs, range, sum};
 use saylau_reading::column::Column;
 use saylau_reading::words::{self, Word};
 use saylau_statement::{Role, documented};

@@ -4,9 +4,8 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use saylau_draft::words::choices::abstains;
-use saylau_draft::words::sum;
-use saylau_draft::words::wording::sanitized;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_draft::words::{sanitized, sum};
+use saylau_guess::propose::totals::TableReading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::facts::Fact;
 use saylau_reading::words::Account as Line;

@@ -7,7 +7,7 @@ use saylau_draft::words::figures::digit_runs;
 use saylau_draft::words::times::names_day;
 use saylau_draft::words::votes::{may_name_vote, names_part};
 use saylau_draft::words::{has_any, has_digit, is_all};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::MAX_TYPED_ROWS;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Word};

@@ -5,9 +5,8 @@ use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::words::choices::{is_full_name, is_personal_name};
 use saylau_draft::words::figures::{digit_runs, is_figure, opening_figure, without_words};
 use saylau_draft::words::votes::{heads_units, heads_way};
-use saylau_draft::words::wording::{range, sanitized};
-use saylau_draft::words::{has_digit, header_role, is_unknown_name, sum, whole_number};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_draft::words::{has_digit, header_role, is_unknown_name, range, sanitized, sum, whole_number};
+use saylau_guess::propose::totals::TableReading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header};
 use saylau_tally::message::{Message, say};
@@ -125,8 +124,8 @@ pub(super) fn check_ballots(TableReading { open, table, reading, .. }: &TableRea
 }
 
 fn is_half_figures(column: &Column) -> bool {
-    let rows = column.cells.len();
-    2 * (0..rows).filter(|row| opening_figure(column.text(*row)).is_some()).count() >= rows
+    let has_figure: Vec<bool> = column.texts.iter().map(|text| opening_figure(text).is_some()).collect();
+    2 * column.cells.iter().filter(|cell| has_figure[**cell as usize]).count() >= column.cells.len()
 }
 
 fn has_slip(name: &str, cell: &str) -> Message {

@@ -5,7 +5,7 @@ use saylau_draft::ask::{Argument, Check, Doubt, Ledger, Sign};
 use saylau_draft::request::Request;
 use saylau_draft::words::is_named;
 use saylau_draft::words::votes::names_place;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::propose::vote_names::names_vote;
 use saylau_guess::state::columns::{column_word, quoted_values};
 use saylau_reading::column::Column;

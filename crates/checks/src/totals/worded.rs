@@ -7,7 +7,7 @@ use saylau_draft::ask::{Check, Ledger};
 use saylau_draft::request::Request;
 use saylau_draft::words::choices::{is_no_vote, may_be_nominee};
 use saylau_draft::words::sum;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_reading::column::{Groups, Kind};
 use saylau_reading::words;
 use saylau_tally::count::Account;

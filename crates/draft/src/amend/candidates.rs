@@ -18,8 +18,8 @@ use crate::side_tables::lists::facts::{Facts, Withdrawal};
 use crate::side_tables::lists::{Candidate, List};
 use crate::words::choices::can_be_id;
 use crate::words::near::may_be_same_name;
+use crate::words::quoted_names;
 use crate::words::votes::area_key;
-use crate::words::wording::quoted_names;
 
 impl Election<'_> {
     /// Applies the candidates table to all first-round contests. Returns the candidates who withdrew

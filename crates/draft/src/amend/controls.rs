@@ -16,9 +16,8 @@ use super::{Election, is_second};
 use crate::ask::error::refused;
 use crate::ask::{DraftError, TallyError};
 use crate::side_tables::lists::List;
-use crate::words::match_key;
 use crate::words::votes::office;
-use crate::words::wording::quoted_names;
+use crate::words::{match_key, quoted_names};
 
 const PLACES: [&str; 3] = ["region", "constituency", "station"];
 

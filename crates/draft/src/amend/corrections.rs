@@ -14,8 +14,7 @@ use super::{Election, is_second};
 use crate::ask::TallyError;
 use crate::side_tables::lists::List;
 use crate::words::times::days_in;
-use crate::words::wording::quoted_names;
-use crate::words::{has, match_key};
+use crate::words::{has, match_key, quoted_names};
 
 /// The headers of each column. The election's own table has the first.
 const HEADERS: [&[&str]; 9] = [

@@ -16,8 +16,8 @@ use crate::ask::error::refused;
 use crate::ask::{DraftError, TallyError};
 use crate::request::Purpose;
 use crate::request::decisions::Decisions;
-use crate::words::match_key;
-use crate::words::wording::{quoted_names, shell_word};
+use crate::words::wording::shell_word;
+use crate::words::{match_key, quoted_names};
 
 /// One `--lot` or `--ruling`.
 #[derive(Clone, Copy)]

@@ -17,8 +17,7 @@ use super::Election;
 use crate::ask::common::{correct_file, is_on_the_paper};
 use crate::ask::{Answer, Argument, Check, Ledger, TallyError};
 use crate::request::{Purpose, RowFilter};
-use crate::words::suggested_role;
-use crate::words::wording::{joined, quoted_names};
+use crate::words::{joined, quoted_names, suggested_role};
 
 /// The most stations that a message names, and the most regions that a question offers.
 const MAX_NAMED: usize = 5;

@@ -16,8 +16,7 @@ use super::text::{tables, text_of};
 use crate::ask::TallyError;
 use crate::ask::error::refused;
 use crate::side_tables::lists::List;
-use crate::words::wording::quoted_names;
-use crate::words::{has, is_all, is_marked, match_key, whole};
+use crate::words::{has, is_all, is_marked, match_key, quoted_names, whole};
 
 /// A list on a ballot paper.
 type OnPaper<'c> = (&'c Contest, &'c Constituency, &'c BallotOption);

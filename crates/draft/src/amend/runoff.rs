@@ -20,10 +20,9 @@ use crate::ask::error::refused;
 use crate::ask::{Answer, Argument, Check, DraftError, TallyError};
 use crate::request::{DraftChoices, DraftKind};
 use crate::source::files;
-use crate::words::match_key;
 use crate::words::near::may_be_same_name;
 use crate::words::votes::area_key;
-use crate::words::wording::quoted_names;
+use crate::words::{match_key, quoted_names};
 
 /// The subfolder of the election's folder that holds the files of the second round.
 const FOLDER: &str = "second-round";

@@ -27,7 +27,7 @@ use crate::request::Request;
 use crate::request::hints::Voters;
 use crate::side_tables::lists::List;
 use crate::words::votes::area_key;
-use crate::words::wording::{file_name, quoted_names};
+use crate::words::{file_name, quoted_names};
 
 /// For each contest, the voter numbers of each of its constituencies.
 type Entitled = Vec<BTreeMap<Id, VoterCounts>>;

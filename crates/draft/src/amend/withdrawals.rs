@@ -13,8 +13,8 @@ use super::{Election, is_second};
 use crate::ask::error::refused;
 use crate::ask::{Answer, Argument, Check, DraftError, TallyError};
 use crate::side_tables::lists::Candidate;
-use crate::words::match_key;
-use crate::words::wording::{quoted_names, shell_word};
+use crate::words::wording::shell_word;
+use crate::words::{match_key, quoted_names};
 
 /// A candidate of a first round that can have a runoff.
 #[derive(Clone, Copy)]

@@ -5,7 +5,7 @@ use saylau_statement::compile::visible;
 use saylau_tally::message::{Message, say};
 
 use super::{Answer, Argument, Remark};
-use crate::words::wording::range;
+use crate::words::range;
 
 /// The answer that a file is the runoff of the others.
 pub fn is_the_runoff(file: &str) -> Answer {

@@ -13,7 +13,7 @@ use saylau_tally::message::{Message, say};
 use super::doubt::{self, Doubt, Evidence};
 use super::error::DraftError;
 use super::{Answer, Argument, Check, Question, Remark, common};
-use crate::words::wording::range;
+use crate::words::range;
 
 /// The most questions asked at once.
 const MAX_QUESTIONS: usize = 3;

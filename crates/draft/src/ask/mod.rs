@@ -12,10 +12,12 @@ use saylau_statement::Assumed;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::said_as_written;
 
+use crate::words::wording::shell_word;
+use crate::words::{joined, sanitized};
+
 pub use self::doubt::{Doubt, Evidence, Sign};
 pub use self::error::{DraftError, TallyError};
 pub use self::ledger::Ledger;
-use crate::words::wording::{joined, sanitized, shell_word};
 
 pub use self::checks::Check;
 

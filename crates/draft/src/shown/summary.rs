@@ -4,7 +4,7 @@ use saylau_statement::Role;
 use saylau_tally::message::{Message, say};
 
 use super::Shown;
-use crate::words::wording::{joined, truncated};
+use crate::words::{joined, truncated};
 
 /// The most vote columns, or unused columns, that a summary names. A table with more keeps one line per column.
 const MAX_NAMED_COLUMNS: usize = 6;

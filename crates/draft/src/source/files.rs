@@ -11,7 +11,7 @@ use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
 use saylau_tally::text::is_of_file_manager;
 
-use crate::words::wording::file_name;
+use crate::words::file_name;
 
 /// The most files that folders may expand to.
 const MOST: usize = 100_000;

@@ -24,14 +24,17 @@ use super::rows::looks::is_numbered;
 use super::rows::{Row, Stray};
 use super::{headless, is_markup, uneven};
 use crate::source::rows::{above, signatures};
-use crate::words::wording::file_name;
-use crate::words::{Spoilt, is_all, is_any, is_marked, suggested_role, whole_number};
+use crate::words::distinct::are_distinct;
+use crate::words::{Spoilt, file_name, is_all, is_any, is_marked, suggested_role, whole_number};
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
 pub const SNIFF_BYTES: usize = 64 << 10;
 
 /// The number of bytes sampled: enough to find the columns that are unique per row, even in an unsorted national file.
 const SAMPLE_BYTES: usize = 1 << 20;
+
+/// The number of rows sampled of a longer file whose header states every role.
+const STATED_SAMPLE_ROWS: usize = 3000;
 
 /// The number of rows searched for the header.
 pub const HEADER_SEARCH_ROWS: usize = 40;
@@ -205,6 +208,19 @@ impl Head {
         self.text.content = self.text.content[..self.length].to_vec();
     }
 
+    /// Whether a text begins with the headers of numbered ballots, each documented and none twice.
+    pub fn is_stated(&self) -> bool {
+        let roles: Vec<Option<Role>> = self.headers.iter().map(|header| documented(header)).collect();
+        let is_plain = |role: &Option<Role>| {
+            role.is_some_and(|role| role.is_place() || matches!(role, Role::Ballot | Role::Choice | Role::Party))
+        };
+        self.above() == 1
+            && !is_workbook(self.text.read_as.as_ref())
+            && are_distinct(&self.headers)
+            && [Role::Ballot, Role::Choice].iter().all(|role| roles.contains(&Some(*role)))
+            && roles.iter().all(is_plain)
+    }
+
     /// The first data rows that are whole, and whether the sample covers the whole file.
     pub fn sample(&self) -> Result<(Vec<Vec<String>>, bool), Error> {
         self.sample_of(|row| uneven::fits(row, self.headers.len(), self.dialect.min_cells))
@@ -220,7 +236,8 @@ impl Head {
         let is_left_out = self.left_out();
         let is_data =
             |row: &Vec<String>| *row != self.headers && !is_left_out(row) && row.iter().any(|cell| !cell.is_empty());
-        Ok((rows.filter(wanted).map(|row| self.evened(row)).filter(is_data).collect(), whole))
+        let most = if !whole && self.is_stated() { STATED_SAMPLE_ROWS } else { usize::MAX };
+        Ok((rows.filter(wanted).map(|row| self.evened(row)).filter(is_data).take(most).collect(), whole))
     }
 
     pub fn is_uneven(&self) -> bool {

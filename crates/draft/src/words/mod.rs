@@ -2,7 +2,7 @@
 
 pub mod address;
 pub mod choices;
-mod distinct;
+pub mod distinct;
 pub mod figures;
 pub mod forms;
 pub mod near;
@@ -31,6 +31,8 @@ use saylau_cvr::ballot::is_write_in;
 use saylau_sheets::alike::fold;
 use saylau_statement::Role;
 use saylau_tally::count::Account;
+
+pub use self::wording::{file_name, joined, quoted_names, range, sanitized, truncated};
 
 /// A line of `words.txt`: a meaning and its phrases.
 pub struct Line {

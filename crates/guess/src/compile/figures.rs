@@ -14,7 +14,8 @@ use saylau_tally::count::Count;
 use saylau_tally::text::Id;
 
 use crate::compile::originals;
-use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::TableReading;
+use crate::propose::totals::reading::label;
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::stations::{Copied, areas, identifier};
 

@@ -9,7 +9,7 @@ use saylau_tally::finding::{Code, Finding, Place, SetAside, Severity, Source};
 use saylau_tally::mapping::{self, Mapping, Meaning};
 use saylau_tally::outcome::Value;
 
-use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::TableReading;
 
 pub(crate) fn from_tables(results: &[TableReading]) -> Originals {
     let mut all = Originals::default();

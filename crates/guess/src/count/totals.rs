@@ -21,7 +21,8 @@ use crate::compile::source::{Contents, Source};
 use crate::compile::totals::TotalsLayout;
 use crate::compile::totals::contests::from_sources;
 use crate::count::Attempt;
-use crate::propose::totals::reading::{TableReading, label};
+use crate::propose::totals::TableReading;
+use crate::propose::totals::reading::label;
 use crate::propose::totals::remarks::Remarks;
 use crate::propose::totals::sheets::{are_places, are_stations, constituencies, have_several_motions, name_contests};
 

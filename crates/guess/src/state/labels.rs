@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 use saylau_draft::request::DraftChoices;
 use saylau_draft::source::File;
 use saylau_draft::words::votes::{heads_motions, heads_units, may_name_vote};
-use saylau_draft::words::wording::sanitized;
-use saylau_draft::words::{are_distinct, has, is_ditto};
+use saylau_draft::words::{are_distinct, has, is_ditto, sanitized};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
@@ -112,7 +111,8 @@ fn without_gaps(table: &Table, own: &Column, is_contest: bool) -> Option<Column>
             .find(|column| (names_places(column) || heads_units(&column.name)) && heads_motions(&own.name))
     };
     let names = names.or_else(places)?;
-    let is_named = |row: usize| names.name_code(row) > 0 && !says_total(names.text(row));
+    let totals: Vec<bool> = names.texts.iter().map(|text| says_total(text)).collect();
+    let is_named = |row: usize| names.name_code(row) > 0 && !totals[names.cells[row] as usize];
     let rows: Vec<usize> = (0..table.rows()).filter(|row| is_named(*row)).collect();
     let is_list = |run: &[usize]| {
         let is_once = || are_distinct(run.iter().map(|row| names.name_code(*row)));

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::Argument;
 use saylau_draft::request::DraftChoices;
-use saylau_draft::words::wording::quoted_names;
+use saylau_draft::words::quoted_names;
 use saylau_reading::grid::Class;
 use saylau_reading::{Grid, Table};
 use saylau_tally::message::say;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_draft::shown::{ShownRow, ShownRows};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_reading::grid::Class;
 
 /// The first lines are shown up to this number of cells.

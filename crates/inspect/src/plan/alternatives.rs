@@ -11,8 +11,7 @@ use saylau_draft::words::choices::{
 };
 use saylau_draft::words::figures::could_weigh;
 use saylau_draft::words::votes::{are_parts_of_vote, office};
-use saylau_draft::words::wording::range;
-use saylau_draft::words::{answer, has, has_any, is_marked, suggested_role, whole_number};
+use saylau_draft::words::{answer, has, has_any, is_marked, range, suggested_role, whole_number};
 use saylau_guess::propose::sample::cells::is_answer;
 use saylau_guess::propose::totals::columns::unnumbered_total;
 use saylau_guess::propose::totals::weights::WeightedVoters;

@@ -6,7 +6,7 @@ use saylau_draft::ask::common::{add_up, each_sheet_alone};
 use saylau_draft::ask::{Ledger, TallyError};
 use saylau_draft::request::Request;
 use saylau_draft::source::rows::Stray;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::propose::totals::sheets::{are_places, are_sheets};
 use saylau_guess::propose::totals::strays::counted_strays;
 

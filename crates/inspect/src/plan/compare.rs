@@ -2,7 +2,7 @@
 
 use saylau_draft::amend::Plan;
 use saylau_guess::count::totals::expected_votes;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_tally::count::{Account, Count};
 
 /// The votes and the invalid ballots of each ballot paper, in an order that no name affects.

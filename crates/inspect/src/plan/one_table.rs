@@ -7,7 +7,7 @@ use saylau_draft::ask::{Check, DraftError, Sign, TallyError};
 use saylau_draft::request::choices::is_one_contest;
 use saylau_draft::request::{DraftChoices, DraftKind, Purpose, Request};
 use saylau_draft::source::export::Export;
-use saylau_draft::words::wording::quoted_names;
+use saylau_draft::words::quoted_names;
 use saylau_guess::compile::totals::contests::from_blank_form;
 use saylau_guess::propose::{totals, typed_lists};
 use saylau_guess::state::{OpenFiles, OpenTable};

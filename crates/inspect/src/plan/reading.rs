@@ -4,11 +4,11 @@
 use saylau_draft::ask::common::{each_sheet_alone, is_the_runoff};
 use saylau_draft::ask::{self, Answer, Argument, Check, DraftError, TallyError};
 use saylau_draft::request::{DraftChoices, DraftKind};
-use saylau_draft::words::wording::sanitized;
+use saylau_draft::words::sanitized;
 use saylau_guess::open::register::Register;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::propose::totals::accepted::{IN_SEVERAL_FILES, accept};
 use saylau_guess::propose::totals::duplicates::skip_duplicates_advice;
-use saylau_guess::propose::totals::reading::TableReading;
 use saylau_guess::state::OpenTable;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;

@@ -6,8 +6,7 @@ use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger, Question, R
 use saylau_draft::request::columns::HEADER;
 use saylau_draft::request::{Purpose, Request};
 use saylau_draft::source::{Head, files, wanted};
-use saylau_draft::words::padded;
-use saylau_draft::words::wording::quoted_names;
+use saylau_draft::words::{padded, quoted_names};
 use saylau_guess::propose::totals::sheets::is_summary;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_statement::Open;

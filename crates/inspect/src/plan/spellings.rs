@@ -12,7 +12,7 @@ use saylau_draft::side_tables::lists::{Candidate, List};
 use saylau_draft::words::choices::{AGAINST_ALL, bare_name, role};
 use saylau_draft::words::near::may_be_same_name;
 use saylau_draft::words::{Spoilt, answer, are_distinct};
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::headers::sole_candidate;
 use saylau_sheets::alike::fold;
 use saylau_sheets::input::InputPath;

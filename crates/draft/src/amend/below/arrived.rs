@@ -15,8 +15,7 @@ use crate::ask::{Answer, Argument, Check, DraftError, TallyError};
 use crate::request::Request;
 use crate::source::folder;
 use crate::source::results::{entries, is_result, results_in};
-use crate::words::match_key;
-use crate::words::wording::quoted_names;
+use crate::words::{match_key, quoted_names};
 
 /// A result that was given.
 pub(super) struct Arrived<'c> {

@@ -18,8 +18,7 @@ use crate::side_tables::lists::List;
 use crate::side_tables::roll;
 use crate::words::choices::counts_invalid;
 use crate::words::votes::area_key;
-use crate::words::wording::quoted_names;
-use crate::words::{self, count_distinct, sum, whole_number};
+use crate::words::{self, count_distinct, quoted_names, sum, whole_number};
 
 /// The `--voters` table, with its columns identified.
 pub(super) struct VoterTable {

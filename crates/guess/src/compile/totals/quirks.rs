@@ -13,7 +13,7 @@ use saylau_sheets::row_rules::Numbers;
 use saylau_tally::text::is_control;
 
 use super::TotalsLayout;
-use crate::propose::totals::reading::TableReading;
+use crate::propose::totals::TableReading;
 use crate::state::MAX_ROWS;
 use crate::state::headers::is_spelt_twice;
 

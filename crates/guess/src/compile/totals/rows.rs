@@ -9,7 +9,7 @@ use saylau_reading::{Reading, Table, words};
 use saylau_statement::compile::RowMarkers;
 use saylau_tally::count::Account;
 
-use crate::propose::totals::reading::{self, TableReading};
+use crate::propose::totals::{TableReading, reading};
 use crate::state::statement::may_split_figures;
 
 /// The most values of one column that may be used to identify rows.

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use saylau_draft::ask::{Answer, Argument, Check};
 use saylau_draft::words::choices::{column_of_names, one_name_each, role};
-use saylau_draft::words::is_all;
-use saylau_draft::words::wording::sanitized;
+use saylau_draft::words::{is_all, sanitized};
 use saylau_sheets::alike::fold;
 use saylau_statement::{Role, are_code_and_name};
 use saylau_tally::message::say;

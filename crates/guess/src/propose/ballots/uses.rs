@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::words::wording::{joined, truncated};
+use saylau_draft::words::{joined, truncated};
 use saylau_sheets::form::{Form, Holds, Position};
 use saylau_statement::Role;
 use saylau_statement::compile::ColumnSource;

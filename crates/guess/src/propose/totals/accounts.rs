@@ -5,8 +5,7 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::words::choices::account_named_by;
-use saylau_draft::words::wording::{self, joined};
-use saylau_draft::words::{has, header_role, is_all};
+use saylau_draft::words::{has, header_role, is_all, joined, wording};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::tolerance::Tolerance;

@@ -30,6 +30,8 @@ use saylau_statement::Statement;
 use self::rows::Rows;
 use crate::state::OpenTable;
 
+pub use self::reading::TableReading;
+
 /// A table with what is stated of it.
 struct Stated<'t> {
     open: &'t OpenTable,

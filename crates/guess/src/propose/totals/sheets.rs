@@ -13,8 +13,9 @@ use saylau_draft::words::figures::{first_number, station_number};
 use saylau_draft::words::near::may_be_same_name;
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{bare_constituency, may_name_vote, number_of};
-use saylau_draft::words::wording::sanitized;
-use saylau_draft::words::{choice_key, count_distinct, has, has_any, has_digit, header_role, is_named, is_named_any};
+use saylau_draft::words::{
+    choice_key, count_distinct, has, has_any, has_digit, header_role, is_named, is_named_any, sanitized,
+};
 use saylau_reading::Reading;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::disjoint::DisjointSets;

@@ -14,8 +14,7 @@ use saylau_draft::source::{self, File, Head};
 use saylau_draft::words::choices::counts_invalid;
 use saylau_draft::words::figures::station_number;
 use saylau_draft::words::votes::{is_unnamed, names_box, names_place};
-use saylau_draft::words::wording::quoted_names;
-use saylau_draft::words::{choice_key, has, whole_number};
+use saylau_draft::words::{choice_key, has, quoted_names, whole_number};
 use saylau_sheets::opening::Wanted;
 use saylau_tally::message::{Message, say};
 

@@ -13,8 +13,7 @@ use saylau_draft::ask::{Answer, Argument, Check, DraftError, Ledger, TallyError}
 use saylau_draft::request::controls::Controls;
 use saylau_draft::request::{DraftChoices, DraftKind, Hints, Request};
 use saylau_draft::source::{Head, sheets, wanted};
-use saylau_draft::words::wording::file_name;
-use saylau_draft::words::{answer, count_distinct, sum};
+use saylau_draft::words::{answer, count_distinct, file_name, sum};
 use saylau_guess::count::is_countable;
 use saylau_guess::count::totals::{counted_votes, sorted};
 use saylau_guess::open::strays::Stated;

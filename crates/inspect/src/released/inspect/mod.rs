@@ -18,7 +18,7 @@ use saylau_draft::source::roles::{Layout, Roles, TableRoles, Why};
 use saylau_draft::source::{self, Head};
 use saylau_guess::open::grids::Grids;
 use saylau_guess::open::register::Register;
-use saylau_guess::propose::totals::reading::TableReading;
+use saylau_guess::propose::totals::TableReading;
 use saylau_guess::state::rows::RowOptions;
 use saylau_guess::state::{self, OpenFiles, OpenTable};
 use saylau_ingest::{Loaded, Options};

@@ -12,10 +12,9 @@ use saylau_draft::ask::{Answer, Argument, Check, DraftError};
 use saylau_draft::request::{DraftChoices, Hints};
 use saylau_draft::words::choices::{is_protocol_line, role};
 use saylau_draft::words::votes::{heads_votes, is_remote_voting, names_part};
-use saylau_draft::words::wording::{quoted_names, range};
 use saylau_draft::words::{
     answer, count_distinct, counts, has, has_any, has_digit, heads_blank, is_all, is_marked, parse_boolean,
-    suggested_role,
+    quoted_names, range, suggested_role,
 };
 use saylau_sheets::form::{self, Form, Holds, Keep, Marker, Position, Question};
 use saylau_statement::compile::visible;
