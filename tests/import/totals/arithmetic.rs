@@ -17,6 +17,15 @@ fn a_folder_has_a_finding_for_a_station_with_more_ballots_than_voters() {
 }
 
 #[test]
+fn more_ballots_than_voters_at_most_stations_are_reported_once() {
+    let election =
+        Election::of(&[], "station,registered,Fir,Yew,invalid\n21,80,70,40,2\n22,90,75,45,3\n23,900,130,90,3\n");
+    election.says("init a.csv --kind=president --date=1999-01-10 --out=folder", "");
+    let said = election.says("certify folder --out=o", "Station 21 has more ballots");
+    assert!(!said.contains("Station 22 has more ballots"), "{said}");
+}
+
+#[test]
 fn stated_ballots_are_the_votes_and_the_blank_and_overvoted_ones() {
     let table = |ballots| {
         format!("candidate,votes\nFir,40\nYew,52\nOak,0\nOvervotes,2\nUndervotes,4\nBallots Cast,{ballots}\n")

@@ -24,6 +24,14 @@ fn a_leader_whose_name_is_a_word_is_counted_or_named() {
 }
 
 #[test]
+fn names_that_the_valid_ballots_include_are_counted_in_silence() {
+    let table = "station,candidate,votes,valid\n1,Fir,150,470\n1,Page,240,470\n1,Early,80,470\n\
+                 2,Fir,131,608\n2,Page,305,608\n2,Early,172,608\n";
+    let said = Election::of(&CLUB, table).certify(&[]).run.said();
+    assert!(said.contains("Page is elected") && !said.contains("warning"), "{said}");
+}
+
+#[test]
 fn a_name_that_the_total_includes_is_counted() {
     let election = Election::of(&CLUB, "candidate,votes\nFir,150\nPage,240\nYew,80\nTotal,470\n");
     election.ends_in(&[], "Page is elected", "Fir 150, Page 240, Yew 80");

@@ -13,7 +13,9 @@ use saylau_draft::ask::common::{add_parts, keep_apart};
 use saylau_draft::ask::{Answer, Argument, Check, Ledger};
 use saylau_draft::law::{Law, Tally};
 use saylau_draft::request::{DraftChoices, DraftKind};
-use saylau_draft::words::choices::{AGAINST_ALL, is_account_name, is_personal_name, role, stands_for_others};
+use saylau_draft::words::choices::{
+    AGAINST_ALL, is_account_name, is_one_name, is_personal_name, role, stands_for_others,
+};
 use saylau_draft::words::near::{is_short_for, meant_by};
 use saylau_draft::words::neighbours::near_names;
 use saylau_draft::words::{abbreviates, answer, joined, sanitized, sum};
@@ -68,6 +70,8 @@ pub struct Names<'n> {
     pub is_protocol: bool,
     /// Whether people typed them on ballots, even if those were read as a table.
     pub are_typed: bool,
+    /// Whether the engine compares the sum of their votes with stated valid ballots.
+    pub has_valid: bool,
 }
 
 /// Why a name is suspect, and which may be meant.
@@ -107,6 +111,7 @@ impl<'n> Names<'n> {
             is_about_one: false,
             are_cells: true,
             is_protocol: false,
+            has_valid: false,
             are_typed: origin != Origin::Totals,
         }
     }
@@ -128,7 +133,9 @@ impl<'n> Names<'n> {
         let (mut slight, grave): (Vec<_>, Vec<_>) = doubts.partition(|doubt| {
             // Further words may make another option of a poll, so there it stays a warning.
             let is_spelling = |meant: &str| {
-                self.firsts.is_some() || is_personal_name(meant) || is_personal_name(doubt.name) && !meant.contains(' ')
+                self.firsts.is_some()
+                    || is_personal_name(meant) && is_one_name(meant)
+                    || is_personal_name(doubt.name) && !meant.contains(' ')
             };
             let decides = |meant| {
                 is_spelling(meant)

@@ -125,6 +125,7 @@ impl Names<'_> {
             {
                 (say!("programs write it for an empty cell"), is_lenient || !choices.decides())
             }
+            None if self.has_valid && !name.contains(' ') && !abbreviates(name, "spoilt") => return None,
             None if in_totals && (is_account_name(name) || (choices.decides() && counts_absentees(name))) => {
                 // Beside a second capital, an abbreviation may be a party's.
                 let is_spoilt = abbreviates(name, "spoilt")

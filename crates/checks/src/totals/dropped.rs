@@ -5,7 +5,6 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
-use saylau_columns::words::Account;
 use saylau_draft::ask::common::is_not_counted;
 use saylau_draft::ask::{Argument, Check, Ledger};
 use saylau_draft::request::Request;
@@ -86,7 +85,7 @@ pub(super) fn check_copies(taken @ TableReading { open, table, reading, .. }: &T
     let roles = &reading.roles;
     let may_have_places = |column: &&Column| {
         let used = [&roles.places, &roles.contests, &roles.regions, &roles.votes];
-        column.account != Some(Account::Electors)
+        column.account.is_none()
             && roles.choices.iter().all(|names| column.at < *names)
             && used.iter().all(|used| !used.contains(&column.at))
             && (2..table.rows()).contains(&column.distinct)

@@ -16,6 +16,7 @@ use saylau_reading::words::{self, Header};
 use saylau_sheets::alike::fold;
 use saylau_statement::Statement;
 use saylau_statement::compile::visible;
+use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::papers::{Paper, PlaceResult};
@@ -56,6 +57,7 @@ impl Paper<'_> {
             (Names::new(self.file(), vec![Tally::clone(self)], Origin::Totals, self, self.law), self.places[0].taken);
         names.is_about_one = first.is_wide() && sole_candidate(first.table).is_some();
         names.is_protocol = self.is_protocol();
+        names.has_valid = first.accounts.contains_key(&Account::Valid);
         names.are_typed = first.reading.facts.ballots && !first.is_wide();
         names.are_cells = self.has_plain_names();
         names

@@ -163,7 +163,9 @@ impl Annotated<'_> {
                 |place: &PlaceResult, figure: &Figure| place.is_of(self.taken) && column.cells[figure.row] == *code;
             self.papers.iter().any(|paper| paper.depends_on(has_note))
         };
-        let is_exception = 2 * column.cells.iter().filter(|code| unknown.contains(code)).count() <= table.rows();
+        // Where every row has a note, half of them are no exception.
+        let limit = table.rows() + usize::from(column.filled < table.rows());
+        let is_exception = 2 * column.cells.iter().filter(|code| unknown.contains(code)).count() < limit;
         if heads_notes(column) && is_exception && unknown.iter().take(MAX_CATEGORIES).any(decides) {
             let (at, option) = (column.at + 1, Argument::column("none", column.at + 1));
             let text = say!(

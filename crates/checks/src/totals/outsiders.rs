@@ -85,7 +85,9 @@ pub(super) fn check_lines(paper: &Paper, everywhere: &BTreeSet<&str>, request: &
             && (at + 1 == paper.names.len() || (at == 0 && !is_reconciled));
         let is_apart = stands_apart(paper, at);
         let traits: [fn(&str) -> bool; 3] = [is_full_name, has_capitals, |name| !is_mostly_known(name)];
-        let is_unlike = || is_apart || traits.into_iter().any(|is_usual| is_outside(paper, at, is_usual));
+        let is_at_end = [0, paper.names.len() - 1].contains(&at);
+        let is_unlike =
+            || (is_apart && is_at_end) || traits.into_iter().any(|is_usual| is_outside(paper, at, is_usual));
         let is_first_and_least = at == 0
             && request.choices.kind != DraftKind::Custom
             && paper.votes.iter().all(|votes| *votes >= paper.votes[at]);
@@ -97,9 +99,7 @@ pub(super) fn check_lines(paper: &Paper, everywhere: &BTreeSet<&str>, request: &
         let evidence = Evidence::certain_if(is_line || (is_apart && has_sides && !request.choices.answers()));
         let is_odd = is_odd_word || phrases.contains(&name);
         // Lines such as `Printed` or `Stubs` stand before or after all candidates.
-        let is_term = [0, paper.names.len() - 1].contains(&at)
-            && !paper.law.are_lists
-            && (is_verb_form(name) || is_all(name, "stock"));
+        let is_term = is_at_end && !paper.law.are_lists && (is_verb_form(name) || is_all(name, "stock"));
         let decides = || paper.depends_on(|_, figure| figure.name == at);
         let is_doubted = evidence == Evidence::Certain
             || (is_odd && is_telling)

@@ -94,7 +94,8 @@ pub(super) fn names_hint(table: &Table, paper: Option<&Paper>, choices: &DraftCh
     table.columns.iter().filter(|_| is_open).find(has_people).map(|names| (names.at, Is::Header(Header::Choice)))
 }
 
-/// The names that a word list takes for something else, such as `Page`, although a stated total includes their figures.
+/// The names that a word list takes for something else, such as `Page`, although a stated total or the valid ballots
+/// include their figures.
 pub(super) fn names_in_total(table: &Table) -> Paper {
     let headed = |kind, headers: &[Header]| {
         table
@@ -121,7 +122,13 @@ pub(super) fn names_in_total(table: &Table) -> Paper {
         |fits: &dyn Fn(&str) -> bool| labels.iter().filter(|(label, _)| fits(label)).map(|(_, sum)| sum).sum::<u128>();
     let votes = sum(&|label| is_doubtful(label) || words::account(label).is_none());
     let invalid = sum(&|label| words::account(label) == Some(words::Account::Invalid));
-    let is_included = [votes, votes + invalid].contains(&sum(&|label| Meaning::of_word(label) == Some(Meaning::Total)));
+    // Each row of a place may repeat its valid ballots.
+    let is_valid = |valid: &Column| {
+        let firsts = (0..table.rows()).filter(|row| *row == 0 || valid.cells[*row] != valid.cells[row - 1]);
+        firsts.map(|row| u128::from(valid.number(row))).sum::<u128>() == votes
+    };
+    let is_included = [votes, votes + invalid].contains(&sum(&|label| Meaning::of_word(label) == Some(Meaning::Total)))
+        || table.counting(words::Account::Valid).any(is_valid);
     Paper::new(
         labels.iter().filter(|(label, sum)| is_included && *sum > 0 && is_doubtful(label)).map(|(label, _)| *label),
     )

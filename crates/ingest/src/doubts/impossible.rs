@@ -28,7 +28,11 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount], revision: u64)
         if !matches!(contest.kind, ContestKind::Custom(_)) {
             found.extend(in_regions(contest, count, &found));
         }
-        found.extend(count.stations.iter().filter(|_| revision > 1).filter_map(|station| at_station(contest, station)));
+        let over: Vec<_> =
+            count.stations.iter().filter(|_| revision > 1).filter_map(|station| at_station(contest, station)).collect();
+        // If most stations have more, the cause is the same for all, such as several votes for each voter.
+        let reported = if 2 * over.len() > count.stations.len() { 1 } else { over.len() };
+        found.extend(over.into_iter().take(reported));
         findings.extend(found.into_iter().map(|finding| finding.about(&contest.id)));
     }
     findings
