@@ -9,9 +9,8 @@ use saylau_draft::ask::common::{
 };
 use saylau_draft::ask::doubt::both_counted;
 use saylau_draft::ask::{Answer, Argument, Check, Doubt, Ledger, Sign};
-use saylau_draft::request::choices::is_one_contest;
 use saylau_draft::request::filters::filter_option;
-use saylau_draft::request::{DraftChoices, DraftKind, Request, RowFilter};
+use saylau_draft::request::{DraftChoices, DraftKind, Request, RowFilter, is_one_contest};
 use saylau_draft::words::choices::has_yes;
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{names_place, number_of, office, sounds_like_motion, without_stage};

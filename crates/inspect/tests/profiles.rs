@@ -65,11 +65,11 @@ fn each_is_known_by_its_columns_and_gives_the_sums_of_its_sample() {
             .unwrap_or_else(|error| panic!("{name}: {error}\n{}", draft.toml));
         assert_eq!(sums(&certified), sums(&loaded), "{name}\n{}", draft.toml);
     }
-    let written = fs::read_dir(folder("profiles")).unwrap().map(|entry| entry.unwrap().path());
+    let written = fs::read_dir(folder("../draft/profiles")).unwrap().map(|entry| entry.unwrap().path());
     let mut written: Vec<String> = written.map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned()).collect();
     written.sort();
     names.sort();
-    assert_eq!(names, written, "a profile is in the folder `profiles` and in the list of `src/profiles.rs`");
+    assert_eq!(names, written, "a profile is in the folder `profiles` and in the list of `request/profiles.rs`");
 }
 
 #[test]

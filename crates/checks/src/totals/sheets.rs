@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_draft::ask::common::{add_up, each_sheet_alone, leave_out};
 use saylau_draft::ask::{Answer, Check, Doubt, Ledger, Sign};
-use saylau_draft::request::choices::is_one_contest;
-use saylau_draft::request::{DraftChoices, DraftKind, Request};
+use saylau_draft::request::{DraftChoices, DraftKind, Request, is_one_contest};
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::{are_in_person_and_remote, is_remote_voting, is_unnamed, may_name_vote};
 use saylau_draft::words::{choice_key, has_digit, is_named, quoted_names, repeated};

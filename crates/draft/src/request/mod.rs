@@ -19,7 +19,9 @@ use saylau_ingest::grouped::Digests;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
 
+pub use self::choices::is_one_contest;
 pub use self::choices::{DraftChoices, DraftKind};
+pub use self::columns::ColumnOption;
 use self::controls::Controls;
 use self::decisions::Decisions;
 pub use self::filters::RowFilter;

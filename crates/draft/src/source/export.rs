@@ -26,8 +26,8 @@ use saylau_tally::message::{Message, say};
 
 use super::roles::{Layout, Roles, Why};
 use crate::ask::DraftError;
-use crate::request::DraftChoices;
-use crate::request::columns::{ColumnOption, plain_headers};
+use crate::request::columns::plain_headers;
+use crate::request::{ColumnOption, DraftChoices};
 use crate::words::choices::{heads_status, names_the_choice};
 use crate::words::{header_role, is_all, is_flag, whole_number};
 

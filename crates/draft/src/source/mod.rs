@@ -66,11 +66,14 @@ pub struct File {
 
 /// The first lines of a text. Their rows are parsed once, since a sheet may have thousands of titles that are each looked up.
 #[derive(Clone)]
-pub struct FirstLines(Arc<(Vec<u8>, OnceLock<BTreeMap<u64, Row>>)>);
+pub struct FirstLines {
+    text: Arc<[u8]>,
+    rows: Arc<OnceLock<BTreeMap<u64, Row>>>,
+}
 
 impl From<Vec<u8>> for FirstLines {
     fn from(text: Vec<u8>) -> Self {
-        Self(Arc::new((text, OnceLock::new())))
+        Self { text: text.into(), rows: Arc::default() }
     }
 }
 
@@ -78,7 +81,7 @@ impl Deref for FirstLines {
     type Target = [u8];
 
     fn deref(&self) -> &[u8] {
-        &self.0.0
+        &self.text
     }
 }
 
@@ -211,8 +214,7 @@ impl File {
         if is_whole && last > FEW_LINES {
             let all = self
                 .beginning
-                .0
-                .1
+                .rows
                 .get_or_init(|| self.rows_in(&self.beginning[..], 1, &(1..=self.lines() + 1).collect()));
             rows.extend(lines.iter().filter_map(|line| Some((*line, all.get(line)?.clone()))));
             return rows;

@@ -2,8 +2,7 @@
 //! says why.
 
 use saylau_draft::ask::{Argument, Check, DraftError};
-use saylau_draft::request::columns::ColumnOption;
-use saylau_draft::request::{DraftChoices, RowFilter};
+use saylau_draft::request::{ColumnOption, DraftChoices, RowFilter};
 use saylau_draft::words::{is_address, quoted_names};
 use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::hints::{ColumnHints, Is};

@@ -4,8 +4,7 @@
 use std::collections::BTreeMap;
 
 use saylau_columns::headers::labels_shares;
-use saylau_draft::request::choices::is_one_contest;
-use saylau_draft::request::{DraftChoices, DraftKind};
+use saylau_draft::request::{DraftChoices, DraftKind, is_one_contest};
 use saylau_draft::words::choices::{
     counts_invalid, counts_voting_method, has_yes, is_personal_name, is_protocol_line, may_count_votes, role,
 };

@@ -31,8 +31,7 @@ use std::io::{self, Read};
 
 use saylau_draft::amend::{Plan, below};
 use saylau_draft::ask::{Answer, DraftError, TallyError};
-use saylau_draft::request::columns::ColumnOption;
-use saylau_draft::request::{Purpose, Request};
+use saylau_draft::request::{ColumnOption, Purpose, Request};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::{Entry, InputPath};
 use saylau_sheets::opening::explain;

@@ -29,6 +29,7 @@ struct Route<Planner> {
 pub(super) type Routed = Result<Option<Plan>, TallyError>;
 
 type FilePlanner = fn(&Request, Routes) -> Routed;
+type TablePlanner = fn(&OneTable, &Request) -> Routed;
 
 const ANY: u64 = u64::MAX;
 
@@ -51,7 +52,7 @@ const ROUTES: &[Route<FilePlanner>] = &[
 ];
 
 /// Where `tables` finds a single table, these are tried before it is read as totals.
-const TABLE_ROUTES: &[Route<fn(&OneTable, &Request) -> Routed>] = &[
+const TABLE_ROUTES: &[Route<TablePlanner>] = &[
     Route { name: "typed-list", max_bytes: ANY, plan: one_table::typed_list },
     Route { name: "marks", max_bytes: ANY, plan: one_table::marks },
     Route { name: "typed-ballots", max_bytes: ballots::MAX_TYPED_BYTES, plan: one_table::typed_ballots },

@@ -5,8 +5,7 @@ use std::slice::from_ref;
 
 use saylau_draft::ask::common::{add_up, count_only, each_sheet_alone, leave_out};
 use saylau_draft::ask::{Answer, Argument};
-use saylau_draft::request::DraftChoices;
-use saylau_draft::request::choices::is_one_contest;
+use saylau_draft::request::{DraftChoices, is_one_contest};
 use saylau_draft::words::rounds::round_named;
 use saylau_draft::words::votes::names_place;
 use saylau_draft::words::{count_distinct, header_role, sum};

@@ -2,8 +2,7 @@
 //! first votes on has to be explained, or else the sheet is left to the guesser.
 
 use saylau_columns::headers::counts_votes;
-use saylau_draft::request::DraftChoices;
-use saylau_draft::request::columns::ColumnOption;
+use saylau_draft::request::{ColumnOption, DraftChoices};
 use saylau_draft::words::choices::{bare_name, has_capitals, is_personal_name, is_protocol_line};
 use saylau_draft::words::figures::is_figure;
 use saylau_draft::words::tallies::{self, Side, Tally};

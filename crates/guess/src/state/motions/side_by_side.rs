@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use saylau_draft::request::DraftChoices;
-use saylau_draft::request::columns::{ColumnOption, HEADER};
+use saylau_draft::request::columns::HEADER;
+use saylau_draft::request::{ColumnOption, DraftChoices};
 use saylau_draft::words::figures::{is_figure, is_nil};
 use saylau_draft::words::tallies::{is_spoken_of, outcome};
 use saylau_draft::words::votes::{heads_motions, number_of};

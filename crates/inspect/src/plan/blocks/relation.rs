@@ -3,9 +3,7 @@
 use saylau_draft::amend::Plan;
 use saylau_draft::ask::common::{add_up, count_apart, each_sheet_alone};
 use saylau_draft::ask::{Answer, Argument, TallyError};
-use saylau_draft::request::choices::is_one_contest;
-use saylau_draft::request::columns::ColumnOption;
-use saylau_draft::request::{DraftKind, Request};
+use saylau_draft::request::{ColumnOption, DraftKind, Request, is_one_contest};
 use saylau_tally::message::say;
 
 use super::copies::{Arrangement, distinct};

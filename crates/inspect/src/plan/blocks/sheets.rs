@@ -1,7 +1,6 @@
 //! Opens the sheets of a request, and applies its options to their blocks.
 
-use saylau_draft::request::columns::ColumnOption;
-use saylau_draft::request::{ByProfile, Request, RowFilter};
+use saylau_draft::request::{ByProfile, ColumnOption, Request, RowFilter};
 use saylau_draft::source;
 use saylau_draft::words::is_named;
 use saylau_draft::words::votes::names_place;
