@@ -4,7 +4,7 @@ use crate::folder::{LISTS, WIDE, folder};
 use saylau_ingest::{Loaded, Options, load};
 use saylau_sheets::error::Error;
 use saylau_tally::commission::Role;
-use saylau_tally::public_key::{PublicKey, put_string};
+use saylau_tally::public_key::PublicKey;
 
 const ED: &str = include_str!("../../record/tests/signatures/ed.pub");
 const P256: &str = include_str!("../../record/tests/signatures/p256.pub");
@@ -20,7 +20,8 @@ fn in_a_token(line: &str) -> String {
     let point = PublicKey::read(line).unwrap().point().to_vec();
     let mut wire = Vec::new();
     for part in [&b"sk-ssh-ed25519@openssh.com"[..], &point, b"ssh:"] {
-        put_string(&mut wire, part);
+        wire.extend(u32::try_from(part.len()).unwrap().to_be_bytes());
+        wire.extend(part);
     }
     PublicKey::from_wire(&wire).unwrap().line()
 }
@@ -87,9 +88,9 @@ fn a_commission_that_cannot_sign_as_it_stands_is_an_error_at_its_line() {
     // What is wrong, its line inside the commission, and what the message says.
     let cases = [
         (commission(&[]), 1, "the commission has no members"),
-        (commission(&[member("a", "member", "ssh-ed25519 AAAA")]), 7, "this is no public key of OpenSSH"),
-        (commission(&[member("a", "member", "AAAA")]), 7, "this is no public key of OpenSSH"),
-        (commission(&[member("a", "member", RSA)]), 7, "a key of the type `ssh-rsa` cannot sign"),
+        (commission(&[member("a", "member", "ssh-ed25519 AAAA")]), 7, "not an OpenSSH public key"),
+        (commission(&[member("a", "member", "AAAA")]), 7, "not an OpenSSH public key"),
+        (commission(&[member("a", "member", RSA)]), 7, "keys of type `ssh-rsa` cannot sign"),
         (commission(&[member("a", "member", "-----BEGIN OPENSSH PRIVATE KEY-----")]), 7, "this is a private key"),
         (commission(&[member("a", "member", ED), member("b", "member", ED)]), 12, "this is also the key of `a`"),
         (

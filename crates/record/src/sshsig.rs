@@ -1,150 +1,121 @@
-//! One signature in the format of OpenSSH (`PROTOCOL.sshsig`), made, and held against the file it is of.
+//! Creates and verifies OpenSSH signatures (`PROTOCOL.sshsig`) with `ssh-key`.
 
-use ring::digest::{SHA256, SHA512, digest};
-use ring::signature::{ECDSA_P256_SHA256_FIXED, ED25519, UnparsedPublicKey};
 use saylau_tally::base64;
 use saylau_tally::message::{Message, say};
-use saylau_tally::public_key::{Curve, KeyError, PublicKey, put_string, string};
+use saylau_tally::public_key::{Curve, KeyError, PublicKey};
+use ssh_key::encoding::{Decode, Decoder, Encode};
+use ssh_key::{HashAlg, LineEnding, Mpint, SshSig};
 
-use crate::private_key::{PrivateKey, fixed};
+use crate::private_key::PrivateKey;
 
-/// The namespace of signatures of a record.
+/// The signature namespace for records.
 pub const RECORD: &str = "saylau";
 
-/// The namespace of signatures of a dissenting opinion.
+/// The signature namespace for dissenting opinions.
 pub const DISSENT: &str = "saylau-dissent";
 
 const BEGIN: &str = "-----BEGIN SSH SIGNATURE-----";
 const END: &str = "-----END SSH SIGNATURE-----";
 
-/// The first bytes of a signature, and of what is signed.
-const MAGIC: &[u8] = b"SSHSIG";
-
-/// The length of a line of base64 as OpenSSH writes it.
-const WIDTH: usize = 70;
-
-/// Why a file is no signature of what it should be of.
+/// The reason why a signature failed verification.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Flaw {
-    /// It is no armored signature of OpenSSH; what it is instead.
+    /// The file is not a well-formed OpenSSH signature. The message describes what was found instead.
     Form(Message),
-    /// The key is of a type that cannot sign a record, or none.
+    /// The key is malformed, weak or of an unsupported type.
     Key(KeyError),
-    /// It was made for another purpose: its namespace, as it may be printed.
+    /// The signature has another namespace, given here with unprintable characters replaced.
     Namespace(String),
-    /// It is a signature of something else, or was altered.
+    /// The signature does not match the message.
     Other,
 }
 
-/// The key that made a true signature of `message` for the purpose of `namespace`.
+/// Verifies the signature of `message` in `file`, and returns the key that made it.
+///
+/// # Errors
+///
+/// Returns an error if the signature is malformed, its key is not allowed, its namespace is not `namespace`, or it does
+/// not match `message`.
 pub fn signer(file: &[u8], namespace: &str, message: &[u8]) -> Result<PublicKey, Flaw> {
-    let bytes = unarmored(file)?;
-    let damaged = Flaw::Form(say!("a signature that is damaged"));
-    let Some((MAGIC, mut rest)) = bytes.split_at_checked(MAGIC.len()) else { return Err(damaged) };
-    let Some((version, behind)) = rest.split_first_chunk::<4>() else { return Err(damaged) };
-    if *version != [0, 0, 0, 1] {
-        return Err(Flaw::Form(say!("a signature of another version")));
+    let signature = parse(file)?;
+    let ssh_key = ssh_key::PublicKey::from(signature.public_key().clone());
+    let key = PublicKey::from_wire(&ssh_key.to_bytes().map_err(|_| malformed())?).map_err(Flaw::Key)?;
+    if signature.namespace() != namespace {
+        return Err(Flaw::Namespace(signature.namespace().replace(|c: char| !c.is_ascii_graphic(), "\u{fffd}")));
     }
-    rest = behind;
-    let mut parts: [&[u8]; 5] = [&[]; 5];
-    for part in &mut parts {
-        *part = string(&mut rest).ok_or_else(|| damaged.clone())?;
+    if signature.algorithm() != ssh_key.algorithm() || (key.curve() == Curve::P256 && !has_minimal_integers(&signature))
+    {
+        return Err(malformed());
     }
-    let [key, space, reserved, hash, made] = parts;
-    if !rest.is_empty() || !reserved.is_empty() {
-        return Err(damaged);
-    }
-    let key = PublicKey::from_wire(key).map_err(Flaw::Key)?;
-    if space != namespace.as_bytes() {
-        let plain = String::from_utf8_lossy(space).replace(|c: char| !c.is_ascii_graphic(), "\u{fffd}");
-        return Err(Flaw::Namespace(plain));
-    }
-    let message = match hash {
-        b"sha256" => signed(namespace, "sha256", digest(&SHA256, message).as_ref()),
-        b"sha512" => signed(namespace, "sha512", digest(&SHA512, message).as_ref()),
-        _ => return Err(Flaw::Form(say!("a signature of another kind of digest"))),
-    };
-    if is_true(&key, &message, made).ok_or(damaged)? { Ok(key) } else { Err(Flaw::Other) }
+    ssh_key.verify(namespace, message, &signature).map_err(|_| Flaw::Other)?;
+    Ok(key)
 }
 
-/// The file of a signature of `message`, as `ssh-keygen -Y sign` writes it; nothing where the key gives none.
+/// Signs `message` and returns the file that `ssh-keygen -Y sign` would write.
+///
+/// Returns `None` if `namespace` is empty or the private key does not match its public key.
 pub fn sign(key: &PrivateKey, namespace: &str, message: &[u8]) -> Option<Vec<u8>> {
-    // OpenSSH hashes with SHA-512 where nobody asks for another digest, so both programs give the same bytes.
-    let hash = "sha512";
-    let mut made = Vec::new();
-    put_string(&mut made, key.public().type_name().as_bytes());
-    put_string(&mut made, &key.sign(&signed(namespace, hash, digest(&SHA512, message).as_ref()))?);
-    let mut bytes = [MAGIC, &[0, 0, 0, 1]].concat();
-    for part in [&key.public().to_wire(), namespace.as_bytes(), &[], hash.as_bytes(), &made] {
-        put_string(&mut bytes, part);
-    }
-    Some(armored(&bytes))
+    // SHA-512 is the default of OpenSSH, so Ed25519 signatures are identical to those of `ssh-keygen`.
+    let signature = key.keypair.sign(namespace, HashAlg::Sha512, message).ok()?;
+    // `ssh-key` does not check that the two halves of a P-256 key match.
+    key.keypair.public_key().verify(namespace, message, &signature).ok()?;
+    armor(&signature)
 }
 
-/// The file of a signature with its lines as OpenSSH writes them, which cannot read all that mail makes of them.
+/// Restores the line wrapping of a signature, because `ssh-keygen` rejects some rewrapped files.
+///
+/// # Errors
+///
+/// Returns an error if the signature is malformed.
 #[doc(hidden)]
 pub fn as_openssh_writes(file: &[u8]) -> Result<Vec<u8>, Flaw> {
-    Ok(armored(&unarmored(file)?))
+    armor(&parse(file)?).ok_or_else(malformed)
 }
 
-fn armored(bytes: &[u8]) -> Vec<u8> {
-    let mut text = format!("{BEGIN}\n");
-    for line in base64::encode(bytes).as_bytes().chunks(WIDTH) {
-        text.push_str(&String::from_utf8_lossy(line));
-        text.push('\n');
-    }
-    format!("{text}{END}\n").into_bytes()
+/// Parses a signature and applies the restrictions of the record format, which `verify.html` also enforces.
+fn parse(file: &[u8]) -> Result<SshSig, Flaw> {
+    let bytes = dearmor(file)?;
+    let signature = match SshSig::decode(&mut Decoder::from_bytes(&bytes).map_err(|_| malformed())?) {
+        Ok(signature) if signature.version() == SshSig::VERSION => signature,
+        Ok(_) | Err(ssh_key::Error::Version { .. }) => return Err(unsupported_version()),
+        Err(_) => return Err(malformed()),
+    };
+    let is_canonical = signature.encode_vec().is_ok_and(|canonical| canonical == bytes);
+    if is_canonical && signature.reserved().is_empty() { Ok(signature) } else { Err(malformed()) }
 }
 
-/// The bytes inside the armor. Mail and other systems break lines anew, so white space says nothing.
-fn unarmored(file: &[u8]) -> Result<Vec<u8>, Flaw> {
-    let text = std::str::from_utf8(file).map_err(|_| Flaw::Form(say!("bytes that are no text")))?;
-    let body = text.strip_prefix(BEGIN).ok_or(Flaw::Form(say!("a text that does not begin as a signature")))?;
+/// Returns `true` if the integers `r` and `s` of an ECDSA signature have no redundant leading zeros. `ssh-key` accepts
+/// such zeros, but the record format does not.
+fn has_minimal_integers(signature: &SshSig) -> bool {
+    let reencode = |mut decoder: Decoder<_>| {
+        let (r, s) = (Mpint::decode(&mut decoder)?, Mpint::decode(&mut decoder)?);
+        Ok([r.encode_vec()?, s.encode_vec()?].concat())
+    };
+    let bytes = signature.signature_bytes();
+    Decoder::from_bytes(bytes).and_then(reencode).is_ok_and(|minimal| bytes.starts_with(&minimal))
+}
+
+fn armor(signature: &SshSig) -> Option<Vec<u8>> {
+    signature.to_pem(LineEnding::LF).ok().map(String::into_bytes)
+}
+
+/// Decodes the armor. Unlike the PEM parser of `ssh-key`, this ignores whitespace, because email may rewrap lines.
+fn dearmor(file: &[u8]) -> Result<Vec<u8>, Flaw> {
+    let text = std::str::from_utf8(file).map_err(|_| Flaw::Form(say!("data that is not UTF-8 text")))?;
+    let body = text.strip_prefix(BEGIN).ok_or(Flaw::Form(say!("text without a signature header")))?;
     let (body, rest) = body.split_once(END).ok_or(Flaw::Form(say!("a signature without its last line")))?;
     if !rest.trim_ascii().is_empty() {
-        return Err(Flaw::Form(say!("a signature with something after it")));
+        return Err(Flaw::Form(say!("a signature followed by other text")));
     }
-    let body: String = body.split_ascii_whitespace().collect();
-    base64::decode(&body).ok_or(Flaw::Form(say!("a signature that is damaged")))
+    base64::decode(&body.split_ascii_whitespace().collect::<String>()).ok_or_else(malformed)
 }
 
-/// What is signed: not a file but its digest, and for which purpose.
-fn signed(namespace: &str, hash: &str, digest: &[u8]) -> Vec<u8> {
-    let mut bytes = MAGIC.to_vec();
-    for part in [namespace.as_bytes(), &[], hash.as_bytes(), digest] {
-        put_string(&mut bytes, part);
-    }
-    bytes
+fn malformed() -> Flaw {
+    Flaw::Form(say!("a malformed signature"))
 }
 
-/// Whether what was made with a key is its signature of `message`; nothing where it has another form.
-fn is_true(key: &PublicKey, message: &[u8], mut made: &[u8]) -> Option<bool> {
-    let rest = &mut made;
-    if string(rest)? != key.type_name().as_bytes() {
-        return None;
-    }
-    let mut signature = string(rest)?;
-    let message = match key.application() {
-        None => message.to_vec(),
-        // A hardware token signs the digests of what it is for and of the message, and between them its own flags and counter.
-        Some(application) => {
-            let (state, behind) = rest.split_first_chunk::<5>()?;
-            *rest = behind;
-            [digest(&SHA256, application).as_ref(), state, digest(&SHA256, message).as_ref()].concat()
-        }
-    };
-    if !rest.is_empty() {
-        return None;
-    }
-    Some(match key.curve() {
-        Curve::Ed25519 => UnparsedPublicKey::new(&ED25519, key.point()).verify(&message, signature).is_ok(),
-        Curve::P256 => {
-            let (r, s) = (fixed(string(&mut signature)?)?, fixed(string(&mut signature)?)?);
-            let both = [r, s].concat();
-            signature.is_empty()
-                && UnparsedPublicKey::new(&ECDSA_P256_SHA256_FIXED, key.point()).verify(&message, &both).is_ok()
-        }
-    })
+fn unsupported_version() -> Flaw {
+    Flaw::Form(say!("a signature of an unsupported version"))
 }
 
 #[cfg(test)]
@@ -153,8 +124,8 @@ mod tests {
 
     const MESSAGE: &[u8] = include_bytes!("../tests/signatures/message.json");
 
-    /// The signature of this name in `tests/signatures`, and the public key that made it.
-    macro_rules! made {
+    /// Loads a signature and its public key from `tests/signatures`.
+    macro_rules! fixture {
         ($signature:literal, $key:literal) => {
             (
                 include_str!(concat!("../tests/signatures/", $signature, ".sig")),
@@ -164,9 +135,10 @@ mod tests {
     }
 
     #[test]
-    fn signatures_of_openssh_and_of_tokens_are_true() {
-        let all = [made!("ed", "ed"), made!("ed-sha256", "ed"), made!("p256", "p256"), made!("sk-ed", "sk-ed")];
-        for (signature, key) in all.into_iter().chain([made!("sk-p256", "sk-p256")]) {
+    fn verifies_openssh_and_token_signatures() {
+        let all =
+            [fixture!("ed", "ed"), fixture!("ed-sha256", "ed"), fixture!("p256", "p256"), fixture!("sk-ed", "sk-ed")];
+        for (signature, key) in all.into_iter().chain([fixture!("sk-p256", "sk-p256")]) {
             assert_eq!(signer(signature.as_bytes(), RECORD, MESSAGE).ok(), Some(key.unwrap()), "{signature}");
             for line_end in ["\r\n", " \n"] {
                 let other = signature.replace('\n', line_end);
@@ -176,9 +148,9 @@ mod tests {
     }
 
     #[test]
-    fn a_signature_of_another_message_is_not_one_of_this() {
+    fn rejects_other_message() {
         for (signature, _) in
-            [made!("ed", "ed"), made!("p256", "p256"), made!("sk-ed", "sk-ed"), made!("sk-p256", "sk-p256")]
+            [fixture!("ed", "ed"), fixture!("p256", "p256"), fixture!("sk-ed", "sk-ed"), fixture!("sk-p256", "sk-p256")]
         {
             let other = signer(signature.as_bytes(), RECORD, &[MESSAGE, b" "].concat());
             assert_eq!(other, Err(Flaw::Other), "{signature}");
@@ -186,30 +158,30 @@ mod tests {
     }
 
     #[test]
-    fn a_signature_for_another_purpose_does_not_count() {
-        let (signature, _) = made!("ed-namespace", "ed");
+    fn rejects_other_namespace() {
+        let (signature, _) = fixture!("ed-namespace", "ed");
         assert_eq!(signer(signature.as_bytes(), RECORD, MESSAGE), Err(Flaw::Namespace("file".to_owned())));
-        let (signature, _) = made!("ed", "ed");
+        let (signature, _) = fixture!("ed", "ed");
         assert_eq!(signer(signature.as_bytes(), DISSENT, MESSAGE), Err(Flaw::Namespace(RECORD.to_owned())));
     }
 
     #[test]
-    fn a_key_of_another_type_does_not_count() {
-        for (signature, key) in [made!("rsa", "rsa"), made!("p384", "p384")] {
+    fn rejects_unsupported_key_types() {
+        for (signature, key) in [fixture!("rsa", "rsa"), fixture!("p384", "p384")] {
             let found = signer(signature.as_bytes(), RECORD, MESSAGE);
             assert_eq!(found, Err(Flaw::Key(key.unwrap_err())));
         }
     }
 
     #[test]
-    fn no_changed_byte_of_a_signature_passes() {
-        let all = [(1, made!("ed", "ed")), (5, made!("p256", "p256")), (5, made!("sk-ed", "sk-ed"))];
-        for (step, (signature, _)) in all.into_iter().chain([(5, made!("sk-p256", "sk-p256"))]) {
+    fn rejects_corrupt_and_truncated_signatures() {
+        let all = [(1, fixture!("ed", "ed")), (5, fixture!("p256", "p256")), (5, fixture!("sk-ed", "sk-ed"))];
+        for (step, (signature, _)) in all.into_iter().chain([(5, fixture!("sk-p256", "sk-p256"))]) {
             let whole = signature.trim_end().as_bytes();
             for at in (0..whole.len()).step_by(step) {
                 let mut changed = whole.to_vec();
                 changed[at] ^= 1;
-                // A line end that became another white space changes nothing of what is signed.
+                // Replacing a newline with other whitespace does not change the signature.
                 let harmless = whole[at] == b'\n' && changed[at].is_ascii_whitespace();
                 let found = signer(&changed, RECORD, MESSAGE);
                 assert!(harmless || found.is_err(), "byte {at} of {signature}");
@@ -221,12 +193,67 @@ mod tests {
     }
 
     #[test]
-    fn nothing_stands_before_or_after_a_signature() {
-        let (signature, _) = made!("ed", "ed");
+    fn rejects_text_around_signature() {
+        let (signature, _) = fixture!("ed", "ed");
         for text in [format!("x{signature}"), format!("{signature}x"), format!("{signature}{signature}"), String::new()]
         {
             assert!(matches!(signer(text.as_bytes(), RECORD, MESSAGE), Err(Flaw::Form(_))), "{text}");
         }
         assert!(matches!(signer(&[0xff; 300], RECORD, MESSAGE), Err(Flaw::Form(_))));
+    }
+
+    /// Splits a signature into its version and its five strings: key, namespace, reserved, hash and signature.
+    fn fields(signature: &str) -> (u32, [Vec<u8>; 5]) {
+        let bytes = dearmor(signature.as_bytes()).unwrap();
+        let mut decoder = Decoder::from_bytes(bytes.strip_prefix(b"SSHSIG").unwrap()).unwrap();
+        (u32::decode(&mut decoder).unwrap(), [(); 5].map(|()| Vec::decode(&mut decoder).unwrap()))
+    }
+
+    fn encode_strings(strings: &[&[u8]]) -> Vec<u8> {
+        strings.iter().flat_map(|string| string.encode_vec().unwrap()).collect()
+    }
+
+    fn verify_fields(version: u32, strings: &[Vec<u8>; 5]) -> Result<PublicKey, Flaw> {
+        let strings = encode_strings(&strings.each_ref().map(Vec::as_slice));
+        let bytes = [b"SSHSIG", &version.to_be_bytes()[..], &strings].concat();
+        signer(format!("{BEGIN}{}{END}", base64::encode(&bytes)).as_bytes(), RECORD, MESSAGE)
+    }
+
+    #[test]
+    fn rejects_fields_that_the_record_format_forbids() {
+        let (version, strings) = fields(fixture!("ed", "ed").0);
+        assert!(verify_fields(version, &strings).is_ok());
+        for version in [0, 2] {
+            assert_eq!(verify_fields(version, &strings), Err(unsupported_version()));
+        }
+        for index in [0, 2, 3, 4] {
+            let mut padded = strings.clone();
+            padded[index].push(0);
+            assert_eq!(verify_fields(version, &padded), Err(malformed()), "string {index}");
+        }
+    }
+
+    #[test]
+    fn rejects_padded_ecdsa_integers() {
+        let (version, mut strings) = fields(fixture!("p256", "p256").0);
+        let split = |bytes: &[u8]| {
+            let mut decoder = Decoder::from_bytes(bytes).unwrap();
+            [(); 2].map(|()| Vec::<u8>::decode(&mut decoder).unwrap())
+        };
+        let [algorithm, integers] = split(&strings[4]);
+        let [r, s] = split(&integers);
+        for (r_padding, s_padding) in [(&[][..], &[][..]), (&[0], &[]), (&[], &[0])] {
+            let integers = encode_strings(&[&[r_padding, &r].concat(), &[s_padding, &s].concat()]);
+            strings[4] = encode_strings(&[&algorithm, &integers]);
+            assert_eq!(verify_fields(version, &strings).is_ok(), r_padding == s_padding);
+        }
+    }
+
+    #[test]
+    fn restores_line_wrapping_of_openssh() {
+        for (signature, _) in [fixture!("ed", "ed"), fixture!("p256", "p256"), fixture!("sk-ed", "sk-ed")] {
+            let rewrapped = signature.replace('\n', " ");
+            assert_eq!(as_openssh_writes(rewrapped.as_bytes()).unwrap(), signature.as_bytes());
+        }
     }
 }

@@ -1,12 +1,15 @@
-//! A member's public key as OpenSSH writes it, taken apart.
+//! OpenSSH public keys of commission members.
 //!
-//! Nothing is signed or checked here. But whose a key is, and that it is one at all, is known from its bytes alone, and is looked at
-//! wherever a commission is read.
+//! `ssh-key` decodes and encodes the keys. This module restricts them to the four types that a record allows, and
+//! rejects weak Ed25519 keys. Signing and verification are in `saylau-record`.
+
+use ssh_key::encoding::{Decode, Decoder};
+use ssh_key::public::KeyData;
 
 use crate::base64;
 use crate::message::ToMessage;
 
-/// The curve that a key is a point of.
+/// The elliptic curve of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Curve {
     /// Ed25519 (RFC 8032).
@@ -15,150 +18,154 @@ pub enum Curve {
     P256,
 }
 
-/// A public key that can sign a result.
+/// The OpenSSH name and the curve of each supported key type.
+const KEY_TYPES: [(&str, Curve); 4] = [
+    ("ssh-ed25519", Curve::Ed25519),
+    ("sk-ssh-ed25519@openssh.com", Curve::Ed25519),
+    ("ecdsa-sha2-nistp256", Curve::P256),
+    ("sk-ecdsa-sha2-nistp256@openssh.com", Curve::P256),
+];
+
+/// A public key of a type that may sign a result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PublicKey {
+    type_name: &'static str,
     curve: Curve,
     point: Vec<u8>,
-    /// What a hardware token holds the key for, where it lives in one.
-    application: Option<Vec<u8>>,
+    application: Option<String>,
+    wire: Vec<u8>,
 }
 
-/// Why a text or some bytes are no key that can sign.
+/// An error from parsing a public key.
 #[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 pub enum KeyError {
-    /// It has another form.
-    #[error("this is no public key of OpenSSH")]
+    /// The key is malformed.
+    #[error("not an OpenSSH public key")]
     Form,
-    /// It is of a type that does not serve.
-    #[error("a key of the type `{0}` cannot sign: use Ed25519 or ECDSA on P-256")]
+    /// The key type is not supported.
+    #[error("keys of type `{0}` cannot sign: use Ed25519 or ECDSA on P-256")]
     Type(String),
-    /// It is a point for which signatures of everything can be written by everybody.
-    #[error("this key is weak: anybody can sign everything with it")]
+    /// Anyone can forge signatures for the key.
+    #[error("this key is weak: anyone can forge its signatures")]
     Weak,
 }
 
-const NIST_P256: &[u8] = b"nistp256";
-
-/// 2^255 - 19, the field of Ed25519, with the lowest byte first as all of its numbers.
-const FIELD: [u8; 32] = {
+/// The field modulus of Ed25519, 2^255 - 19, in little-endian order.
+const FIELD_MODULUS: [u8; 32] = {
     let mut bytes = [0xff; 32];
     (bytes[0], bytes[31]) = (0xed, 0x7f);
     bytes
 };
 
-/// The second coordinates of the eight points of small order: 1, -1, 0, and the two of order eight. The multiples of such a point are so few that
-/// a signature by it is true of any message sooner or later.
+/// The y-coordinates of the eight Ed25519 points of small order: 1, -1, 0, and the two of order eight.
 const SMALL_ORDER: [[u8; 32]; 5] = {
-    let (mut one, mut minus_one) = ([0; 32], FIELD);
+    let (mut one, mut minus_one) = ([0; 32], FIELD_MODULUS);
     (one[0], minus_one[0]) = (1, 0xec);
-    let eighth = [
+    let order_eight = [
         0xc7, 0x17, 0x6a, 0x70, 0x3d, 0x4d, 0xd8, 0x4f, 0xba, 0x3c, 0x0b, 0x76, 0x0d, 0x10, 0x67, 0x0f, 0x2a, 0x20,
         0x53, 0xfa, 0x2c, 0x39, 0xcc, 0xc6, 0x4e, 0xc7, 0xfd, 0x77, 0x92, 0xac, 0x03, 0x7a,
     ];
-    let other = [
+    let negated = [
         0x26, 0xe8, 0x95, 0x8f, 0xc2, 0xb2, 0x27, 0xb0, 0x45, 0xc3, 0xf4, 0x89, 0xf2, 0xef, 0x98, 0xf0, 0xd5, 0xdf,
         0xac, 0x05, 0xd3, 0xc6, 0x33, 0x39, 0xb1, 0x38, 0x02, 0x88, 0x6d, 0x53, 0xfc, 0x05,
     ];
-    [one, minus_one, [0; 32], eighth, other]
+    [one, minus_one, [0; 32], order_eight, negated]
 };
 
 impl PublicKey {
-    /// The key of a line such as `ssh-ed25519 AAAA… comment`.
+    /// Parses a line such as `ssh-ed25519 AAAA… comment`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the line is malformed, or the key is weak or of an unsupported type.
     pub fn read(line: &str) -> Result<Self, KeyError> {
         let mut words = line.split_ascii_whitespace();
-        let (Some(kind), Some(text)) = (words.next(), words.next()) else { return Err(KeyError::Form) };
-        let key = Self::from_wire(&base64::decode(text).ok_or(KeyError::Form)?)?;
-        if key.type_name() == kind { Ok(key) } else { Err(KeyError::Form) }
+        let (Some(type_name), Some(encoded)) = (words.next(), words.next()) else { return Err(KeyError::Form) };
+        let key = Self::from_wire(&base64::decode(encoded).ok_or(KeyError::Form)?)?;
+        if key.type_name == type_name { Ok(key) } else { Err(KeyError::Form) }
     }
 
-    /// The key of the bytes that stand in such a line, and in a signature.
-    pub fn from_wire(mut bytes: &[u8]) -> Result<Self, KeyError> {
-        let rest = &mut bytes;
-        let kind = string(rest).and_then(|kind| std::str::from_utf8(kind).ok()).ok_or(KeyError::Form)?;
-        let (curve, token) = match kind {
-            "ssh-ed25519" => (Curve::Ed25519, false),
-            "sk-ssh-ed25519@openssh.com" => (Curve::Ed25519, true),
-            "ecdsa-sha2-nistp256" => (Curve::P256, false),
-            "sk-ecdsa-sha2-nistp256@openssh.com" => (Curve::P256, true),
-            _ if kind.is_empty() || kind.contains(|c: char| !c.is_ascii_graphic()) => return Err(KeyError::Form),
-            other => return Err(KeyError::Type(other.to_owned())),
+    /// Parses a key in the SSH wire format (RFC 4253).
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the bytes are malformed, or the key is weak or of an unsupported type.
+    pub fn from_wire(bytes: &[u8]) -> Result<Self, KeyError> {
+        let (type_name, curve) = key_type(bytes)?;
+        let key = ssh_key::PublicKey::from_bytes(bytes).map_err(|_| KeyError::Form)?;
+        let (point, application) = match key.key_data() {
+            KeyData::Ed25519(key) => (&key.0[..], None),
+            KeyData::SkEd25519(key) => (&key.public_key().0[..], Some(key.application())),
+            KeyData::Ecdsa(key) => (key.as_sec1_bytes(), None),
+            KeyData::SkEcdsaSha2NistP256(key) => (key.ec_point().as_bytes(), Some(key.application())),
+            _ => return Err(KeyError::Form),
         };
-        if curve == Curve::P256 && string(rest) != Some(NIST_P256) {
+        // Keys are compared by their bytes, so a second encoding would let one person sign as two members.
+        let is_compressed = curve == Curve::P256 && point.len() != 65;
+        if is_compressed || !key.to_bytes().is_ok_and(|canonical| canonical == bytes) {
             return Err(KeyError::Form);
         }
-        let point = string(rest).ok_or(KeyError::Form)?.to_vec();
-        let application = if token { Some(string(rest).ok_or(KeyError::Form)?.to_vec()) } else { None };
-        let is_point = match curve {
-            Curve::Ed25519 => point.len() == 32,
-            Curve::P256 => point.len() == 65 && point[0] == 4,
-        };
-        if !is_point || !rest.is_empty() {
-            return Err(KeyError::Form);
+        if is_weak(point) {
+            return Err(KeyError::Weak);
         }
-        let key = Self { curve, point, application };
-        if key.is_weak() { Err(KeyError::Weak) } else { Ok(key) }
+        let application = application.map(str::to_owned);
+        Ok(Self { type_name, curve, point: point.to_vec(), application, wire: bytes.to_vec() })
     }
 
-    /// The bytes that stand in the key's line.
+    /// Returns the key in the SSH wire format.
     pub fn to_wire(&self) -> Vec<u8> {
-        let mut bytes = Vec::new();
-        put_string(&mut bytes, self.type_name().as_bytes());
-        if self.curve == Curve::P256 {
-            put_string(&mut bytes, NIST_P256);
-        }
-        put_string(&mut bytes, &self.point);
-        if let Some(application) = &self.application {
-            put_string(&mut bytes, application);
-        }
-        bytes
+        self.wire.clone()
     }
 
-    /// The key as OpenSSH writes it, without a comment.
+    /// Formats the key as OpenSSH does, without a comment.
     pub fn line(&self) -> String {
-        format!("{} {}", self.type_name(), base64::encode(&self.to_wire()))
+        format!("{} {}", self.type_name, base64::encode(&self.wire))
     }
 
-    /// What OpenSSH calls the type of the key.
+    /// Returns the OpenSSH name of the key type.
     pub fn type_name(&self) -> &'static str {
-        match (self.curve, &self.application) {
-            (Curve::Ed25519, None) => "ssh-ed25519",
-            (Curve::Ed25519, Some(_)) => "sk-ssh-ed25519@openssh.com",
-            (Curve::P256, None) => "ecdsa-sha2-nistp256",
-            (Curve::P256, Some(_)) => "sk-ecdsa-sha2-nistp256@openssh.com",
-        }
+        self.type_name
     }
 
-    /// Its curve.
+    /// Returns the key's curve.
     pub fn curve(&self) -> Curve {
         self.curve
     }
 
-    /// The point: of Ed25519 in 32 bytes, of P-256 uncompressed in 65.
+    /// Returns the encoded point: 32 bytes for Ed25519, or 65 uncompressed bytes for P-256.
     pub fn point(&self) -> &[u8] {
         &self.point
     }
 
-    /// What a hardware token holds the key for, where it lives in one.
+    /// Returns the FIDO application string, or `None` if the key is not held in a hardware token.
     pub fn application(&self) -> Option<&[u8]> {
-        self.application.as_deref()
+        self.application.as_deref().map(str::as_bytes)
     }
 
-    /// Whether one private key signs for both: a point is the same whatever its type says it is wrapped in.
+    /// Returns `true` if both keys have the same point, and therefore the same private key, regardless of their types.
     pub fn is_of_the_same_holder(&self, other: &Self) -> bool {
         (self.curve, &self.point) == (other.curve, &other.point)
     }
-
-    /// Whether the point is one of small order, or is written with a number beyond the field, which stands for another one.
-    fn is_weak(&self) -> bool {
-        let Ok(mut y) = <[u8; 32]>::try_from(self.point.as_slice()) else { return false };
-        // The highest bit says which of two points it is.
-        y[31] &= 0x7f;
-        y.iter().rev().ge(FIELD.iter().rev()) || SMALL_ORDER.contains(&y)
-    }
 }
 
-/// Takes a string of the wire format of SSH (RFC 4251) from the front of some bytes: its length in four bytes, then itself.
+/// Looks up the type name at the start of an encoded key, so that types unknown to `ssh-key` are also reported by name.
+fn key_type(wire: &[u8]) -> Result<(&'static str, Curve), KeyError> {
+    let name = Decoder::from_bytes(wire).and_then(|mut decoder| String::decode(&mut decoder));
+    let name = name.ok().filter(|name| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_graphic()));
+    let name = name.ok_or(KeyError::Form)?;
+    KEY_TYPES.into_iter().find(|(supported, _)| *supported == name).ok_or(KeyError::Type(name))
+}
+
+/// Returns `true` for an Ed25519 point that has small order or a y-coordinate outside the field.
+fn is_weak(point: &[u8]) -> bool {
+    let Ok(mut y) = <[u8; 32]>::try_from(point) else { return false };
+    // The top bit is the sign of x.
+    y[31] &= 0x7f;
+    y.iter().rev().ge(FIELD_MODULUS.iter().rev()) || SMALL_ORDER.contains(&y)
+}
+
+/// Removes a length-prefixed SSH string (RFC 4251) from the start of `bytes` and returns its contents.
+#[deprecated(since = "0.6.0", note = "use the `ssh-encoding` crate")]
 pub fn string<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
     let (length, rest) = bytes.split_first_chunk::<4>()?;
     let (string, rest) = rest.split_at_checked(usize::try_from(u32::from_be_bytes(*length)).ok()?)?;
@@ -166,66 +173,81 @@ pub fn string<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
     Some(string)
 }
 
-/// Puts a string of the wire format of SSH behind some bytes.
+/// Appends a length-prefixed SSH string to `bytes`.
+#[deprecated(since = "0.6.0", note = "use the `ssh-encoding` crate")]
 pub fn put_string(bytes: &mut Vec<u8>, string: &[u8]) {
-    // Everything that is written so is a few kilobytes at most.
     bytes.extend_from_slice(&u32::try_from(string.len()).unwrap_or(u32::MAX).to_be_bytes());
     bytes.extend_from_slice(string);
 }
 
 #[cfg(test)]
 mod tests {
+    use ssh_key::encoding::Encode;
+
     use super::*;
 
-    fn ed25519(point: [u8; 32], application: Option<&[u8]>) -> Result<PublicKey, KeyError> {
-        let key =
-            PublicKey { curve: Curve::Ed25519, point: point.to_vec(), application: application.map(<[u8]>::to_vec) };
-        PublicKey::read(&key.line())
+    fn from_fields(fields: &[&[u8]]) -> Result<PublicKey, KeyError> {
+        PublicKey::from_wire(&fields.iter().flat_map(|field| field.encode_vec().unwrap()).collect::<Vec<u8>>())
+    }
+
+    fn ed25519(point: [u8; 32]) -> Result<PublicKey, KeyError> {
+        from_fields(&[b"ssh-ed25519", &point])
+    }
+
+    fn sk_ed25519(point: [u8; 32]) -> Result<PublicKey, KeyError> {
+        from_fields(&[b"sk-ssh-ed25519@openssh.com", &point, b"ssh:"])
     }
 
     #[test]
-    fn a_key_that_signs_everything_is_none() {
+    fn rejects_weak_keys() {
         let mut y = [0; 32];
         y[0] = 9;
-        assert!(ed25519(y, None).is_ok());
-        let mut beyond = FIELD;
-        beyond[0] = 0xf0;
-        for small in SMALL_ORDER.into_iter().chain([FIELD, beyond, [0xff; 32]]) {
+        assert!(ed25519(y).is_ok());
+        let mut above_modulus = FIELD_MODULUS;
+        above_modulus[0] = 0xf0;
+        for weak in SMALL_ORDER.into_iter().chain([FIELD_MODULUS, above_modulus, [0xff; 32]]) {
             for sign in [0, 0x80] {
-                let mut point = small;
+                let mut point = weak;
                 point[31] |= sign;
-                assert_eq!(ed25519(point, None), Err(KeyError::Weak), "{point:?}");
-                assert_eq!(ed25519(point, Some(b"ssh:")), Err(KeyError::Weak), "{point:?}");
+                assert_eq!(ed25519(point), Err(KeyError::Weak), "{point:?}");
+                assert_eq!(sk_ed25519(point), Err(KeyError::Weak), "{point:?}");
             }
         }
     }
 
     #[test]
-    fn one_point_has_one_holder_whatever_it_is_wrapped_in() {
-        let point = [7; 32];
-        let plain = ed25519(point, None).unwrap();
-        let token = ed25519(point, Some(b"ssh:")).unwrap();
+    fn same_point_means_same_holder() {
+        let (plain, token) = (ed25519([7; 32]).unwrap(), sk_ed25519([7; 32]).unwrap());
         assert_ne!(plain, token);
+        assert_eq!((plain.application(), token.application()), (None, Some(&b"ssh:"[..])));
         assert!(plain.is_of_the_same_holder(&token));
-        assert!(!plain.is_of_the_same_holder(&ed25519([8; 32], None).unwrap()));
+        assert!(!plain.is_of_the_same_holder(&ed25519([8; 32]).unwrap()));
     }
 
     #[test]
-    fn a_key_has_one_form() {
-        let key = ed25519([7; 32], None).unwrap();
-        let line = key.line();
-        assert_eq!(PublicKey::read(&format!("{line} with a comment")), Ok(key.clone()));
-        let wire = |change: &dyn Fn(&mut Vec<u8>)| {
-            let mut bytes = key.to_wire();
-            change(&mut bytes);
-            PublicKey::from_wire(&bytes)
-        };
-        assert_eq!(wire(&|bytes| bytes.push(0)), Err(KeyError::Form));
-        assert_eq!(wire(&|bytes| bytes.truncate(40)), Err(KeyError::Form));
+    fn rejects_malformed_keys() {
+        let key = ed25519([7; 32]).unwrap();
+        let (line, wire) = (key.line(), key.to_wire());
+        assert_eq!(PublicKey::read(&format!("{line} with a comment")), Ok(key));
+        assert_eq!(PublicKey::from_wire(&[&wire[..], &[0]].concat()), Err(KeyError::Form));
+        assert_eq!(PublicKey::from_wire(&wire[..40]), Err(KeyError::Form));
+        assert_eq!(from_fields(&[b"ssh-ed25519", &[7; 33]]), Err(KeyError::Form));
         assert_eq!(PublicKey::read(&line.replacen("ssh-", "sk-ssh-", 1)), Err(KeyError::Form));
         assert_eq!(PublicKey::read("ssh-ed25519"), Err(KeyError::Form));
-        let mut rsa = Vec::new();
-        put_string(&mut rsa, b"ssh-rsa");
-        assert_eq!(PublicKey::from_wire(&rsa), Err(KeyError::Type("ssh-rsa".to_owned())));
+    }
+
+    #[test]
+    fn rejects_compressed_p256_points() {
+        let p256 = |point: &[u8]| from_fields(&[b"ecdsa-sha2-nistp256", b"nistp256", point]);
+        assert!(p256(&[4; 65]).is_ok());
+        assert_eq!(p256(&[2; 33]), Err(KeyError::Form));
+    }
+
+    #[test]
+    fn reports_unsupported_types_by_name() {
+        for name in ["ssh-rsa", "ssh-ed25519-cert-v01@openssh.com", "unknown"] {
+            assert_eq!(from_fields(&[name.as_bytes()]), Err(KeyError::Type(name.to_owned())));
+        }
+        assert_eq!(from_fields(&[b"two words"]), Err(KeyError::Form));
     }
 }

@@ -1,6 +1,5 @@
 //! Codes on slips of paper, and cookies. The database has only their digests.
 
-use ring::rand::{SecureRandom as _, SystemRandom};
 use saylau_record::digest::sha256;
 use saylau_tally::message::ToMessage;
 
@@ -14,7 +13,7 @@ pub struct NoRandom;
 
 fn random<const N: usize>() -> Result<[u8; N], NoRandom> {
     let mut bytes = [0; N];
-    SystemRandom::new().fill(&mut bytes).map_err(|_| NoRandom)?;
+    getrandom::fill(&mut bytes).map_err(|_| NoRandom)?;
     Ok(bytes)
 }
 
