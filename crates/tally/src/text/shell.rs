@@ -1,18 +1,18 @@
-//! Words of printed commands, quoted so that they can be pasted.
+//! Shell quoting for the arguments of printed commands.
 
-/// A text as one word of a command, in quotes where a shell would take it apart or change it.
+/// Formats `text` as one shell argument, quoting it if the shell would split or expand it.
 #[doc(hidden)]
 pub fn shell_word(text: &str) -> String {
-    if cfg!(windows) { for_windows(text) } else { for_sh(text) }
+    if cfg!(windows) { quote_windows(text) } else { quote_sh(text) }
 }
 
-/// As [`shell_word`], but for `sh` always in quotes, so that a reader sees where a doubtful name begins and ends.
+/// Like [`shell_word`], but always quotes for `sh`, so that the reader sees where the argument begins and ends.
 #[doc(hidden)]
 pub fn quoted_word(text: &str) -> String {
-    if cfg!(windows) { for_windows(text) } else { quoted_for_sh(text) }
+    if cfg!(windows) { quote_windows(text) } else { single_quote_sh(text) }
 }
 
-/// As [`shell_word`], but in double quotes where every shell leaves the text alone, as people write a name.
+/// Like [`shell_word`], but uses double quotes if no shell would expand anything inside them.
 #[doc(hidden)]
 pub fn portable_word(text: &str) -> String {
     if text.chars().all(char::is_alphanumeric) || cfg!(windows) || text.contains(['"', '$', '`', '\\', '!']) {
@@ -22,66 +22,67 @@ pub fn portable_word(text: &str) -> String {
     }
 }
 
-fn quoted_for_sh(text: &str) -> String {
+fn single_quote_sh(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
-fn for_sh(text: &str) -> String {
-    if !text.is_empty() && text.chars().all(|letter| letter.is_alphanumeric() || "-_./+,:@%".contains(letter)) {
+fn quote_sh(text: &str) -> String {
+    if !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "-_./+,:@%".contains(c)) {
         text.to_owned()
     } else {
-        quoted_for_sh(text)
+        single_quote_sh(text)
     }
 }
 
-/// One spelling for both cmd and PowerShell. Where there is none, it is that of PowerShell.
-fn for_windows(text: &str) -> String {
+/// Quotes `text` for both cmd and PowerShell, or for PowerShell alone if no form works in both.
+fn quote_windows(text: &str) -> String {
     if !text.is_empty() && text.chars().all(is_plain_on_windows) {
         return text.to_owned();
     }
-    // Within double quotes PowerShell still replaces `$name` and backticks, and takes typographic quotes for the end.
+    // Within double quotes PowerShell still expands `$name` and backticks, and ends the string at a curly quote.
     let has_variable = text.split('$').skip(1).any(|rest| !rest.starts_with(' '));
     if has_variable || text.contains(['`', '“', '”', '„']) {
-        return in_pieces(text).unwrap_or_else(|| in_single_quotes(text));
+        return quote_special_chars(text).unwrap_or_else(|| single_quote_powershell(text));
     }
-    // Within double quotes cmd still replaces `%NAME%`.
+    // Within double quotes cmd still expands `%NAME%`.
     if text.matches('%').count() > 1 {
-        return in_pieces(text).unwrap_or_else(|| in_double_quotes(text));
+        return quote_special_chars(text).unwrap_or_else(|| double_quote_windows(text));
     }
-    in_double_quotes(text)
+    double_quote_windows(text)
 }
 
-fn is_plain_on_windows(letter: char) -> bool {
-    letter.is_alphanumeric() || r"-_./+:\".contains(letter)
+fn is_plain_on_windows(c: char) -> bool {
+    c.is_alphanumeric() || r"-_./+:\".contains(c)
 }
 
-fn in_double_quotes(text: &str) -> String {
-    // Backslashes before a quote are doubled, or the last one would swallow it.
-    let guarded = |part: &str| format!("{part}{}", &part[part.trim_end_matches('\\').len()..]);
-    format!("\"{}\"", text.split('"').map(guarded).collect::<Vec<_>>().join("\"\""))
+fn double_quote_windows(text: &str) -> String {
+    // Backslashes before a quote are doubled, because the last one would otherwise escape it.
+    let escape_trailing = |part: &str| format!("{part}{}", &part[part.trim_end_matches('\\').len()..]);
+    format!("\"{}\"", text.split('"').map(escape_trailing).collect::<Vec<_>>().join("\"\""))
 }
 
-/// Quotes only the signs, as in `a" $"b`: a quote between a sign and a name keeps either shell from seeing a variable.
-fn in_pieces(text: &str) -> Option<String> {
-    let is_hopeless = text.contains(['"', '`', '“', '”', '„'])
-        || ["$(", "${", "$$", "$?", "$^"].iter().any(|signs| text.contains(signs));
+/// Quotes only the special characters, as in `a" $"b`. A quote between `$` or `%` and a name prevents expansion in both
+/// shells. Returns `None` if `text` cannot be quoted this way.
+fn quote_special_chars(text: &str) -> Option<String> {
+    let is_unsupported = text.contains(['"', '`', '“', '”', '„'])
+        || ["$(", "${", "$$", "$?", "$^"].iter().any(|sequence| text.contains(sequence));
     let (mut word, mut is_quoted) = (String::new(), false);
-    for letter in text.chars() {
-        let is_bare = is_plain_on_windows(letter) || (letter == '%' && word.is_empty());
+    for c in text.chars() {
+        let is_bare = is_plain_on_windows(c) || (c == '%' && word.is_empty());
         if is_bare == is_quoted {
-            // A quote opens before backslashes, which would swallow it.
+            // Insert the quote before trailing backslashes, which would otherwise escape it.
             word.insert(word.trim_end_matches('\\').len(), '"');
             is_quoted = !is_quoted;
         }
-        word.push(letter);
+        word.push(c);
     }
     word.extend(is_quoted.then_some('"'));
-    // PowerShell ends a word that begins with a quote at the next one.
-    (!is_hopeless && !word.starts_with(['"', '-'])).then_some(word)
+    // PowerShell ends a word that begins with a quote at the next quote.
+    (!is_unsupported && !word.starts_with(['"', '-'])).then_some(word)
 }
 
-fn in_single_quotes(text: &str) -> String {
-    let doubled = |letter: char| std::iter::repeat_n(letter, 1 + usize::from("'‘’‚‛".contains(letter)));
+fn single_quote_powershell(text: &str) -> String {
+    let doubled = |c: char| std::iter::repeat_n(c, 1 + usize::from("'‘’‚‛".contains(c)));
     format!("'{}'", text.chars().flat_map(doubled).collect::<String>())
 }
 
@@ -90,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_word_is_quoted_for_sh_and_for_both_shells_of_windows() {
+    fn quotes_for_sh_and_windows() {
         for (text, sh, windows) in [
             ("сайлау/out-1.2", "сайлау/out-1.2", "сайлау/out-1.2"),
             ("", "''", r#""""#),
@@ -110,7 +111,7 @@ mod tests {
             ("a$(b)", "'a$(b)'", "'a$(b)'"),
             ("“O’Neil”", "'“O’Neil”'", "'“O’’Neil”'"),
         ] {
-            assert_eq!((for_sh(text).as_str(), for_windows(text).as_str()), (sh, windows));
+            assert_eq!((quote_sh(text).as_str(), quote_windows(text).as_str()), (sh, windows));
         }
     }
 }
