@@ -357,7 +357,7 @@ fn whatever_is_no_signature_of_this_record_fails_the_verification() {
     let long = "A".repeat((1 << 20) + 1);
     let cases = [
         ("zhanar.sig", of_other.as_str(), "a signature of something else"),
-        ("zhanar.sig", "", "without a signature header"),
+        ("zhanar.sig", "", "does not begin as a signature"),
         ("zhanar.sig", &true_one[..200], "without its last line"),
         ("zhanar.sig", &true_one.replacen('A', "B", 1), "signature"),
         ("zhanar.sig", &long, "something that is no signature"),

@@ -21,6 +21,8 @@ const END: &str = "-----END SSH SIGNATURE-----";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Flaw {
     /// The file is not a well-formed OpenSSH signature. The message describes what was found instead.
+    ///
+    /// The English text can be stored in a finding (see `below::differs`), so it must not be reworded.
     Form(Message),
     /// The key is malformed, weak or of an unsupported type.
     Key(KeyError),
@@ -101,21 +103,21 @@ fn armor(signature: &SshSig) -> Option<Vec<u8>> {
 
 /// Decodes the armor. Unlike the PEM parser of `ssh-key`, this ignores whitespace, because email may rewrap lines.
 fn dearmor(file: &[u8]) -> Result<Vec<u8>, Flaw> {
-    let text = std::str::from_utf8(file).map_err(|_| Flaw::Form(say!("data that is not UTF-8 text")))?;
-    let body = text.strip_prefix(BEGIN).ok_or(Flaw::Form(say!("text without a signature header")))?;
+    let text = std::str::from_utf8(file).map_err(|_| Flaw::Form(say!("bytes that are no text")))?;
+    let body = text.strip_prefix(BEGIN).ok_or(Flaw::Form(say!("a text that does not begin as a signature")))?;
     let (body, rest) = body.split_once(END).ok_or(Flaw::Form(say!("a signature without its last line")))?;
     if !rest.trim_ascii().is_empty() {
-        return Err(Flaw::Form(say!("a signature followed by other text")));
+        return Err(Flaw::Form(say!("a signature with something after it")));
     }
     base64::decode(&body.split_ascii_whitespace().collect::<String>()).ok_or_else(malformed)
 }
 
 fn malformed() -> Flaw {
-    Flaw::Form(say!("a malformed signature"))
+    Flaw::Form(say!("a signature that is damaged"))
 }
 
 fn unsupported_version() -> Flaw {
-    Flaw::Form(say!("a signature of an unsupported version"))
+    Flaw::Form(say!("a signature of another version"))
 }
 
 #[cfg(test)]
