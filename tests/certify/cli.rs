@@ -418,7 +418,7 @@ fn a_result_does_not_take_the_place_of_the_folder_that_the_run_stands_in() {
     command.args([Path::new("certify"), &majilis_2004(), Path::new("--out"), Path::new(".")]);
     let run = Run::from(command.current_dir(scratch.path()).output().unwrap());
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.starts_with("error: . is no name for a new folder"), "{}", run.stderr);
+    assert!(run.stderr.starts_with("error: . is not a valid name for a new folder"), "{}", run.stderr);
     assert!(files(scratch.path()).is_empty());
 }
 

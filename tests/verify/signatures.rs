@@ -200,7 +200,7 @@ fn the_name_of_a_strangers_file_and_a_list_of_keys_cannot_pass_for_a_line_of_the
     let keys = fs::read_to_string(signatures.join("allowed_signers")).unwrap();
     fs::write(&list, keys.replacen("namespaces=", "valid-after=\"\u{1b}[2J\",namespaces=", 1)).unwrap();
     let run = with_commission(&out, &list, &["--members", "7"]);
-    assert!(run.code == Some(2) && run.stderr.contains("`<U+001B>[2J` is no moment"), "{:?}", run.stderr);
+    assert!(run.code == Some(2) && run.stderr.contains("`<U+001B>[2J` is not a timestamp"), "{:?}", run.stderr);
 }
 
 #[test]

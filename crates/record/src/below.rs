@@ -1,7 +1,7 @@
-//! A result of the level below: what the commission of a district signed is an input of the count of the nation.
+//! Validates the signed results of lower commissions, which are inputs to a higher-level count.
 //!
-//! Nothing that such a result says of itself is believed before it is held against what the level above knows: the commission and its keys, the
-//! election, and the digests that the members signed.
+//! A lower-level result is not trusted until it has been checked against the higher level's own data (the commission,
+//! its keys and the election) and against the digests that the members signed.
 
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -17,50 +17,60 @@ use crate::replaced;
 use crate::signatures::{SignatureFiles, Signatures, Standing};
 use crate::state::State;
 
-/// A result of the level below that counts as far as it can be seen from itself.
+/// A lower-level result that is valid in isolation. [`Below::beside`] checks it against the other results.
 #[derive(Clone, Debug)]
 pub struct Below {
-    /// Its folder, as the level above names it.
+    /// The path of the result folder, as specified by the higher level.
     pub path: String,
-    /// The SHA-256 digest of its record.
+    /// The SHA-256 digest of the record.
     pub sha256: String,
-    /// The digest of the commission that signed it.
+    /// The digest of the commission that signed the result.
     commission: String,
-    /// The digests of the records that it supersedes.
+    /// The digests of the records that this result supersedes.
     superseded: Vec<String>,
 }
 
-/// The files of a result of the level below, and what is known of it.
+/// The files of a lower-level result and the commission expected to have signed it.
 #[derive(Clone, Copy, Debug)]
 pub struct Given<'a> {
-    /// Its folder, as the level above names it.
+    /// The path of the result folder, as specified by the higher level.
     pub path: &'a str,
-    /// The bytes of its `record.json`.
+    /// The contents of `record.json`.
     pub record: &'a [u8],
-    /// The SHA-256 digest of its `results.csv` as it lies there.
+    /// The SHA-256 digest of the `results.csv` that was received.
     pub results_csv: &'a str,
-    /// The files of its signatures.
+    /// The signature files.
     pub signatures: &'a SignatureFiles,
-    /// The SHA-256 digest of the commission that has to sign it.
+    /// The SHA-256 digest of the commission that must have signed the result.
     pub commission: &'a str,
 }
 
 impl Below {
-    /// Holds a result against what is known of it. `election` says what its definition must be, from the one that it has; the
-    /// finding why it does not count.
-    pub fn of(given: &Given, election: impl FnOnce(&Election) -> Election) -> Result<Self, Box<Finding>> {
+    /// Validates a lower-level result. `expected_election` maps the election in the record to the definition that it
+    /// must match.
+    ///
+    /// # Errors
+    ///
+    /// Returns a blocking finding if the election does not match, if the result was decided under the wrong edition of
+    /// the law, or if the record is unreadable, altered, not final, contains merged stations or lacks the expected
+    /// commission's signatures.
+    pub fn of(given: &Given, expected_election: impl FnOnce(&Election) -> Election) -> Result<Self, Box<Finding>> {
         let record = Self::read(given.path, given.record)?;
-        match json_difference("election", &election(&record.election), &record.election) {
+        match json_difference("election", &expected_election(&record.election), &record.election) {
             Some(difference) => Err(differs(Code::BelowOtherElection, given.path, &difference)),
             None => Self::of_record(given, &record)?.under_law_in_force(&record),
         }
     }
 
-    /// Reads the record of the result at `path`.
+    /// Parses the record of the result at `path`.
+    ///
+    /// # Errors
+    ///
+    /// Returns a blocking finding if the record is malformed, inconsistent or from a newer release that cannot be read.
     #[doc(hidden)]
     pub fn read(path: &str, record: &[u8]) -> Result<Record, Box<Finding>> {
         reading::read(record).map_err(|unread| match unread {
-            Unread::Later(program) => Box::new(refused(Code::BelowLater, path).with("program", Value::Text(program))),
+            Unread::Later(program) => Box::new(rejection(Code::BelowLater, path).with("program", Value::Text(program))),
             Unread::Misfit(misfit) => differs(Code::BelowAltered, path, &misfit),
             Unread::Form(error) => differs(
                 Code::BelowAltered,
@@ -70,24 +80,29 @@ impl Below {
         })
     }
 
-    /// Checks all but the election of a record that was [read](Self::read) from `given`.
+    /// Validates a record that was [read](Self::read) from `given`, except for its election.
+    ///
+    /// # Errors
+    ///
+    /// Returns a blocking finding if the result is from another commission, lacks signatures, was altered, is not final
+    /// or contains merged stations.
     #[doc(hidden)]
     pub fn of_record(given: &Given, record: &Record) -> Result<Self, Box<Finding>> {
-        let refused = |code: Code| refused(code, given.path);
+        let reject = |code: Code| rejection(code, given.path);
         let altered = |difference: &Difference| Err(differs(Code::BelowAltered, given.path, difference));
         let signatures = Signatures::of(given.signatures, given.record, record.commission.as_ref());
         let backing = match Known::Digest(given.commission.to_owned()).backing(&signatures, &record.election) {
             Ok(backing) => backing,
             Err(difference) => return Err(differs(Code::BelowOtherCommission, given.path, &difference)),
         };
-        if let Some(wrong) = signatures.first_wrong() {
-            return altered(&wrong);
+        if let Some(invalid) = signatures.first_wrong() {
+            return altered(&invalid);
         }
         if !backing.suffices() {
             let foreign =
                 signatures.files.iter().filter(|(_, standing)| matches!(standing, Standing::Foreign(_))).count();
             let code = if backing.signed == 0 { Code::BelowUnsigned } else { Code::BelowTooFewSignatures };
-            let finding = refused(code).with("signed", backing.signed).with("must_sign", backing.must_sign);
+            let finding = reject(code).with("signed", backing.signed).with("must_sign", backing.must_sign);
             return Err(Box::new(finding.with("foreign", u64::try_from(foreign).unwrap_or(u64::MAX))));
         }
         if record.digests.results_csv != given.results_csv {
@@ -98,10 +113,10 @@ impl Below {
             state => state.is_final(),
         };
         if !is_final {
-            return Err(Box::new(refused(Code::BelowNotFinal)));
+            return Err(Box::new(reject(Code::BelowNotFinal)));
         }
         if !record.secrecy.merged.is_empty() {
-            return Err(Box::new(refused(Code::BelowMerged)));
+            return Err(Box::new(reject(Code::BelowMerged)));
         }
         Ok(Self {
             path: given.path.to_owned(),
@@ -111,31 +126,36 @@ impl Below {
         })
     }
 
-    /// Refuses a result that was decided under another edition of the law than that of its day.
+    /// Checks that the result was decided under the edition of the law in force on polling day.
+    ///
+    /// # Errors
+    ///
+    /// Returns a blocking finding if another edition was used.
     #[doc(hidden)]
     pub fn under_law_in_force(self, record: &Record) -> Result<Self, Box<Finding>> {
-        if record.is_what_if() { Err(Box::new(refused(Code::BelowNotFinal, &self.path))) } else { Ok(self) }
+        if record.is_what_if() { Err(Box::new(rejection(Code::BelowNotFinal, &self.path))) } else { Ok(self) }
     }
 
-    /// Why one of several results does not count that all count by themselves: an earlier one is the same, or one of its commission replaces it.
-    pub fn beside(all: &[Self], at: usize) -> Option<Finding> {
-        let this = all.get(at)?;
-        let refused =
-            |code: Code, other: &Self| refused(code, &this.path).with("other", Value::Text(other.path.clone()));
-        if let Some(same) = all[..at].iter().find(|other| other.sha256 == this.sha256) {
-            return Some(refused(Code::BelowRepeated, same));
+    /// Returns a finding if `all[index]` duplicates an earlier result or is superseded by another from the same
+    /// commission.
+    pub fn beside(all: &[Self], index: usize) -> Option<Finding> {
+        let this = all.get(index)?;
+        let reject =
+            |code: Code, other: &Self| rejection(code, &this.path).with("other", Value::Text(other.path.clone()));
+        if let Some(duplicate) = all[..index].iter().find(|other| other.sha256 == this.sha256) {
+            return Some(reject(Code::BelowRepeated, duplicate));
         }
         let replaces = |other: &&Self| other.commission == this.commission && other.superseded.contains(&this.sha256);
-        all.iter().find(replaces).map(|other| refused(Code::BelowReplaced, other))
+        all.iter().find(replaces).map(|other| reject(Code::BelowReplaced, other))
     }
 }
 
-fn refused(code: Code, path: &str) -> Finding {
+fn rejection(code: Code, path: &str) -> Finding {
     Finding::new(code, Severity::Blocking).with("result", Value::Text(path.to_owned()))
 }
 
-/// The finding that the result at `path` is not what it must be.
+/// Creates a blocking finding that reports `difference` in the result at `path`.
 #[doc(hidden)]
 pub fn differs(code: Code, path: &str, difference: &Difference) -> Box<Finding> {
-    Box::new(refused(code, path).with("difference", Value::Text(difference.to_string())))
+    Box::new(rejection(code, path).with("difference", Value::Text(difference.to_string())))
 }

@@ -1,7 +1,8 @@
-//! One form of JSON for one value: RFC 8785.
+//! Canonical JSON serialisation (RFC 8785).
 //!
-//! Members are sorted by the UTF-16 code units of their names, those that are `null` are left out, nothing is spaced, and numbers are integers that every reader
-//! keeps exactly. Two people who serialise the same record get the same bytes, and so the same digest.
+//! Members are sorted by the UTF-16 code units of their names, `null` members are omitted, there is no whitespace, and
+//! numbers are integers that every JSON parser represents exactly. Serialising the same record always produces the same
+//! bytes, and therefore the same digest.
 
 use saylau_tally::message::Message;
 use serde::Serialize;
@@ -9,18 +10,23 @@ use serde_json::Value;
 
 use crate::error::Error;
 
-/// The largest integer a JSON number may be: a reader that keeps numbers as 64-bit floats still has it exactly.
+/// The largest permitted integer. Parsers that use 64-bit floats represent all integers up to this one exactly.
 pub const LARGEST: u64 = (1 << 53) - 1;
 
-/// The canonical bytes of `value`, ending with the last brace and no line break.
+/// Serialises `value` as canonical JSON, without a trailing newline.
+///
+/// # Errors
+///
+/// Returns [`Error::NumberTooLarge`] if a number is not an integer from 0 to [`LARGEST`], and [`Error::Document`],
+/// naming `file`, if serialisation fails.
 pub fn to_bytes(value: &impl Serialize, file: &'static str) -> Result<Vec<u8>, Error> {
     let value = serde_json::to_value(value).map_err(|error| Error::Document { file, reason: error.to_string() })?;
     let mut bytes = Vec::new();
-    put(&value, &Path::Root, &mut bytes)?;
+    write_value(&value, &Path::Root, &mut bytes)?;
     Ok(bytes)
 }
 
-/// The place of a value inside its document, kept as a chain so that it costs nothing until an error needs it.
+/// The path to a value in the document. A linked list avoids allocating unless an error is reported.
 enum Path<'a> {
     Root,
     Member(&'a Path<'a>, &'a str),
@@ -28,17 +34,17 @@ enum Path<'a> {
 }
 
 impl Path<'_> {
-    fn text(&self) -> String {
+    fn render(&self) -> String {
         match self {
             Self::Root => String::new(),
             Self::Member(Self::Root, name) => (*name).to_owned(),
-            Self::Member(parent, name) => format!("{}.{name}", parent.text()),
-            Self::Element(parent, index) => format!("{}[{index}]", parent.text()),
+            Self::Member(parent, name) => format!("{}.{name}", parent.render()),
+            Self::Element(parent, index) => format!("{}[{index}]", parent.render()),
         }
     }
 }
 
-fn put(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Error> {
+fn write_value(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Error> {
     match value {
         Value::Null => bytes.extend_from_slice(b"null"),
         Value::Bool(true) => bytes.extend_from_slice(b"true"),
@@ -47,19 +53,19 @@ fn put(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Error> {
             Some(integer) if integer <= LARGEST => put_number(integer, bytes),
             _ => {
                 return Err(Error::NumberTooLarge {
-                    at: Message::same(path.text()),
+                    at: Message::same(path.render()),
                     number: Message::same(number.to_string()),
                 });
             }
         },
-        Value::String(text) => put_text(text, bytes),
+        Value::String(text) => put_string(text, bytes),
         Value::Array(elements) => {
             bytes.push(b'[');
             for (index, element) in elements.iter().enumerate() {
                 if index > 0 {
                     bytes.push(b',');
                 }
-                put(element, &Path::Element(path, index), bytes)?;
+                write_value(element, &Path::Element(path, index), bytes)?;
             }
             bytes.push(b']');
         }
@@ -71,9 +77,9 @@ fn put(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Error> {
                 if index > 0 {
                     bytes.push(b',');
                 }
-                put_text(name, bytes);
+                put_string(name, bytes);
                 bytes.push(b':');
-                put(member, &Path::Member(path, name), bytes)?;
+                write_value(member, &Path::Member(path, name), bytes)?;
             }
             bytes.push(b'}');
         }
@@ -81,13 +87,13 @@ fn put(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Error> {
     Ok(())
 }
 
-/// Writes a number in decimal digits.
+/// Appends `number` in decimal.
 #[inline]
 pub fn put_number(number: u64, bytes: &mut Vec<u8>) {
     if number >= 10_000 {
-        return put_long_number(number, bytes);
+        return put_large_number(number, bytes);
     }
-    // The lengths of votes are anybody's guess, so no branch depends on them.
+    // Branch-free, because the number of digits in a vote count is unpredictable.
     let digits = four_digits(number);
     let zeros = (digits | 1 << 24).trailing_zeros() / 8;
     bytes.extend_from_slice(&((digits | ZEROS) >> (8 * zeros)).to_le_bytes());
@@ -96,12 +102,12 @@ pub fn put_number(number: u64, bytes: &mut Vec<u8>) {
 
 const ZEROS: u32 = u32::from_le_bytes(*b"0000");
 
-fn put_long_number(number: u64, bytes: &mut Vec<u8>) {
+fn put_large_number(number: u64, bytes: &mut Vec<u8>) {
     put_number(number / 10_000, bytes);
     bytes.extend_from_slice(&(four_digits(number) | ZEROS).to_le_bytes());
 }
 
-/// The last four digits, a byte each, the first of them lowest.
+/// Returns the last four decimal digits, one per byte, with the most significant digit in the lowest byte.
 #[inline]
 fn four_digits(number: u64) -> u32 {
     let number = (number % 10_000) as u32;
@@ -110,8 +116,8 @@ fn four_digits(number: u64) -> u32 {
     tens | (pairs - 10 * tens) << 8
 }
 
-/// Quotes a text as ECMAScript's `JSON.stringify` does, which RFC 8785 prescribes.
-pub(crate) fn put_text(text: &str, bytes: &mut Vec<u8>) {
+/// Appends `text` as a JSON string, escaped like ECMAScript's `JSON.stringify`, as RFC 8785 requires.
+pub(crate) fn put_string(text: &str, bytes: &mut Vec<u8>) {
     bytes.push(b'"');
     if text.bytes().all(|byte| byte >= b' ' && byte != b'"' && byte != b'\\') {
         bytes.extend_from_slice(text.as_bytes());
@@ -156,31 +162,31 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_known_is_left_out() {
+    fn null_members_are_omitted() {
         assert_eq!(canonical(&json!({"present": null, "total": 39})), "{\"total\":39}");
     }
 
     #[test]
-    fn texts_are_quoted_as_the_standard_says() {
+    fn string_escaping_matches_rfc_8785() {
         // The string of RFC 8785, section 3.2.2.
         let value = json!("\u{20ac}$\u{f}\nA'B\"\\\\\"/");
         assert_eq!(canonical(&value), "\"\u{20ac}$\\u000f\\nA'B\\\"\\\\\\\\\\\"/\"");
     }
 
     #[test]
-    fn a_number_that_some_readers_would_round_is_an_error_with_its_place() {
+    fn rejects_oversized_integer_with_path() {
         assert_eq!(canonical(&json!([9_007_199_254_740_991_u64])), "[9007199254740991]");
         let error = to_bytes(&json!({"votes": [1, 9_007_199_254_740_992_u64]}), "test").unwrap_err();
         assert!(matches!(error, Error::NumberTooLarge { at, .. } if at.to_string() == "votes[1]"));
     }
 
     #[test]
-    fn a_float_has_no_place_in_a_record() {
+    fn rejects_floats() {
         assert!(to_bytes(&json!({"share": 0.5}), "test").is_err());
     }
 
     #[test]
-    fn numbers_of_every_length_are_written_as_the_standard_library_does() {
+    fn put_number_matches_display() {
         for number in
             (0..21_000).chain((4..20).flat_map(|power| [10_u64.pow(power) - 1, 10_u64.pow(power)])).chain([u64::MAX])
         {

@@ -1,7 +1,8 @@
-//! Texts in CSV files, made harmless for spreadsheets.
+//! Escapes CSV cells to prevent formula injection in spreadsheets.
 //!
-//! A spreadsheet runs a cell that starts with `=`, `+`, `-`, `@` or a tab as a formula. Such a text gets an apostrophe in front,
-//! and so does a text that starts with an apostrophe itself: taking one apostrophe away always gives back the text.
+//! Spreadsheets evaluate a cell that starts with `=`, `+`, `-`, `@` or a tab as a formula. Such text is prefixed with
+//! an apostrophe. So is text that already starts with one, so that removing one apostrophe always restores the
+//! original.
 
 use std::borrow::Cow;
 
@@ -10,20 +11,21 @@ use saylau_tally::message::say;
 
 use crate::difference::{Difference, difference};
 
-/// The text as it is written into a cell.
+/// Escapes `text` so that a spreadsheet does not evaluate it as a formula.
 pub fn defuse(text: &str) -> Cow<'_, str> {
     if text.starts_with(['=', '+', '-', '@', '\t', '\r', '\'']) { format!("'{text}").into() } else { text.into() }
 }
 
-/// The text that a cell stands for.
+/// Reverses [`defuse`].
 pub fn undo(cell: &str) -> &str {
     cell.strip_prefix('\'').unwrap_or(cell)
 }
 
-/// The first line of a CSV file that a result would have otherwise: with these columns, each cell harmless and quoted only where it must be, and nothing
-/// between the rows or behind them.
+/// Returns the first line of a CSV file that is not in canonical form.
+///
+/// A canonical file has the given header, escaped cells, quotes only where necessary and no blank lines.
 pub fn misfit(file: &str, header: &[&str], bytes: &[u8]) -> Option<Difference> {
-    let unreadable = |error: csv::Error| Some(difference(file, "", say!("rows of cells"), error.to_string()));
+    let unreadable = |error: csv::Error| Some(difference(file, "", say!("valid CSV"), error.to_string()));
     let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
     if let Err(error) = writer.write_record(header) {
         return unreadable(error);
@@ -45,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_formula_is_defused_and_comes_back_as_it_was() {
+    fn formula_escaping_round_trips() {
         for text in ["=1+1", "+7", "-5", "@SUM(A1)", "\t=1", "'quoted", "'", "", "Отан", "a=b"] {
             let cell = defuse(text);
             assert!(!cell.starts_with(['=', '+', '-', '@', '\t']), "{cell}");
@@ -54,7 +56,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_has_one_form() {
+    fn rejects_non_canonical_csv() {
         let header = ["file", "row"];
         assert_eq!(misfit("a.csv", &header, b"file,row\np.csv,'=1\n\"a,b\",\n"), None);
         let cases: [(&[u8], &str); 8] = [

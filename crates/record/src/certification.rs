@@ -1,4 +1,4 @@
-//! Everything a result is made of, as the program holds it before anything is written.
+//! The in-memory data from which a result is written.
 
 use saylau_tally::commission::Commission;
 use saylau_tally::correction::Correction;
@@ -14,85 +14,86 @@ use saylau_tally::text::Id;
 use crate::previous::Previous;
 use crate::record::Edition;
 
-/// A counted and decided election with all that was found on the way.
+/// A counted and decided election, with its findings and inputs.
 #[derive(Clone, Debug)]
 pub struct Certification<'a> {
     /// The election.
     pub election: &'a Election,
-    /// The edition of the law it was decided by.
+    /// The edition of the law that was applied.
     pub edition: Edition,
     /// The count of each contest, station by station.
     pub counts: &'a [ContestCount],
-    /// The sums into which [`keep_paths`](saylau_tally::law::keep_paths) has put the paths of ranked ballots; nothing else is taken from them.
+    /// The sums in which [`keep_paths`](saylau_tally::law::keep_paths) stored the paths of ranked ballots. Only the
+    /// paths are used.
     pub paths: &'a [ContestSums],
-    /// How many stations there are and which have not reported, for the contests of which anybody says it.
+    /// The expected and missing stations, for each contest that specifies them.
     pub expected: &'a [Expected],
-    /// What the law makes of each contest.
+    /// The outcomes of each contest.
     pub results: &'a [ContestResult],
-    /// The doubts about the inputs.
+    /// The findings about the inputs.
     pub findings: &'a [Finding],
     /// The blocking findings that the commission accepts.
     pub acceptances: &'a [Acceptance],
-    /// The rows that were read and not counted.
+    /// The rows that were read but not counted.
     pub set_aside: &'a [SetAside],
     /// The input files.
     pub sources: &'a [Source],
-    /// Which column of them became which figure; the sources name them by their numbers.
+    /// The mappings from input columns to figures. Sources refer to them by index.
     pub mappings: &'a [Mapping],
     /// The recorded lots and rulings that were replayed.
     pub decisions: &'a [RecordedDecision],
-    /// Who signs the result, where the election's file names anybody.
+    /// The commission that signs the result, if `election.toml` names one.
     pub commission: Option<&'a Commission>,
-    /// The corrections that were made in the counts, where the election's file names a file of them.
+    /// The corrections applied to the counts, if `election.toml` names a corrections file.
     pub corrections: Option<&'a [Correction]>,
-    /// For each contest: a row with ballots, but fewer than this, tells how somebody voted; 0 where nobody looks.
+    /// For each contest, the fewest ballots that a non-empty row needs to keep votes secret. 0 disables the check.
     pub min_ballots: &'a [u64],
-    /// The SHA-256 digest of the record of the result that this one replaces, where the election's file names one.
+    /// The SHA-256 digest of the record that this result replaces, if `election.toml` names one.
     pub replaces: Option<&'a str>,
-    /// What an earlier election gave, where the election's file names its result.
+    /// The result of an earlier election, if `election.toml` names one.
     pub previous: Option<&'a Previous>,
-    /// Stations that are in one row wherever rows are merged, as in a former result.
+    /// Groups of stations that must share a row when rows are merged, as they did in an earlier result.
     pub together: &'a [Vec<Id>],
-    /// Whether rows that tell how somebody voted are published merged with others.
+    /// Whether to merge rows that would reveal a vote with other rows.
     pub merge_small: bool,
-    /// Whether the result is shown without being certified.
+    /// Whether the result is provisional rather than certified.
     pub provisional: bool,
     /// The program and its version, such as `saylau 0.2.0`.
     pub program: String,
 }
 
 impl Certification<'_> {
-    /// Whether nothing stands against certifying: every blocking finding is accepted, no station is missing and no outcome is a question.
+    /// Returns `true` if every blocking finding is accepted, no station is missing and no outcome is unresolved.
     pub fn can_be_certified(&self) -> bool {
         self.open_findings().next().is_none() && self.missing_stations() == 0 && self.results.iter().all(is_resolved)
     }
 
-    /// How many stations are known to lack a count, those of every contest.
+    /// Returns the number of stations known to be missing, summed over all contests.
     pub fn missing_stations(&self) -> usize {
         self.expected.iter().map(|expected| expected.missing.len()).sum()
     }
 
-    /// Each contest with the bound of its secret ballot.
+    /// Returns each contest with its entry in [`min_ballots`](Self::min_ballots), or 0 if it has none.
     pub fn bounds(&self) -> impl Iterator<Item = (&Contest, u64)> {
         let bounds = self.min_ballots.iter().copied().chain(std::iter::repeat(0));
         self.election.contests.iter().zip(bounds)
     }
 
-    /// The blocking findings that nobody accepts.
+    /// Returns the blocking findings that have not been accepted.
     pub fn open_findings(&self) -> impl Iterator<Item = &Finding> {
         let blocking = self.findings.iter().filter(|finding| finding.severity == Severity::Blocking);
         blocking.filter(|finding| !self.acceptances.iter().any(|acceptance| acceptance.covers(finding)))
     }
 
-    /// The open findings that a person has to deal with. A contest that is empty because its rows were refused is no
-    /// further problem.
+    /// Returns the open findings, except those caused by another, such as a contest that is empty because its rows were
+    /// rejected.
     #[doc(hidden)]
     pub fn open_causes(&self) -> impl Iterator<Item = &Finding> {
         self.open_findings().filter(|finding| !finding.is_caused_by(self.open_findings()))
     }
 }
 
-/// Whether no constituency's outcome is an open question.
+/// Returns `true` if no constituency has an unresolved outcome.
 pub fn is_resolved(result: &ContestResult) -> bool {
     !result.determinations.iter().any(|determination| matches!(determination.outcome, Outcome::Unresolved { .. }))
 }

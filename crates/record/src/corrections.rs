@@ -1,4 +1,4 @@
-//! The corrections of an election as its record holds them: each with what it changed, and what there was before the first.
+//! The corrections stored in a record, with the effect of each and the state before the first.
 
 use std::collections::BTreeMap;
 
@@ -20,35 +20,39 @@ use crate::record::Record;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Corrections {
-    /// What there was before the first.
+    /// The state before the first correction.
     pub before: Before,
     /// The corrections in the order they were made.
     pub made: Vec<MadeCorrection>,
 }
 
-/// What there was before the corrections.
+/// The sums and results before any correction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Before {
-    /// The sums, one element a contest.
+    /// The sums, one element per contest.
     pub sums: Vec<ContestSums>,
-    /// What the law makes of them; absent where it cannot be applied to them.
+    /// The results for these sums, or `None` if the law cannot be applied to them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub results: Option<Vec<ContestResult>>,
 }
 
-/// A correction, and what it changed.
+/// A correction and the outcomes that it changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MadeCorrection {
     /// The correction.
     pub correction: Correction,
-    /// The constituencies whose outcome it changed; those of one act stand with the last correction of it.
+    /// The outcomes that changed. If one act contains several corrections, the changes are attributed to the last.
     pub changed: Vec<ChangedOutcome>,
 }
 
 impl Corrections {
-    /// What corrections changed that led to the sums `after`.
+    /// Computes the effect of `corrections`, working back from the corrected sums `after`.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`Error::Document`] if `edition` is unknown or the corrections are inconsistent with the sums.
     pub fn of(
         corrections: &[Correction],
         election: &Election,
@@ -59,7 +63,11 @@ impl Corrections {
         Self::by(corrections, election, after, decisions, law::Edition::named(edition))
     }
 
-    /// The same by an edition that may have the election's own quorum; `None` if the program lacks it.
+    /// Like [`of`](Self::of), but takes a resolved edition, which may include the election's custom quorum.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`Error::Document`] if `edition` is `None` or the corrections are inconsistent with the sums.
     #[doc(hidden)]
     pub fn by(
         corrections: &[Correction],
@@ -68,14 +76,14 @@ impl Corrections {
         decisions: &[RecordedDecision],
         edition: Option<&law::Edition>,
     ) -> Result<Self, Error> {
-        let refuse = |reason: String| Error::Document { file: "record.json", reason };
-        let edition = edition.ok_or_else(|| refuse("there is no such edition of the law".to_owned()))?;
+        let invalid = |reason: String| Error::Document { file: "record.json", reason };
+        let edition = edition.ok_or_else(|| invalid("unknown edition of the law".to_owned()))?;
         let effect = law::effect(election, after, corrections, decisions, edition)
-            .map_err(|misfit| refuse(misfit.to_string()))?;
-        Ok(Self::with(corrections, effect))
+            .map_err(|misfit| invalid(misfit.to_string()))?;
+        Ok(Self::from_effect(corrections, effect))
     }
 
-    pub(crate) fn with(corrections: &[Correction], effect: law::Effect) -> Self {
+    pub(crate) fn from_effect(corrections: &[Correction], effect: law::Effect) -> Self {
         let made = corrections.iter().cloned().zip(effect.changed);
         Self {
             before: Before { sums: effect.sums, results: effect.results },
@@ -84,72 +92,77 @@ impl Corrections {
     }
 }
 
-/// The first difference between a record's corrections and what they must be by its sums and its stations.
+/// Validates a record's corrections against its sums and station counts, and returns the first difference.
 pub fn check(record: &Record, counts: &[ContestCount]) -> Option<Difference> {
-    let held = record.corrections.as_ref()?;
-    let corrections: Vec<Correction> = held.made.iter().map(|made| made.correction.clone()).collect();
-    if let Some(broken) = broken_chain(&corrections, &record.election, counts) {
-        return Some(broken);
+    let stored = record.corrections.as_ref()?;
+    let corrections: Vec<Correction> = stored.made.iter().map(|made| made.correction.clone()).collect();
+    if let Some(mismatch) = check_chain(&corrections, &record.election, counts) {
+        return Some(mismatch);
     }
     let edition = record.edition.law();
     match Corrections::by(&corrections, &record.election, &record.sums, &record.decisions, edition.as_deref()) {
-        Ok(anew) if anew == *held => None,
-        Ok(anew) => json_difference("corrections", &anew, held),
-        Err(error) => Some(difference("record.json", "corrections", say!("corrections that fit"), error.to_string())),
+        Ok(recomputed) if recomputed == *stored => None,
+        Ok(recomputed) => json_difference("corrections", &recomputed, stored),
+        Err(error) => Some(difference(
+            "record.json",
+            "corrections",
+            say!("corrections consistent with the figures"),
+            error.to_string(),
+        )),
     }
 }
 
-/// A correction that does not begin where the one before it ended, or a last one that left another figure than the station has.
-fn broken_chain(corrections: &[Correction], election: &Election, counts: &[ContestCount]) -> Option<Difference> {
-    // Where each figure was corrected last.
-    let mut left = BTreeMap::new();
-    for (index, one) in corrections.iter().enumerate() {
-        let key = (&one.contest, &one.constituency, &one.station, &one.figure);
-        if let Some((_, before)) = left.insert(key, (index, one.new))
-            && before != one.old
+/// Checks that each correction starts from the previous one's value and that the last matches the station's row.
+fn check_chain(corrections: &[Correction], election: &Election, counts: &[ContestCount]) -> Option<Difference> {
+    // The index and new value of the latest correction to each figure.
+    let mut latest = BTreeMap::new();
+    for (index, entry) in corrections.iter().enumerate() {
+        let key = (&entry.contest, &entry.constituency, &entry.station, &entry.figure);
+        if let Some((_, before)) = latest.insert(key, (index, entry.new))
+            && before != entry.old
         {
             let at = format!("corrections.made[{index}].correction.old");
-            return Some(difference("record.json", &at, said(before), said(one.old)));
+            return Some(difference("record.json", &at, describe_figure(before), describe_figure(entry.old)));
         }
-        let lines = index.checked_sub(1).map(|before| corrections[before].line);
-        if lines.is_some_and(|before| before >= one.line) {
+        let previous_line = index.checked_sub(1).map(|before| corrections[before].line);
+        if previous_line.is_some_and(|before| before >= entry.line) {
             let at = format!("corrections.made[{index}].correction.line");
-            return Some(difference("record.json", &at, say!("lines that grow"), one.line.to_string()));
+            return Some(difference("record.json", &at, say!("increasing line numbers"), entry.line.to_string()));
         }
     }
-    left.into_iter().find_map(|((contest, constituency, station, _), (index, new))| {
+    latest.into_iter().find_map(|((contest, constituency, station, _), (index, new))| {
         let correction = &corrections[index];
         let count = counts.iter().find(|count| count.contest == *contest)?;
-        let here = || count.stations.iter().filter(|row| row.constituency == *constituency);
-        let at = |what: &str| format!("corrections.made[{index}].correction.{what}");
-        let Some(row) = here().find(|row| row.station == *station) else {
-            // The row of a small station may be merged with others, whose figures are theirs together.
-            let merged = here().any(|row| row.station.as_str().split('+').any(|part| part == station.as_str()));
+        let rows = || count.stations.iter().filter(|row| row.constituency == *constituency);
+        let at = |field: &str| format!("corrections.made[{index}].correction.{field}");
+        let Some(row) = rows().find(|row| row.station == *station) else {
+            // A small station may be part of a merged row, which has only the combined figures.
+            let merged = rows().any(|row| row.station.as_str().split('+').any(|part| part == station.as_str()));
             let found = station.as_str();
-            let stations = say!("a station of results.csv");
+            let stations = say!("a station in results.csv");
             return (!merged).then(|| difference("record.json", at("station"), stations, found));
         };
         if row.region != correction.region {
             let region = |region: &Option<Id>| region.as_ref().map_or_else(|| say!("none"), Id::to_message);
             return Some(difference("record.json", at("region"), region(&row.region), region(&correction.region)));
         }
-        let stands = stands(row, correction, election);
-        (stands != new).then(|| difference("record.json", at("new"), said(stands), said(new)))
+        let current = current_value(row, correction, election);
+        (current != new).then(|| difference("record.json", at("new"), describe_figure(current), describe_figure(new)))
     })
 }
 
-/// The figure of a correction as it stands in a row.
-fn stands(row: &StationCount, correction: &Correction, election: &Election) -> Option<u64> {
+/// Returns the value in `row` of the figure that `correction` changes.
+fn current_value(row: &StationCount, correction: &Correction, election: &Election) -> Option<u64> {
     match &correction.figure {
         Corrected::Account(account) => row.count.account(*account),
         Corrected::Option(id) => {
             let ballot = election.contest(&correction.contest)?.constituency(&correction.constituency)?;
-            let place = ballot.options.iter().position(|option| option.id == *id)?;
-            row.count.votes.get(place).copied()
+            let index = ballot.options.iter().position(|option| option.id == *id)?;
+            row.count.votes.get(index).copied()
         }
     }
 }
 
-fn said(figure: Option<u64>) -> Message {
+fn describe_figure(figure: Option<u64>) -> Message {
     figure.map_or_else(|| say!("not reported"), |figure| figure.to_message())
 }

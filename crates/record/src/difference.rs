@@ -1,4 +1,4 @@
-//! Where two versions of a file differ first.
+//! Finds the first difference between two versions of a file.
 
 use std::fmt;
 
@@ -6,16 +6,17 @@ use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, visible};
 use serde_json::Value;
 
-/// The first difference between what a file holds and what it should hold.
+/// The first difference between the expected and actual contents of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The file of the result.
+    /// The name of the file in the result.
     pub file: String,
-    /// The place inside it: a line, or a path such as `sums[0].constituencies.nation.votes[1]`; empty for the whole file.
+    /// The location in the file: a line, or a path such as `sums[0].constituencies.nation.votes[1]`. Empty if the
+    /// difference concerns the whole file.
     pub at: Message,
-    /// What should stand there.
+    /// The expected value.
     pub expected: Message,
-    /// What stands there.
+    /// The actual value.
     pub found: Message,
 }
 
@@ -32,12 +33,12 @@ impl fmt::Display for Difference {
 }
 
 impl Difference {
-    /// The file, and the place in it.
+    /// Returns the file name, followed by the location if there is one.
     pub fn place(&self) -> Message {
         if self.at.to_string().is_empty() { Message::same(&self.file) } else { say!("{}, {}", self.file, self.at) }
     }
 
-    /// The first line in which two texts differ, or `None` where they are the same.
+    /// Returns the first line at which two texts differ, or `None` if they are equal.
     pub fn of_lines(file: &str, expected: &[u8], found: &[u8]) -> Option<Self> {
         if expected == found {
             return None;
@@ -47,73 +48,73 @@ impl Difference {
         loop {
             let pair = (lines.0.next(), lines.1.next());
             if pair.0 != pair.1 || pair.0.is_none() {
-                let say = |line: Option<&[u8]>| line.map_or_else(|| say!("nothing"), excerpt);
+                let describe_line = |line: Option<&[u8]>| line.map_or_else(|| say!("nothing"), excerpt);
                 return Some(Self {
                     file: file.to_owned(),
                     at: say!("line {number}"),
-                    expected: say(pair.0),
-                    found: say(pair.1),
+                    expected: describe_line(pair.0),
+                    found: describe_line(pair.1),
                 });
             }
             number += 1;
         }
     }
 
-    /// The first member in which two JSON values differ, or `None` where they are the same.
+    /// Returns the first member at which two JSON values differ, or `None` if they are equal.
     pub fn of_json(file: &str, expected: &Value, found: &Value) -> Option<Self> {
-        find(expected, found, String::new()).map(|(at, expected, found)| difference(file, at, expected, found))
+        diff(expected, found, String::new()).map(|(at, expected, found)| difference(file, at, expected, found))
     }
 }
 
-fn find(expected: &Value, found: &Value, at: String) -> Option<(String, Message, Message)> {
+fn diff(expected: &Value, found: &Value, at: String) -> Option<(String, Message, Message)> {
     match (expected, found) {
         (Value::Object(expected), Value::Object(found)) => {
             let names = expected.keys().chain(found.keys().filter(|name| !expected.contains_key(*name)));
             names.into_iter().find_map(|name| {
                 let at = if at.is_empty() { name.clone() } else { format!("{at}.{name}") };
-                find_in(expected.get(name), found.get(name), at)
+                diff_optional(expected.get(name), found.get(name), at)
             })
         }
         (Value::Array(expected), Value::Array(found)) => (0..expected.len().max(found.len()))
-            .find_map(|index| find_in(expected.get(index), found.get(index), format!("{at}[{index}]"))),
-        _ => (expected != found).then(|| (at, say(Some(expected)), say(Some(found)))),
+            .find_map(|index| diff_optional(expected.get(index), found.get(index), format!("{at}[{index}]"))),
+        _ => (expected != found).then(|| (at, describe_value(Some(expected)), describe_value(Some(found)))),
     }
 }
 
-fn find_in(expected: Option<&Value>, found: Option<&Value>, at: String) -> Option<(String, Message, Message)> {
+fn diff_optional(expected: Option<&Value>, found: Option<&Value>, at: String) -> Option<(String, Message, Message)> {
     match (expected, found) {
-        (Some(expected), Some(found)) => find(expected, found, at),
-        (expected, found) => Some((at, say(expected), say(found))),
+        (Some(expected), Some(found)) => diff(expected, found, at),
+        (expected, found) => Some((at, describe_value(expected), describe_value(found))),
     }
 }
 
-fn say(value: Option<&Value>) -> Message {
+fn describe_value(value: Option<&Value>) -> Message {
     value.map_or_else(|| say!("nothing"), |value| excerpt(value.to_string().as_bytes()))
 }
 
-/// A line short enough to print, without its line break.
+/// Strips the line terminator and truncates the line for display.
 fn excerpt(line: &[u8]) -> Message {
-    const LONGEST: usize = 160;
+    const MAX_CHARS: usize = 160;
     let text = String::from_utf8_lossy(line);
     let text = text.trim_end_matches(['\n', '\r']);
-    match text.char_indices().nth(LONGEST) {
+    match text.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => Message::same(format!("{}…", &text[..end])),
         None => Message::same(text),
     }
 }
 
-/// The first difference between two values of the record, `at` being where they stand in it.
+/// Returns the first difference between two values whose path in `record.json` is `at`.
 pub fn json_difference(
     at: &str,
     expected: &impl serde::Serialize,
     found: &impl serde::Serialize,
 ) -> Option<Difference> {
     let (expected, found) = (serde_json::to_value(expected).ok()?, serde_json::to_value(found).ok()?);
-    let (at, expected, found) = find(&expected, &found, at.to_owned())?;
+    let (at, expected, found) = diff(&expected, &found, at.to_owned())?;
     Some(difference("record.json", at, expected, found))
 }
 
-/// A difference between two texts.
+/// Creates a [`Difference`].
 pub fn difference(file: &str, at: impl ToMessage, expected: impl ToMessage, found: impl ToMessage) -> Difference {
     let [at, expected, found] = [at.to_message(), expected.to_message(), found.to_message()];
     Difference { file: file.to_owned(), at, expected, found }
@@ -125,7 +126,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn the_first_differing_line_is_named() {
+    fn reports_first_differing_line() {
         let difference = Difference::of_lines("a.csv", b"x\ny\nz\n", b"x\nw\nz\n").unwrap();
         assert_eq!(
             (
@@ -139,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_file_differs_where_it_ends() {
+    fn truncated_file_differs_at_its_end() {
         let difference = Difference::of_lines("a.csv", b"x\ny\n", b"x\n").unwrap();
         assert_eq!((difference.at.to_string().as_str(), difference.found.to_string().as_str()), ("line 2", "nothing"));
         // Only the last line break is missing.
@@ -147,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_differing_member_is_named_by_its_path() {
+    fn reports_path_of_differing_member() {
         let difference = Difference::of_json("r", &json!({"a": [1, {"b": 2}]}), &json!({"a": [1, {"b": 3}]})).unwrap();
         assert_eq!(difference.at.to_string(), "a[1].b");
         let difference = Difference::of_json("r", &json!({"a": [1]}), &json!({"a": [1, 2]})).unwrap();

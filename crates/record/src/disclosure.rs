@@ -1,7 +1,7 @@
-//! What two results of one election tell together about stations that each of them hides.
+//! Detects when two results of one election together reveal stations that each hides on its own.
 //!
-//! Figures that are merged with others are hidden only as long as nobody can take the others away again: a later result that merges them otherwise, or
-//! not at all, gives the difference.
+//! Merging hides a station's figures only while the other stations in the row cannot be subtracted. A later result that
+//! merges the stations differently, or not at all, makes that subtraction possible.
 
 use std::collections::BTreeSet;
 
@@ -12,71 +12,83 @@ use saylau_tally::text::Id;
 
 use crate::record::Record;
 
-/// Stations whose ballots can be told, and how to keep them hidden.
+/// Stations whose votes would be revealed, and the grouping that keeps them hidden.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disclosed {
-    /// The stations.
+    /// The affected stations.
     pub stations: Vec<Id>,
-    /// The stations that the former result has in one row, a list a row. Kept so, nothing new is told of them.
+    /// The groups of stations that share a row in the earlier result. Keeping these groups reveals nothing new.
     pub together: Vec<Vec<Id>>,
 }
 
-/// What a reader knows: the sum of some stations.
-type Known = (BTreeSet<Id>, Count);
+/// A set of stations and their combined count, either published or derivable.
+type StationSum = (BTreeSet<Id>, Count);
 
-/// The first stations that a former result and a new one tell together, each given with its published rows.
-pub fn of(former: (&Record, &[ContestCount]), now: (&Record, &[ContestCount])) -> Option<Disclosed> {
-    let stations = now.0.election.contests.iter().zip(&now.0.secrecy.min_ballots).find_map(|(contest, bound)| {
-        contest.constituencies.iter().find_map(|constituency| {
-            let options: Vec<&Id> = constituency.options.iter().map(|option| &option.id).collect();
-            let tells =
-                |count: &Count| told(count, &options, contest.votes_each, *bound).is_ok_and(|found| !found.is_empty());
-            let [before, after] = [former, now].map(|result| rows(result, &contest.id, &constituency.id));
-            let fits = |(_, count): &Known| count.votes.len() == options.len();
-            if before.iter().all(fits) { told_together(&before, &after, tells) } else { None }
-        })
-    })?;
-    Some(Disclosed { stations: stations.into_iter().collect(), together: together(former.0) })
+/// Returns the first set of stations revealed by combining two results, each given with its published rows.
+pub fn of(earlier: (&Record, &[ContestCount]), later: (&Record, &[ContestCount])) -> Option<Disclosed> {
+    let stations =
+        later.0.election.contests.iter().zip(&later.0.secrecy.min_ballots).find_map(|(contest, min_ballots)| {
+            contest.constituencies.iter().find_map(|constituency| {
+                let options: Vec<&Id> = constituency.options.iter().map(|option| &option.id).collect();
+                let reveals_vote = |count: &Count| {
+                    told(count, &options, contest.votes_each, *min_ballots).is_ok_and(|found| !found.is_empty())
+                };
+                let [before, after] =
+                    [earlier, later].map(|result| published_rows(result, &contest.id, &constituency.id));
+                let has_all_options = |(_, count): &StationSum| count.votes.len() == options.len();
+                if before.iter().all(has_all_options) { find_revealed(&before, &after, reveals_vote) } else { None }
+            })
+        })?;
+    Some(Disclosed { stations: stations.into_iter().collect(), together: merged_groups(earlier.0) })
 }
 
-/// The published rows of a constituency.
-fn rows((record, counts): (&Record, &[ContestCount]), contest: &Id, constituency: &Id) -> Vec<Known> {
+/// Returns the published rows of a constituency.
+fn published_rows((record, counts): (&Record, &[ContestCount]), contest: &Id, constituency: &Id) -> Vec<StationSum> {
     let rows = counts.iter().filter(|count| count.contest == *contest).flat_map(|count| &count.stations);
     let stations = |row: &Id| {
         let mut merged = record.secrecy.merged.iter();
-        let merged = merged.find(|one| (&one.contest, &one.constituency, &one.row) == (contest, constituency, row));
-        merged.map_or_else(|| BTreeSet::from([row.clone()]), |one| one.stations.iter().cloned().collect())
+        let merged = merged.find(|merged_row| {
+            (&merged_row.contest, &merged_row.constituency, &merged_row.row) == (contest, constituency, row)
+        });
+        merged.map_or_else(|| BTreeSet::from([row.clone()]), |merged_row| merged_row.stations.iter().cloned().collect())
     };
-    let here = rows.filter(|row| row.constituency == *constituency);
-    here.map(|row| (stations(&row.station), row.count.clone())).collect()
+    let in_constituency = rows.filter(|row| row.constituency == *constituency);
+    in_constituency.map(|row| (stations(&row.station), row.count.clone())).collect()
 }
 
-fn told_together(before: &[Known], after: &[Known], tells: impl Fn(&Count) -> bool) -> Option<BTreeSet<Id>> {
-    let hidden = |rows: &[Known]| -> BTreeSet<Id> {
+fn find_revealed(
+    before: &[StationSum],
+    after: &[StationSum],
+    reveals_vote: impl Fn(&Count) -> bool,
+) -> Option<BTreeSet<Id>> {
+    let hidden = |rows: &[StationSum]| -> BTreeSet<Id> {
         rows.iter().filter(|(stations, _)| stations.len() > 1).flat_map(|(stations, _)| stations.clone()).collect()
     };
     let (hidden_before, hidden_after) = (hidden(before), hidden(after));
-    // What was hidden and now stands there by itself.
-    let shown = after.iter().find(|(stations, count)| {
-        !stations.is_disjoint(&hidden_before) && before.iter().all(|(other, _)| other != stations) && tells(count)
+    // Look for a previously merged station that now appears in a revealing row.
+    let exposed = after.iter().find(|(stations, count)| {
+        !stations.is_disjoint(&hidden_before)
+            && before.iter().all(|(other, _)| other != stations)
+            && reveals_vote(count)
     });
-    if let Some((stations, _)) = shown {
+    if let Some((stations, _)) = exposed {
         return Some(stations.clone());
     }
-    let mut known: Vec<Known> = Vec::new();
+    let mut known: Vec<StationSum> = Vec::new();
     for (stations, count) in before.iter().chain(after) {
-        let concerned = stations.is_subset(&hidden_before) || stations.is_subset(&hidden_after);
-        if concerned && known.iter().all(|(other, _)| other != stations) {
+        let is_relevant = stations.is_subset(&hidden_before) || stations.is_subset(&hidden_after);
+        if is_relevant && known.iter().all(|(other, _)| other != stations) {
             known.push((stations.clone(), count.clone()));
         }
     }
-    // Each difference can give others. There are no more than the stations can have rows, and every turn finds a new one.
+    // Each derived sum may yield others. The loop terminates because every iteration adds a new set of stations, and
+    // there are finitely many.
     loop {
         known.sort_by_key(|(stations, _)| stations.len());
-        let new: Vec<Known> = known.iter().filter_map(|whole| difference(whole, &known)).collect();
-        let new: Vec<Known> =
+        let new: Vec<StationSum> = known.iter().filter_map(|whole| remainder(whole, &known)).collect();
+        let new: Vec<StationSum> =
             new.into_iter().filter(|(rest, _)| known.iter().all(|(other, _)| other != rest)).collect();
-        if let Some((stations, _)) = new.iter().find(|(_, count)| tells(count)) {
+        if let Some((stations, _)) = new.iter().find(|(_, count)| reveals_vote(count)) {
             return Some(stations.clone());
         }
         let next = new.into_iter().next()?;
@@ -84,56 +96,59 @@ fn told_together(before: &[Known], after: &[Known], tells: impl Fn(&Count) -> bo
     }
 }
 
-/// What is left of a sum when all smaller ones inside it are taken away; nothing where none is, or where figures were changed in between.
-fn difference((stations, count): &Known, known: &[Known]) -> Option<Known> {
-    let (mut rest, mut left) = (stations.clone(), count.clone());
-    for (part, of_part) in known {
+/// Subtracts from a sum the known sums of disjoint subsets of its stations. Returns `None` if there are none, or if a
+/// subtraction underflows because the figures changed between the results.
+fn remainder((stations, count): &StationSum, known: &[StationSum]) -> Option<StationSum> {
+    let (mut rest, mut remaining) = (stations.clone(), count.clone());
+    for (part, part_count) in known {
         if part.len() < rest.len() && part.is_subset(&rest) {
-            left = minus(&left, of_part)?;
+            remaining = checked_subtract(&remaining, part_count)?;
             rest = rest.difference(part).cloned().collect();
         }
     }
-    (rest.len() < stations.len()).then_some((rest, left))
+    (rest.len() < stations.len()).then_some((rest, remaining))
 }
 
-fn minus(whole: &Count, part: &Count) -> Option<Count> {
+fn checked_subtract(whole: &Count, part: &Count) -> Option<Count> {
     let votes =
         whole.votes.iter().zip(&part.votes).map(|(whole, part)| whole.checked_sub(*part)).collect::<Option<_>>()?;
     let mut accounts = Accounts::new();
     for (account, figure) in whole.accounts.iter() {
-        let less = part.accounts.get(account).copied().unwrap_or(Figure { sum: 0, stations: 0 });
-        let left =
-            Figure { sum: figure.sum.checked_sub(less.sum)?, stations: figure.stations.checked_sub(less.stations)? };
-        if left.stations > 0 {
-            accounts.insert(*account, left);
+        let subtrahend = part.accounts.get(account).copied().unwrap_or(Figure { sum: 0, stations: 0 });
+        let remaining = Figure {
+            sum: figure.sum.checked_sub(subtrahend.sum)?,
+            stations: figure.stations.checked_sub(subtrahend.stations)?,
+        };
+        if remaining.stations > 0 {
+            accounts.insert(*account, remaining);
         }
     }
     Some(Count { stations: whole.stations.checked_sub(part.stations)?, votes, accounts })
 }
 
-/// The stations of merged rows, those that share a station in one list.
-fn together(record: &Record) -> Vec<Vec<Id>> {
-    let mut lists: Vec<BTreeSet<Id>> = Vec::new();
+/// Groups the stations of merged rows, combining groups that share a station.
+fn merged_groups(record: &Record) -> Vec<Vec<Id>> {
+    let mut groups: Vec<BTreeSet<Id>> = Vec::new();
     for row in &record.secrecy.merged {
-        let mut list: BTreeSet<Id> = row.stations.iter().cloned().collect();
-        lists.retain(|other| {
-            let apart = other.is_disjoint(&list);
-            if !apart {
-                list.extend(other.iter().cloned());
+        let mut group: BTreeSet<Id> = row.stations.iter().cloned().collect();
+        groups.retain(|other| {
+            let is_disjoint = other.is_disjoint(&group);
+            if !is_disjoint {
+                group.extend(other.iter().cloned());
             }
-            apart
+            is_disjoint
         });
-        lists.push(list);
+        groups.push(group);
     }
-    lists.sort();
-    lists.into_iter().map(|list| list.into_iter().collect()).collect()
+    groups.sort();
+    groups.into_iter().map(|group| group.into_iter().collect()).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn known(stations: &[&str], votes: [u64; 2]) -> Known {
+    fn row(stations: &[&str], votes: [u64; 2]) -> StationSum {
         let stations: BTreeSet<Id> = stations.iter().map(|id| Id::new(*id).unwrap()).collect();
         let count = Count {
             stations: u64::try_from(stations.len()).unwrap(),
@@ -143,32 +158,32 @@ mod tests {
         (stations, count)
     }
 
-    fn told(before: &[Known], after: &[Known]) -> Option<Vec<String>> {
-        let few = |count: &Count| (1..3).contains(&count.votes.iter().sum::<u64>());
-        told_together(before, after, few).map(|stations| stations.iter().map(Id::to_string).collect())
+    fn revealed(before: &[StationSum], after: &[StationSum]) -> Option<Vec<String>> {
+        let is_small = |count: &Count| (1..3).contains(&count.votes.iter().sum::<u64>());
+        find_revealed(before, after, is_small).map(|stations| stations.iter().map(Id::to_string).collect())
     }
 
     #[test]
-    fn a_station_that_is_merged_with_another_neighbour_later_is_told() {
-        let night = [known(&["1"], [90, 80]), known(&["2", "4"], [60, 42])];
-        let morning = [known(&["1"], [90, 80]), known(&["2", "3"], [50, 52]), known(&["4"], [60, 40])];
-        assert_eq!(told(&night, &morning), Some(vec!["2".to_owned()]));
-        assert_eq!(told(&night, &night), None);
-        let kept = [known(&["1"], [90, 80]), known(&["2", "4"], [60, 42]), known(&["3"], [50, 50])];
-        assert_eq!(told(&night, &kept), None);
+    fn regrouping_reveals_station() {
+        let night = [row(&["1"], [90, 80]), row(&["2", "4"], [60, 42])];
+        let morning = [row(&["1"], [90, 80]), row(&["2", "3"], [50, 52]), row(&["4"], [60, 40])];
+        assert_eq!(revealed(&night, &morning), Some(vec!["2".to_owned()]));
+        assert_eq!(revealed(&night, &night), None);
+        let kept = [row(&["1"], [90, 80]), row(&["2", "4"], [60, 42]), row(&["3"], [50, 50])];
+        assert_eq!(revealed(&night, &kept), None);
     }
 
     #[test]
-    fn a_station_that_is_no_longer_merged_is_told() {
-        let hidden = [known(&["1", "2"], [60, 42])];
-        assert_eq!(told(&hidden, &[known(&["1"], [60, 40]), known(&["2"], [0, 2])]), Some(vec!["2".to_owned()]));
+    fn unmerging_reveals_station() {
+        let hidden = [row(&["1", "2"], [60, 42])];
+        assert_eq!(revealed(&hidden, &[row(&["1"], [60, 40]), row(&["2"], [0, 2])]), Some(vec!["2".to_owned()]));
     }
 
     #[test]
-    fn a_difference_of_differences_is_found_too() {
-        let before = [known(&["1", "2"], [50, 52]), known(&["3", "4"], [70, 70])];
-        // 3 and 4 are known apart, 3 is taken from 2 and 3, and 2 from 1 and 2.
-        let after = [known(&["1"], [50, 50]), known(&["2", "3"], [30, 42]), known(&["4"], [40, 30])];
-        assert_eq!(told(&before, &after), Some(vec!["2".to_owned()]));
+    fn repeated_subtraction_reveals_station() {
+        let before = [row(&["1", "2"], [50, 52]), row(&["3", "4"], [70, 70])];
+        // 4 is published and yields 3. Subtracting 3 from 2+3 then yields 2.
+        let after = [row(&["1"], [50, 50]), row(&["2", "3"], [30, 42]), row(&["4"], [40, 30])];
+        assert_eq!(revealed(&before, &after), Some(vec!["2".to_owned()]));
     }
 }

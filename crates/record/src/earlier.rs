@@ -1,7 +1,7 @@
-//! What earlier releases wrote differently in the record of an election, put in today's form.
+//! Migrates election records written by earlier releases to the current format.
 //!
-//! Figures, names and outcomes are those of the file. The sources of the law's values, the steps to an outcome and how close it was explain it, and are given
-//! as this release knows them.
+//! Figures, names and outcomes are kept as stored. The legal citations, the steps to each outcome and the margins are
+//! only explanatory, so this release regenerates them.
 
 use jiff::civil::Date;
 use serde::Deserialize;
@@ -13,8 +13,8 @@ use crate::corrections::Corrections;
 use crate::record::{Edition, Record};
 use crate::{canonical, digest};
 
-/// Puts the JSON of an election in today's form.
-pub(crate) fn renew_election(election: &mut Value) {
+/// Migrates the JSON of an election to the current format.
+pub(crate) fn migrate_election(election: &mut Value) {
     let contests = election.get_mut("contests").and_then(Value::as_array_mut);
     for kind in contests.into_iter().flatten().filter_map(|contest| contest.get_mut("kind")) {
         if kind == "maslikhat" {
@@ -23,21 +23,21 @@ pub(crate) fn renew_election(election: &mut Value) {
     }
 }
 
-/// Puts the JSON of a record in today's form.
-pub(crate) fn renew(record: &mut Value) {
-    record.get_mut("election").into_iter().for_each(renew_election);
+/// Migrates the JSON of a record to the current format.
+pub(crate) fn migrate_record(record: &mut Value) {
+    record.get_mut("election").into_iter().for_each(migrate_election);
     let mappings = record.get_mut("mappings").and_then(Value::as_array_mut);
-    mappings.into_iter().flatten().filter_map(Value::as_object_mut).for_each(mapping);
+    mappings.into_iter().flatten().filter_map(Value::as_object_mut).for_each(migrate_mapping);
     let day = record.pointer("/election/date").and_then(|day| Date::deserialize(day).ok());
-    if let Some(held) = record.get_mut("edition")
-        && let Some(Ok(renewed)) = edition(held, day).map(serde_json::to_value)
+    if let Some(stored) = record.get_mut("edition")
+        && let Some(Ok(migrated)) = migrate_edition(stored, day).map(serde_json::to_value)
     {
-        *held = renewed;
+        *stored = migrated;
     }
 }
 
-/// Cast vote records had a layout for each system, and one contest each.
-fn mapping(mapping: &mut Map<String, Value>) {
+/// Migrates a mapping. Cast vote records used to have a separate layout per voting system and one contest per mapping.
+fn migrate_mapping(mapping: &mut Map<String, Value>) {
     if mapping.get("layout").is_some_and(|layout| layout == "dominion" || layout == "nist") {
         mapping.insert("layout".to_owned(), json!("cvr"));
     }
@@ -48,79 +48,87 @@ fn mapping(mapping: &mut Map<String, Value>) {
     }
 }
 
-/// An edition as any release holds it: its parameters have at least these members.
+/// The fields of an edition that every release stores.
 #[derive(Deserialize)]
-struct Held {
+struct StoredEdition {
     name: String,
     in_force_from: Date,
-    parameters: Vec<HeldParameter>,
+    parameters: Vec<StoredParameter>,
     sha256: String,
 }
 
 #[derive(Deserialize)]
-struct HeldParameter {
+struct StoredParameter {
     key: String,
     value: String,
 }
 
-/// The edition with its values as this release knows it. What has another value, digest or name than it must keeps it, for whoever checks.
-fn edition(value: &Value, day: Option<Date>) -> Option<Edition> {
-    let held = Held::deserialize(value).ok()?;
-    let differs = |known: &law::Parameter| {
-        held.parameters.iter().find(|one| one.key == known.key).filter(|one| one.value != known.value)
+/// Rebuilds a stored edition from this release's data. An incorrect value, digest or name is preserved so that
+/// verification reports it.
+fn migrate_edition(value: &Value, day: Option<Date>) -> Option<Edition> {
+    let stored = StoredEdition::deserialize(value).ok()?;
+    let find_conflict = |known: &law::Parameter| {
+        stored.parameters.iter().find(|entry| entry.key == known.key).filter(|entry| entry.value != known.value)
     };
-    // Where a parameter was added since, another edition may be in force on the day; it decides alike if it has the same values.
-    let on_the_day =
-        day.and_then(law::Edition::on).filter(|law| !law.parameters().iter().any(|one| differs(one).is_some()));
-    let own = |key| held.parameters.iter().find(|one| one.key == key).map(|one| one.value.as_str());
-    let known = on_the_day.or_else(|| law::Edition::on(held.in_force_from))?;
-    let mut edition = Edition::of(&known.with_own(own(law::Edition::OWN_QUORUM), own(law::Edition::OWN_LISTS))).ok()?;
+    // If a parameter was added since, a different edition may now cover polling day. It is equivalent if the stored
+    // values match.
+    let in_force = day
+        .and_then(law::Edition::on)
+        .filter(|law| !law.parameters().iter().any(|entry| find_conflict(entry).is_some()));
+    let stored_value = |key| stored.parameters.iter().find(|entry| entry.key == key).map(|entry| entry.value.as_str());
+    let known = in_force.or_else(|| law::Edition::on(stored.in_force_from))?;
+    let mut edition =
+        Edition::of(&known.with_own(stored_value(law::Edition::OWN_QUORUM), stored_value(law::Edition::OWN_LISTS)))
+            .ok()?;
     for parameter in &mut edition.parameters {
-        if let Some(other) = differs(parameter) {
+        if let Some(other) = find_conflict(parameter) {
             parameter.value.clone_from(&other.value);
         }
     }
     let digest = canonical::to_bytes(value.get("parameters")?, "record.json").map(|bytes| digest::sha256(&bytes));
-    if digest.ok().as_ref() != Some(&held.sha256) {
-        edition.sha256 = held.sha256;
+    if digest.ok().as_ref() != Some(&stored.sha256) {
+        edition.sha256 = stored.sha256;
     }
-    let first_day = held.in_force_from.to_string();
-    if held.name != first_day && Some(held.name.as_str()) != first_day.get(..4) {
-        edition.name = held.name;
+    let first_day = stored.in_force_from.to_string();
+    if stored.name != first_day && Some(stored.name.as_str()) != first_day.get(..4) {
+        edition.name = stored.name;
     }
     Some(edition)
 }
 
-/// Explains the outcomes as this release does it. One that it does not come to stays as it is, for whoever checks.
-pub(crate) fn explain(record: &mut Record) {
+/// Regenerates the explanation of each outcome. An outcome that cannot be reproduced is left unchanged so that
+/// verification reports it.
+pub(crate) fn regenerate_explanations(record: &mut Record) {
     let Some(edition) = &record.edition.law() else { return };
-    if let Ok(anew) = decide_election(&record.election, &record.sums, &record.decisions, edition) {
-        explained(&mut record.results, anew);
+    if let Ok(recomputed) = decide_election(&record.election, &record.sums, &record.decisions, edition) {
+        replace_explanations(&mut record.results, recomputed);
     }
     (record.closeness, record.certainty) = record.nearness(edition);
-    if let Some(held) = &mut record.corrections {
-        let made: Vec<_> = held.made.iter().map(|made| made.correction.clone()).collect();
+    if let Some(stored) = &mut record.corrections {
+        let corrections: Vec<_> = stored.made.iter().map(|made| made.correction.clone()).collect();
         let effects = [law::former_effect, law::effect].map(|effect| {
-            effect(&record.election, &record.sums, &made, &record.decisions, edition)
-                .map(|effect| Corrections::with(&made, effect))
+            effect(&record.election, &record.sums, &corrections, &record.decisions, edition)
+                .map(|effect| Corrections::from_effect(&corrections, effect))
         });
-        let [Ok(former), Ok(anew)] = effects else { return };
-        for known in [&former, &anew] {
-            if let (Some(results), Some(known)) = (&mut held.before.results, &known.before.results) {
-                explained(results, known.clone());
+        let [Ok(legacy), Ok(recomputed)] = effects else { return };
+        for known in [&legacy, &recomputed] {
+            if let (Some(results), Some(known)) = (&mut stored.before.results, &known.before.results) {
+                replace_explanations(results, known.clone());
             }
-            if held == known {
-                held.clone_from(&anew);
+            if stored == known {
+                stored.clone_from(&recomputed);
             }
         }
     }
 }
 
-fn explained(results: &mut [ContestResult], anew: Vec<ContestResult>) {
-    let of_both = results.iter_mut().zip(anew);
-    for (held, anew) in of_both.flat_map(|(held, anew)| held.determinations.iter_mut().zip(anew.determinations)) {
-        if held.constituency == anew.constituency && held.outcome == anew.outcome {
-            *held = anew;
+fn replace_explanations(results: &mut [ContestResult], recomputed: Vec<ContestResult>) {
+    let pairs = results.iter_mut().zip(recomputed);
+    for (stored, recomputed) in
+        pairs.flat_map(|(stored, recomputed)| stored.determinations.iter_mut().zip(recomputed.determinations))
+    {
+        if stored.constituency == recomputed.constituency && stored.outcome == recomputed.outcome {
+            *stored = recomputed;
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Why a result could not be written or read, always with the file or the place.
+//! The crate's error type.
 
 use std::io;
 use std::path::PathBuf;
@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use crate::reading::PROGRAM;
 use saylau_tally::message::{Message, ToMessage};
 
-/// Why a result could not be written or read.
+/// An error that occurred while reading or writing a result.
 #[derive(Debug, ToMessage, thiserror::Error)]
 #[non_exhaustive]
 pub enum Error {
@@ -15,23 +15,23 @@ pub enum Error {
     Read {
         /// The file or folder.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying I/O error.
         source: io::Error,
     },
-    /// A file that should be a record is something else, or is damaged.
-    #[error("{} is not a result ({}); `saylau verify` tells more", path.display(), format_args!("{source}"))]
+    /// A file could not be parsed as a record.
+    #[error("{} is not a result ({}); run `saylau verify` for details", path.display(), format_args!("{source}"))]
     NotARecord {
         /// The file.
         path: PathBuf,
-        /// What keeps it from being one, with line and column.
+        /// The parse error, with line and column.
         source: serde_json::Error,
     },
-    /// A later version wrote a file, and not all of it can be read or checked here.
+    /// A file was written by a newer release and cannot be fully read or verified.
     #[error("{} was written by {program}, and this is {PROGRAM}; use the later version", path.display())]
     Later {
         /// The file.
         path: PathBuf,
-        /// The later version.
+        /// The name and version of the program that wrote the file.
         program: String,
     },
     /// A file or folder could not be written.
@@ -39,29 +39,29 @@ pub enum Error {
     Write {
         /// The file or folder.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying I/O error.
         source: io::Error,
     },
-    /// Between looking at the place of the result and taking it, somebody else changed it.
-    #[error("another run wrote {} at the same time: nothing was written; run this again, or name another folder", path.display())]
+    /// Another process changed the output folder between the check and the write.
+    #[error("another run wrote {} at the same time: nothing was written; try again, or choose another folder", path.display())]
     Overtaken {
-        /// The folder of the result.
+        /// The result folder.
         path: PathBuf,
     },
-    /// A folder is to be written in a place that is named by no name, such as `.`.
-    #[error("{} is no name for a new folder: nothing was written; go to the folder above it and name it, as in `--out result`", path.display())]
+    /// The output path has no final name component, for example `.`.
+    #[error("{} is not a valid name for a new folder: nothing was written; go to the parent folder and give the name, as in `--out result`", path.display())]
     NoName {
-        /// The place as it was given.
+        /// The path as given.
         path: PathBuf,
     },
-    /// The place of the result is taken by something that is not a result.
-    #[error("{} is not a former {name} ({reason}): nothing was written; name another folder or move it away", path.display())]
+    /// The output path is occupied by something other than a result.
+    #[error("{} is not an earlier {name} ({reason}): nothing was written; choose another folder or move this one", path.display())]
     NotAResult {
         /// The folder that was to be replaced.
         path: PathBuf,
-        /// What would have replaced it: a result, or an export of one.
+        /// The kind of folder being written: a result or an export.
         name: Message,
-        /// What gives it away.
+        /// The reason why the folder was not recognised.
         reason: Message,
     },
     /// A signed result would have been replaced.
@@ -75,41 +75,41 @@ pub enum Error {
     /// A result cannot be signed.
     #[error("{} cannot be signed: {reason}; nothing was written", path.display())]
     NotToSign {
-        /// The folder of the result.
+        /// The result folder.
         path: PathBuf,
-        /// Why not.
+        /// The reason.
         reason: Message,
     },
-    /// A private key does not serve.
+    /// A private key cannot be used.
     #[error("cannot sign with {}: {reason}; nothing was written", path.display())]
     PrivateKey {
-        /// The file of the key.
+        /// The key file.
         path: PathBuf,
-        /// Why not, and what to do.
+        /// The reason and the remedy.
         reason: Message,
     },
-    /// A signature does not count.
+    /// A signature was rejected.
     #[error("the signature {} does not count: {reason}; nothing was written", path.display())]
     Signature {
-        /// The file of the signature.
+        /// The signature file.
         path: PathBuf,
-        /// Why not, and what to do.
+        /// The reason and the remedy.
         reason: Message,
     },
-    /// A file is no dissenting opinion on the result.
-    #[error("cannot take {} as an opinion: {reason}; nothing was written", path.display())]
+    /// A file is not a valid dissenting opinion on the result.
+    #[error("cannot accept {} as an opinion: {reason}; nothing was written", path.display())]
     Opinion {
         /// The file.
         path: PathBuf,
-        /// Why not, and what to do.
+        /// The reason and the remedy.
         reason: Message,
     },
-    /// A file of a result cannot be read as what it is.
-    #[error("{} is damaged: {reason}; `saylau verify` tells more", path.display())]
+    /// A file in a result is malformed or inconsistent.
+    #[error("{} is damaged: {reason}; run `saylau verify` for details", path.display())]
     Damaged {
         /// The file.
         path: PathBuf,
-        /// What is wrong with it.
+        /// A description of the problem.
         reason: String,
     },
     /// Two results of different elections cannot be compared.
@@ -120,90 +120,91 @@ pub enum Error {
         /// The second election.
         second: String,
     },
-    /// A number above the largest that every JSON reader keeps exactly, 2^53 - 1.
-    #[error("{at} is {number}, and a result can hold no number above 9007199254740991; check the protocols")]
+    /// A number exceeds 2^53 - 1, the limit up to which every JSON parser represents integers exactly.
+    #[error("{at} is {number}, but the largest number allowed in a result is 9007199254740991; check the protocols")]
     NumberTooLarge {
-        /// The figure in words, or its place inside the record, such as `election.contests[0].constituencies[0].seats`.
+        /// A description of the figure, or its path in the record, such as
+        /// `election.contests[0].constituencies[0].seats`.
         at: Message,
         /// The number.
         number: Message,
     },
-    /// A sum larger than any 64-bit number.
+    /// A sum of votes overflowed 64 bits.
     #[error("the votes of contest `{contest}` add up to more than 18446744073709551615; check its protocols")]
     Overflow {
         /// The contest.
         contest: String,
     },
     /// A count names a contest or constituency that the election does not have, or has the wrong number of options.
-    #[error("the count of contest `{contest}`, constituency `{constituency}`, does not fit the election")]
+    #[error("the count of contest `{contest}`, constituency `{constituency}`, does not match the election")]
     DoesNotFit {
         /// The contest.
         contest: String,
         /// The constituency.
         constituency: String,
     },
-    /// A result has no such place in its trees.
-    #[error("the result has no row of {wanted}; `results.csv` has the names of all of them")]
+    /// The station, region or constituency to prove is not in the result.
+    #[error("the result has no row for {wanted}; see `results.csv` for the names")]
     NothingToProve {
-        /// What was asked for.
+        /// A description of the query.
         wanted: String,
     },
-    /// What was asked for stands in several places.
-    #[error("there are several of {wanted}: {list}; name one with --contest and --constituency")]
+    /// The query for a proof is ambiguous.
+    #[error("{wanted} has several matches: {list}; select one with --contest and --constituency")]
     SeveralToProve {
-        /// What was asked for.
+        /// A description of the query.
         wanted: String,
-        /// The places.
+        /// The matches.
         list: String,
     },
     /// A result cannot be exported.
     #[error("cannot export {}: {reason}; nothing was written", path.display())]
     NotToExport {
-        /// The folder of the result.
+        /// The result folder.
         path: PathBuf,
-        /// Why not, and what to do.
+        /// The reason and the remedy.
         reason: Message,
     },
     /// A result cannot be audited.
     #[error("cannot audit {}: {reason}", path.display())]
     NotToAudit {
-        /// The folder of the result, or of its audit.
+        /// The result folder or the audit folder.
         path: PathBuf,
-        /// Why not, and what to do.
+        /// The reason and the remedy.
         reason: Message,
     },
     /// A result cannot be printed for signing.
     #[error("{} cannot be printed: {reason}; nothing was written", path.display())]
     NotToPrint {
-        /// The folder of the result.
+        /// The result folder.
         path: PathBuf,
-        /// Why not.
+        /// The reason.
         reason: Message,
     },
-    /// A letter that the font of the documents on paper does not have.
+    /// The font for printed documents has no glyph for a character.
     #[error(
-        "cannot make {file}: the font has no glyph for `{letter}` (U+{}) in `{text}`; write it with other letters in election.toml and certify again", format_args!("{:04X}", u32::from(*letter))
+        "cannot create {file}: the font has no glyph for `{letter}` (U+{}) in `{text}`; replace that character in election.toml and certify again", format_args!("{:04X}", u32::from(*letter))
     )]
     NoGlyph {
         /// The document.
         file: &'static str,
-        /// The letter.
+        /// The character.
         letter: char,
-        /// The text it stands in.
+        /// The text that contains the character.
         text: String,
     },
-    /// A document could not be put together.
-    #[error("cannot make {file}: {reason}")]
+    /// A document could not be generated.
+    #[error("cannot create {file}: {reason}")]
     Document {
         /// The document.
         file: &'static str,
-        /// What went wrong.
+        /// The reason.
         reason: String,
     },
 }
 
 impl Error {
-    /// Every code that [`Error::code`] gives.
+    /// All codes that [`Error::code`] can return.
     pub const CODES: [&'static str; 24] = [
         "result-read",
         "result-not-a-record",
@@ -231,7 +232,7 @@ impl Error {
         "result-document",
     ];
 
-    /// Its stable code, as programs and `docs/reference/findings.md` have it.
+    /// Returns the stable error code, as listed in `docs/reference/findings.md`.
     pub fn code(&self) -> &'static str {
         match self {
             Self::Read { .. } => "result-read",

@@ -1,4 +1,5 @@
-//! Whether a record fits itself: what its form alone cannot say, and without which nothing can be made of it.
+//! Validates a record's internal consistency, beyond what deserialisation checks. Other code relies on these
+//! invariants.
 
 use std::collections::BTreeSet;
 
@@ -17,55 +18,59 @@ use crate::record::Record;
 use crate::secrecy::DEFINITION;
 use crate::{deputies, mappings, parts, signers};
 
-/// The first thing in a record that fits nothing else in it, or that no program wrote.
+/// Validates a record and returns the first inconsistent or invalid value.
 pub fn misfit(record: &Record) -> Option<Difference> {
     program(&record.program)
-        .or_else(|| texts(record))
+        .or_else(|| validate_text(record))
         .or_else(|| record.commission.as_ref().and_then(signers::misfit))
         .or_else(|| mappings::misfit(record))
-        .or_else(|| digests(record))
-        .or_else(|| bounds(record))
-        .or_else(|| twice(record))
-        .or_else(|| contests(record))
-        .or_else(|| sums(record))
-        .or_else(|| parts::misfit(record))
-        .or_else(|| deputies::misfit(record))
+        .or_else(|| validate_digests(record))
+        .or_else(|| validate_min_ballots(record))
+        .or_else(|| validate_unique_ids(record))
+        .or_else(|| validate_contest_order(record))
+        .or_else(|| validate_sums(record))
+        .or_else(|| parts::validate(record))
+        .or_else(|| deputies::validate(record))
 }
 
-/// The program is named with its version and with nothing else: what stands there is at the foot of the page.
-pub fn program(named: &str) -> Option<Difference> {
-    let number = |part: &str| !part.is_empty() && part.bytes().all(|digit| digit.is_ascii_digit());
-    let version = named.strip_prefix("saylau ").map(|version| version.split('.').map(number).collect::<Vec<_>>());
-    let fits = version == Some(vec![true; 3]);
-    (!fits).then(|| difference("record.json", "program", say!("saylau and its version, such as saylau 0.1.0"), named))
+/// Checks that `name` is exactly `saylau` followed by a version. The value is printed in the report's footer.
+pub fn program(name: &str) -> Option<Difference> {
+    let is_number = |part: &str| !part.is_empty() && part.bytes().all(|digit| digit.is_ascii_digit());
+    let version = name.strip_prefix("saylau ").map(|version| version.split('.').map(is_number).collect::<Vec<_>>());
+    let is_valid = version == Some(vec![true; 3]);
+    (!is_valid)
+        .then(|| difference("record.json", "program", say!("saylau and its version, such as saylau 0.1.0"), name))
 }
 
-/// No text steers how it is shown. What people wrote out, such as the reason of an acceptance, may have lines.
-fn texts(record: &Record) -> Option<Difference> {
+/// Rejects control characters. Free text, such as the reason for an acceptance, may contain line breaks and tabs.
+fn validate_text(record: &Record) -> Option<Difference> {
     let names = names("election", &record.election).or_else(|| names("edition.name", &record.edition.name));
     if names.is_some() {
         return names;
     }
     let statements = serde_json::to_value((&record.acceptances, &record.decisions, &record.corrections)).ok()?;
-    let culprit = steering(&statements, &|c| is_control(c) && !matches!(c, '\n' | '\r' | '\t'))?;
-    Some(difference("record.json", "", WITHOUT, culprit))
+    let invalid = find_forbidden(&statements, &|c| is_control(c) && !matches!(c, '\n' | '\r' | '\t'))?;
+    Some(difference("record.json", "", NO_CONTROL_CHARACTERS, invalid))
 }
 
-const WITHOUT: Message = say!("texts without control characters");
+const NO_CONTROL_CHARACTERS: Message = say!("texts without control characters");
 
-/// The first text in a member of a record that steers how it is shown.
+/// Returns a difference for the first string in `value` that contains a control character. `member` is the path of
+/// `value` in the record.
 pub fn names(member: &str, value: &impl Serialize) -> Option<Difference> {
     let value = serde_json::to_value(value).ok()?;
-    steering(&value, &is_control).map(|culprit| difference("record.json", member, WITHOUT, culprit))
+    find_forbidden(&value, &is_control).map(|invalid| difference("record.json", member, NO_CONTROL_CHARACTERS, invalid))
 }
 
-/// The first text in a value with such a character, also among the names of members.
-fn steering<'a>(value: &'a Value, refused: &impl Fn(char) -> bool) -> Option<&'a str> {
+/// Returns the first string or object key in `value` that contains a forbidden character.
+fn find_forbidden<'a>(value: &'a Value, is_forbidden: &impl Fn(char) -> bool) -> Option<&'a str> {
     match value {
-        Value::String(text) => Some(text.as_str()).filter(|text| text.contains(refused)),
-        Value::Array(elements) => elements.iter().find_map(|element| steering(element, refused)),
+        Value::String(text) => Some(text.as_str()).filter(|text| text.contains(is_forbidden)),
+        Value::Array(elements) => elements.iter().find_map(|element| find_forbidden(element, is_forbidden)),
         Value::Object(members) => members.iter().find_map(|(name, member)| {
-            Some(name.as_str()).filter(|name| name.contains(refused)).or_else(|| steering(member, refused))
+            Some(name.as_str())
+                .filter(|name| name.contains(is_forbidden))
+                .or_else(|| find_forbidden(member, is_forbidden))
         }),
         _ => None,
     }
@@ -75,11 +80,12 @@ fn is_digest(text: &str) -> bool {
     text.len() == 64 && text.bytes().all(|digit| matches!(digit, b'0'..=b'9' | b'a'..=b'f'))
 }
 
-/// What a file may have been taken out of.
+/// The container formats from which an input may have been extracted.
 const CONTAINERS: [&str; 8] = ["gzip", "zstd", "zip", "xlsx", "xlsb", "xls", "ods", "jsonl"];
 
-/// Where stations are merged no input has a digest, which would let everybody try what the figures of a hidden one were; elsewhere each has one.
-fn digests(record: &Record) -> Option<Difference> {
+/// Validates the digests and input metadata. Every input must have a digest unless stations are merged, in which case a
+/// digest would allow the hidden figures to be found by brute force.
+fn validate_digests(record: &Record) -> Option<Difference> {
     let merged = !record.secrecy.merged.is_empty();
     let replaces = record.replaces.iter().map(|digest| ("replaces", digest));
     let previous = record.previous.iter().map(|previous| ("previous.sha256", &previous.sha256));
@@ -90,11 +96,11 @@ fn digests(record: &Record) -> Option<Difference> {
     if record.sources.iter().any(|source| source.path.is_empty()) {
         return Some(difference("record.json", "sources", say!("files with names"), say!("one without")));
     }
-    let said = |read_as: &ReadAs| {
+    let is_described = |read_as: &ReadAs| {
         let texts = [&read_as.container, &read_as.part, &read_as.encoding];
         texts.iter().any(|text| text.is_some()) && !texts.into_iter().flatten().any(String::is_empty)
     };
-    if record.sources.iter().filter_map(|source| source.read_as.as_ref()).any(|read_as| !said(read_as)) {
+    if record.sources.iter().filter_map(|source| source.read_as.as_ref()).any(|read_as| !is_described(read_as)) {
         return Some(difference(
             "record.json",
             "sources",
@@ -103,96 +109,105 @@ fn digests(record: &Record) -> Option<Difference> {
         ));
     }
     let mut containers = record.sources.iter().filter_map(|source| source.read_as.as_ref()?.container.as_ref());
-    if let Some(strange) = containers.find(|container| !CONTAINERS.contains(&container.as_str())) {
-        return Some(difference("record.json", "sources", CONTAINERS.join(", "), strange));
+    if let Some(unknown) = containers.find(|container| !CONTAINERS.contains(&container.as_str())) {
+        return Some(difference("record.json", "sources", CONTAINERS.join(", "), unknown));
     }
-    let fits = |source: &Source| {
+    let is_valid = |source: &Source| {
         let withheld = source.sha256.is_empty() && source.bytes == 0;
-        // The first release did not withhold them yet.
-        let told = record.program != PROGRAM && is_digest(&source.sha256);
-        if merged && source.path != DEFINITION { withheld || told } else { is_digest(&source.sha256) }
+        // The first release did not withhold digests.
+        let is_legacy_digest = record.program != PROGRAM && is_digest(&source.sha256);
+        if merged && source.path != DEFINITION { withheld || is_legacy_digest } else { is_digest(&source.sha256) }
     };
-    let (index, source) = record.sources.iter().enumerate().find(|(_, source)| !fits(source))?;
+    let (index, source) = record.sources.iter().enumerate().find(|(_, source)| !is_valid(source))?;
     let expected = if merged { say!("nothing, because stations are merged") } else { say!("a SHA-256 digest") };
     Some(difference("record.json", format!("sources[{index}].sha256"), expected, &source.sha256))
 }
 
-fn bounds(record: &Record) -> Option<Difference> {
+fn validate_min_ballots(record: &Record) -> Option<Difference> {
     let (contests, bounds) = (record.election.contests.len(), record.secrecy.min_ballots.len());
     if bounds != contests {
         let expected = say!("{contests}, one for each contest");
         return Some(difference("record.json", "secrecy.min_ballots", expected, bounds.to_string()));
     }
-    // The first release had no highest bound.
-    let high = record.secrecy.min_ballots.iter().find(|bound| **bound > HIGHEST_BOUND && record.program == PROGRAM)?;
-    Some(difference("record.json", "secrecy.min_ballots", say!("at most {HIGHEST_BOUND}"), high.to_string()))
+    // The first release had no upper limit.
+    let too_high =
+        record.secrecy.min_ballots.iter().find(|bound| **bound > HIGHEST_BOUND && record.program == PROGRAM)?;
+    Some(difference("record.json", "secrecy.min_ballots", say!("at most {HIGHEST_BOUND}"), too_high.to_string()))
 }
 
-/// An identifier that stands twice among regions, contests, the constituencies of a contest, or on a ballot paper.
-fn twice(record: &Record) -> Option<Difference> {
-    fn again<'a>(ids: impl Iterator<Item = &'a Id>) -> Option<&'a Id> {
+/// Rejects duplicate identifiers among regions, contests, a contest's constituencies or a ballot paper's options.
+fn validate_unique_ids(record: &Record) -> Option<Difference> {
+    fn first_duplicate<'a>(ids: impl Iterator<Item = &'a Id>) -> Option<&'a Id> {
         let mut seen = BTreeSet::new();
         ids.into_iter().find(|id| !seen.insert(*id))
     }
     let Election { regions, contests, .. } = &record.election;
     let constituencies = || contests.iter().flat_map(|contest| &contest.constituencies);
-    let found = again(regions.iter().map(|region| &region.id))
-        .or_else(|| again(contests.iter().map(|contest| &contest.id)))
-        .or_else(|| contests.iter().find_map(|contest| again(contest.constituencies.iter().map(|one| &one.id))))
-        .or_else(|| constituencies().find_map(|one| again(one.options.iter().map(|option| &option.id))))?;
-    Some(difference("record.json", "election", say!("identifiers that stand once"), found.as_str()))
+    let duplicate = first_duplicate(regions.iter().map(|region| &region.id))
+        .or_else(|| first_duplicate(contests.iter().map(|contest| &contest.id)))
+        .or_else(|| {
+            contests
+                .iter()
+                .find_map(|contest| first_duplicate(contest.constituencies.iter().map(|constituency| &constituency.id)))
+        })
+        .or_else(|| {
+            constituencies()
+                .find_map(|constituency| first_duplicate(constituency.options.iter().map(|option| &option.id)))
+        })?;
+    Some(difference("record.json", "election", say!("identifiers that stand once"), duplicate.as_str()))
 }
 
-/// What is said of contests and constituencies stands in their order, and of each.
-fn contests(record: &Record) -> Option<Difference> {
+/// Checks that the sums, results and roots have one entry per contest, and the determinations one per constituency, in
+/// order.
+fn validate_contest_order(record: &Record) -> Option<Difference> {
     let contests = &record.election.contests;
-    let wrong = |at: &str| Some(difference("record.json", at, say!("one for each, in their order"), say!("others")));
-    let all = || contests.iter().map(|contest| &contest.id);
-    if !all().eq(record.sums.iter().map(|sums| &sums.contest)) {
-        return wrong("sums");
+    let mismatch = |at: &str| Some(difference("record.json", at, say!("one for each, in their order"), say!("others")));
+    let ids = || contests.iter().map(|contest| &contest.id);
+    if !ids().eq(record.sums.iter().map(|sums| &sums.contest)) {
+        return mismatch("sums");
     }
-    if !all().eq(record.results.iter().map(|result| &result.contest)) {
-        return wrong("results");
+    if !ids().eq(record.results.iter().map(|result| &result.contest)) {
+        return mismatch("results");
     }
-    if !all().eq(record.roots.iter().map(|root| &root.contest)) {
-        return wrong("roots");
+    if !ids().eq(record.roots.iter().map(|root| &root.contest)) {
+        return mismatch("roots");
     }
-    let odd = contests.iter().zip(&record.results).position(|(contest, result)| {
+    let index = contests.iter().zip(&record.results).position(|(contest, result)| {
         let decided = result.determinations.iter().map(|determination| &determination.constituency);
         !contest.constituencies.iter().map(|constituency| &constituency.id).eq(decided)
     })?;
-    wrong(&format!("results[{odd}].determinations"))
+    mismatch(&format!("results[{index}].determinations"))
 }
 
-/// A sum that fits no ballot paper or region of the record's own election.
-fn sums(record: &Record) -> Option<Difference> {
+/// Checks that every sum matches a ballot paper and region of the record's election.
+fn validate_sums(record: &Record) -> Option<Difference> {
     for (index, sums) in record.sums.iter().enumerate() {
-        let wrong = |id: &Id, expected: Message, found: Message| {
+        let mismatch = |id: &Id, expected: Message, found: Message| {
             Some(difference("record.json", format!("sums[{index}], {id}"), expected, found))
         };
         let Some(contest) = record.election.contest(&sums.contest) else {
-            return wrong(&sums.contest, say!("a contest of the election"), say!("another"));
+            return mismatch(&sums.contest, say!("a contest of the election"), say!("another"));
         };
         let parts = sums.regions.iter().flat_map(|(id, regions)| regions.values().map(move |count| (id, count)));
         for (id, count) in sums.constituencies.iter().chain(parts) {
             let Some(constituency) = contest.constituency(id) else {
-                return wrong(id, say!("a constituency of the contest"), say!("another"));
+                return mismatch(id, say!("a constituency of the contest"), say!("another"));
             };
             if constituency.options.len() != count.votes.len() {
                 let (expected, found) = (constituency.options.len(), count.votes.len());
-                return wrong(id, say!("votes of {expected} {expected|option|options}"), say!("of {found}"));
+                return mismatch(id, say!("votes of {expected} {expected|option|options}"), say!("of {found}"));
             }
         }
         let is_ranked = |id: &Id| contest.ranked_reading().is_some() && sums.constituencies.contains_key(id);
         if let Some(id) = sums.paths.keys().find(|id| !is_ranked(id)) {
-            return wrong(id, say!("paths of a ranked count that has a sum"), say!("of another"));
+            return mismatch(id, say!("paths of a ranked count that has a sum"), say!("of another"));
         }
         let mut regions = sums.regions.values().flat_map(|regions| regions.keys());
         if let Some(id) = regions.find(|id| !record.election.regions.iter().any(|region| region.id == **id)) {
-            return wrong(id, say!("a region of the election"), say!("another"));
+            return mismatch(id, say!("a region of the election"), say!("another"));
         }
         if let Some((id, _)) = sums.regions.iter().find(|(id, _)| !sums.constituencies.contains_key(*id)) {
-            return wrong(id, say!("regions of a constituency that has a sum"), say!("of another"));
+            return mismatch(id, say!("regions of a constituency that has a sum"), say!("of another"));
         }
     }
     None

@@ -1,6 +1,7 @@
-//! The commission as whoever checks a result knows it.
+//! Checks signatures against a commission that the verifier knows independently.
 //!
-//! A result names its commission and the keys itself, and so can whoever forges one. Only keys that come from elsewhere say whose the signatures are.
+//! A result lists its own commission and keys, and a forged result can do the same. Only keys from an independent
+//! source establish who signed.
 
 use jiff::civil::Date;
 use saylau_tally::commission::{Announced, Commission};
@@ -14,45 +15,49 @@ use crate::signatures::Signatures;
 use crate::signers::commission_sha256;
 use crate::sshsig::RECORD;
 
-/// A commission that was published apart from any result.
+/// A commission that was published independently of the result.
 #[derive(Clone, Debug)]
 pub enum Known {
-    /// The one of a definition published before the vote, for that election alone.
+    /// The commission from an election definition published before the vote. It is valid for that election only.
     Announced(Announced),
-    /// The SHA-256 digest of such a one.
+    /// The SHA-256 digest of a commission.
     Digest(String),
-    /// The keys of its members, and how many members it has.
+    /// The members' keys and the size of the commission.
     Signers(AllowedSigners),
 }
 
-/// How many members of a known commission signed.
+/// The number of signatures from a known commission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Backing {
-    /// Those who signed.
+    /// The number of members who signed.
     pub signed: u64,
-    /// All members, with a key or without one.
+    /// The number of members, including those without a key.
     pub members: u64,
-    /// How many of them must sign.
+    /// The number of signatures required.
     pub must_sign: u64,
 }
 
 impl Backing {
-    /// Whether as many signed as must.
+    /// Returns `true` if enough members signed.
     pub fn suffices(&self) -> bool {
         self.signed >= self.must_sign
     }
 }
 
 impl Known {
-    /// What the signatures of a result are worth, by the keys that are known; a difference where the result names another commission, or is of another
-    /// election than the one that it was announced for.
+    /// Counts the members of this commission who signed a result.
+    ///
+    /// # Errors
+    ///
+    /// Returns the difference if the result names another commission or none, or if the commission was announced for
+    /// another election.
     pub fn backing(&self, signatures: &Signatures, election: &Election) -> Result<Backing, Difference> {
-        let another =
+        let mismatch =
             |found: Message| difference("record.json", "commission", say!("the commission that you named"), found);
         match (self, &signatures.commission) {
             (Self::Signers(allowed), _) => Ok(allowed.backing(&signatures.keys, election.date)),
-            (_, None) => Err(another(say!("nothing"))),
-            (Self::Announced(known), Some(own)) => {
+            (_, None) => Err(mismatch(say!("nothing"))),
+            (Self::Announced(known), Some(recorded)) => {
                 let other_election = [
                     ("election.id", known.election.to_string(), election.id.to_string()),
                     ("election.date", known.date.to_string(), election.date.to_string()),
@@ -60,50 +65,55 @@ impl Known {
                 let other_election = other_election.into_iter().find(|(_, known, found)| known != found);
                 let other_election =
                     other_election.map(|(at, known, found)| difference("record.json", at, known, &found));
-                match json_difference("commission", &known.commission, own).or(other_election) {
-                    None => Ok(of_own(signatures, own)),
+                match json_difference("commission", &known.commission, recorded).or(other_election) {
+                    None => Ok(count_signatures(signatures, recorded)),
                     Some(difference) => Err(difference),
                 }
             }
-            (Self::Digest(known), Some(own)) => match commission_sha256(own) {
-                Ok(found) if found == *known => Ok(of_own(signatures, own)),
+            (Self::Digest(known), Some(recorded)) => match commission_sha256(recorded) {
+                Ok(found) if found == *known => Ok(count_signatures(signatures, recorded)),
                 Ok(found) => Err(difference("record.json", "commission, SHA-256", known, found)),
-                Err(_) => Err(another(say!("one without a digest"))),
+                Err(_) => Err(mismatch(say!("one without a digest"))),
             },
         }
     }
 }
 
-fn of_own(signatures: &Signatures, commission: &Commission) -> Backing {
+fn count_signatures(signatures: &Signatures, commission: &Commission) -> Backing {
     Backing {
-        signed: number(signatures.signed().len()),
-        members: number(commission.members.len()),
+        signed: to_u64(signatures.signed().len()),
+        members: to_u64(commission.members.len()),
         must_sign: commission.must_sign,
     }
 }
 
-fn number(count: usize) -> u64 {
+fn to_u64(count: usize) -> u64 {
     u64::try_from(count).unwrap_or(u64::MAX)
 }
 
-/// A file `allowed_signers` of OpenSSH (`man ssh-keygen`).
+/// An OpenSSH `allowed_signers` file (see `man ssh-keygen`).
 #[derive(Clone, Debug)]
 pub struct AllowedSigners {
     signers: Vec<Signer>,
     members: u64,
 }
 
-/// One line: a key, whose it is, and when it was valid.
+/// One entry of the file: a key, its owner and its validity period.
 #[derive(Clone, Debug)]
 struct Signer {
     owner: String,
     key: PublicKey,
-    /// The first and the last second, as 14 digits.
+    /// The first and last second of validity, as `YYYYMMDDHHMMSS`.
     valid: (String, String),
 }
 
 impl AllowedSigners {
-    /// The signers of such a file, of a commission with so many members. An error says the line and what is wrong with it.
+    /// Parses an `allowed_signers` file for a commission of `members` members.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a line is malformed, two members share a key, no key can sign a result, or there are more
+    /// key owners than members.
     pub fn read(text: &str, members: u64) -> Result<Self, Message> {
         let mut signers: Vec<Signer> = Vec::new();
         for (index, line) in text.lines().enumerate() {
@@ -111,28 +121,29 @@ impl AllowedSigners {
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
-            let at = |reason: Message| say!("line {}: {reason}", index + 1);
-            let Some(signer) = signer(line).map_err(at)? else { continue };
+            let with_line = |reason: Message| say!("line {}: {reason}", index + 1);
+            let Some(signer) = parse_signer(line).map_err(with_line)? else { continue };
             let same = signers.iter().find(|other| other.key.is_of_the_same_holder(&signer.key));
             if let Some(other) = same.filter(|other| other.owner != signer.owner) {
-                return Err(at(say!(
+                return Err(with_line(say!(
                     "this is also the key of `{}`; each member signs with a key of their own",
                     other.owner
                 )));
             }
             signers.push(signer);
         }
-        let owners = owners(signers.iter());
+        let owners = count_owners(signers.iter());
         if owners == 0 {
-            return Err(say!("no key in it can sign a result"));
+            return Err(say!("none of its keys can sign a result"));
         }
         if owners > members {
-            return Err(say!("it has the keys of {owners} members, more than the {members} of the commission"));
+            return Err(say!("it has keys for {owners} members, but the commission has only {members}"));
         }
         Ok(Self { signers, members })
     }
 
-    /// Whoever has several keys signs once.
+    /// Counts the members who signed with a key that was valid throughout `day`. A member with several keys counts
+    /// once.
     fn backing(&self, keys: &[PublicKey], day: Date) -> Backing {
         let day = day.strftime("%Y%m%d");
         let (first, last) = (format!("{day}000000"), format!("{day}235959"));
@@ -141,97 +152,101 @@ impl AllowedSigners {
             *from <= first && last <= *until && keys.contains(&signer.key)
         });
         let must_sign = Commission::majority(self.members);
-        Backing { signed: owners(signed), members: self.members, must_sign }
+        Backing { signed: count_owners(signed), members: self.members, must_sign }
     }
 }
 
-fn owners<'a>(signers: impl Iterator<Item = &'a Signer>) -> u64 {
+fn count_owners<'a>(signers: impl Iterator<Item = &'a Signer>) -> u64 {
     let mut owners: Vec<&str> = signers.map(|signer| signer.owner.as_str()).collect();
     owners.sort_unstable();
     owners.dedup();
-    number(owners.len())
+    to_u64(owners.len())
 }
 
-/// One line of the file; nothing where its key cannot sign a result.
-fn signer(line: &str) -> Result<Option<Signer>, Message> {
-    let (owner, rest) = word(line);
+/// Parses one entry. Returns `None` if its key cannot sign a result.
+fn parse_signer(line: &str) -> Result<Option<Signer>, Message> {
+    let (owner, rest) = split_first_word(line);
     let owner = owner.trim_matches('"').to_owned();
     if owner.contains(is_control) {
-        return Err(say!("a name with a control character"));
+        return Err(say!("the name contains a control character"));
     }
     let is_type = |text: &str| ["ssh-", "ecdsa-", "sk-"].iter().any(|kind| text.starts_with(kind));
-    let (options, key) = if is_type(rest) { ("", rest) } else { word(rest) };
+    let (options, key) = if is_type(rest) { ("", rest) } else { split_first_word(rest) };
     let key = match PublicKey::read(key) {
         Ok(key) => key,
-        // Whoever has only a key for other uses is a member like one without a key.
+        // A member whose key type is unsupported is treated as having no key.
         Err(KeyError::Type(_)) => return Ok(None),
         Err(error) => return Err(error.to_message()),
     };
-    let (mut valid, mut serves) = (("0".repeat(14), "9".repeat(14)), true);
-    for option in parts(options, ',') {
+    let (mut valid, mut can_sign) = (("0".repeat(14), "9".repeat(14)), true);
+    for option in split_unquoted(options, ',') {
         let (name, value) = option.split_once('=').unwrap_or((option, ""));
         let value = value.trim_matches('"');
         match name.to_ascii_lowercase().as_str() {
             "" => {}
             "namespaces" => {
-                let forbidden = |one: &str| one.strip_prefix('!').is_some_and(|pattern| matches(pattern, RECORD));
-                serves = value.split(',').any(|one| matches(one, RECORD)) && !value.split(',').any(forbidden);
+                let forbidden =
+                    |entry: &str| entry.strip_prefix('!').is_some_and(|pattern| matches_pattern(pattern, RECORD));
+                can_sign =
+                    value.split(',').any(|entry| matches_pattern(entry, RECORD)) && !value.split(',').any(forbidden);
             }
-            "valid-after" => valid.0 = moment(value)?,
-            "valid-before" => valid.1 = moment(value)?,
-            other => return Err(say!("the option `{}` is not known here", visible(other))),
+            "valid-after" => valid.0 = parse_timestamp(value)?,
+            "valid-before" => valid.1 = parse_timestamp(value)?,
+            other => return Err(say!("the option `{}` is not supported", visible(other))),
         }
     }
-    Ok(serves.then_some(Signer { owner, key, valid }))
+    Ok(can_sign.then_some(Signer { owner, key, valid }))
 }
 
-/// Whether a pattern of OpenSSH is of this text: `*` stands for any characters, `?` for one.
-fn matches(pattern: &str, text: &str) -> bool {
+/// Returns `true` if `text` matches an OpenSSH pattern, in which `*` matches any sequence of characters and `?` matches
+/// one.
+fn matches_pattern(pattern: &str, text: &str) -> bool {
     let text = text.as_bytes();
-    // How much of the text the pattern can have taken so far.
-    let mut taken = vec![0];
-    for one in pattern.bytes() {
-        taken = if let (b'*', Some(least)) = (one, taken.first()) {
-            (*least..=text.len()).collect()
+    // The lengths of the prefixes of `text` that match the pattern so far.
+    let mut matched = vec![0];
+    for byte in pattern.bytes() {
+        matched = if let (b'*', Some(shortest)) = (byte, matched.first()) {
+            (*shortest..=text.len()).collect()
         } else {
-            let fits = |at: &usize| text.get(*at).is_some_and(|next| one == b'?' || one == *next);
-            taken.into_iter().filter(fits).map(|at| at + 1).collect()
+            let is_match = |at: &usize| text.get(*at).is_some_and(|next| byte == b'?' || byte == *next);
+            matched.into_iter().filter(is_match).map(|at| at + 1).collect()
         };
     }
-    taken.contains(&text.len())
+    matched.contains(&text.len())
 }
 
-/// A moment such as `20230319` or `202303190700Z` as 14 digits. It is held against a whole day, for which no zone matters.
-fn moment(text: &str) -> Result<String, Message> {
+/// Pads a timestamp such as `20230319` or `202303190700Z` to 14 digits. The time zone is ignored because the result is
+/// only compared with a whole day.
+fn parse_timestamp(text: &str) -> Result<String, Message> {
     let digits = text.strip_suffix('Z').unwrap_or(text);
     if [8, 12, 14].contains(&digits.len()) && digits.bytes().all(|digit| digit.is_ascii_digit()) {
         return Ok(format!("{digits:0<14}"));
     }
-    Err(say!("`{}` is no moment such as 20230319", visible(text)))
+    Err(say!("`{}` is not a timestamp such as 20230319", visible(text)))
 }
 
-/// The first word and the rest; white space inside quotation marks parts nothing.
-fn word(text: &str) -> (&str, &str) {
-    let end = outside_quotes(text, |c| c.is_ascii_whitespace()).next().unwrap_or(text.len());
+/// Splits off the first word, ignoring whitespace inside quotes.
+fn split_first_word(text: &str) -> (&str, &str) {
+    let end = unquoted_positions(text, |c| c.is_ascii_whitespace()).next().unwrap_or(text.len());
     (&text[..end], text[end..].trim_start())
 }
 
-fn parts(text: &str, at: char) -> Vec<&str> {
-    let mut begin = 0;
+fn split_unquoted(text: &str, separator: char) -> Vec<&str> {
+    let mut start = 0;
     let mut parts = Vec::new();
-    for end in outside_quotes(text, |c| c == at) {
-        parts.push(&text[begin..end]);
-        begin = end + 1;
+    for end in unquoted_positions(text, |c| c == separator) {
+        parts.push(&text[start..end]);
+        start = end + 1;
     }
-    parts.push(&text[begin..]);
+    parts.push(&text[start..]);
     parts
 }
 
-fn outside_quotes(text: &str, wanted: impl Fn(char) -> bool) -> impl Iterator<Item = usize> {
+fn unquoted_positions(text: &str, predicate: impl Fn(char) -> bool) -> impl Iterator<Item = usize> {
     let mut quoted = false;
-    text.char_indices().filter_map(move |(at, c)| {
+    text.char_indices().filter_map(move |(index, c)| {
         quoted ^= c == '"';
-        (!quoted && wanted(c)).then_some(at)
+        (!quoted && predicate(c)).then_some(index)
     })
 }
 
@@ -250,16 +265,16 @@ mod tests {
     }
 
     #[test]
-    fn a_member_with_two_keys_signs_once_and_one_without_a_key_is_a_member_too() {
+    fn counts_members_rather_than_keys() {
         let text = format!("# published 2023-01-10\n\na@x {ED}a@x {P256}\"b b\" {RSA}");
-        let read = AllowedSigners::read(&text, 3).unwrap();
-        let backing = read.backing(&[key(ED), key(P256)], date(2023, 3, 19));
+        let allowed = AllowedSigners::read(&text, 3).unwrap();
+        let backing = allowed.backing(&[key(ED), key(P256)], date(2023, 3, 19));
         assert_eq!(backing, Backing { signed: 1, members: 3, must_sign: 2 });
         assert!(!backing.suffices());
     }
 
     #[test]
-    fn a_key_counts_where_it_was_valid_on_the_whole_day_and_for_this_use() {
+    fn honours_validity_period_and_namespaces() {
         let day = date(2023, 3, 19);
         let cases = [
             ("", true),
@@ -275,24 +290,24 @@ mod tests {
             ("namespaces=\"!file,*\" ", true),
         ];
         for (options, counts) in cases {
-            let read = AllowedSigners::read(&format!("a {options}{ED}"), 1).unwrap();
-            assert_eq!(read.backing(&[key(ED)], day).suffices(), counts, "{options}");
+            let allowed = AllowedSigners::read(&format!("a {options}{ED}"), 1).unwrap();
+            assert_eq!(allowed.backing(&[key(ED)], day).suffices(), counts, "{options}");
         }
     }
 
     #[test]
-    fn a_list_that_says_nothing_clear_is_refused_with_its_line() {
+    fn rejects_invalid_allowed_signers() {
         let cases = [
             (format!("a {ED}b {ED}"), "line 2: this is also the key of `a`"),
-            (format!("a {ED}b {P256}"), "more than the 1 of the commission"),
+            (format!("a {ED}b {P256}"), "but the commission has only 1"),
             (format!("a cert-authority {ED}"), "line 1: the option `cert-authority`"),
-            (format!("a valid-after=\"soon\" {ED}"), "`soon` is no moment"),
-            (format!("a namespaces=\"git\" {ED}"), "no key in it can sign"),
-            (format!("a namespaces=\"!saylau,*\" {ED}"), "no key in it can sign"),
-            (format!("a namespaces=\"*,!s?y*\" {ED}"), "no key in it can sign"),
-            (format!("a namespaces=\"!file\" {ED}"), "no key in it can sign"),
+            (format!("a valid-after=\"soon\" {ED}"), "`soon` is not a timestamp"),
+            (format!("a namespaces=\"git\" {ED}"), "none of its keys can sign"),
+            (format!("a namespaces=\"!saylau,*\" {ED}"), "none of its keys can sign"),
+            (format!("a namespaces=\"*,!s?y*\" {ED}"), "none of its keys can sign"),
+            (format!("a namespaces=\"!file\" {ED}"), "none of its keys can sign"),
             ("a ssh-ed25519 AAAA".to_owned(), "line 1: this is no public key"),
-            (String::new(), "no key in it can sign"),
+            (String::new(), "none of its keys can sign"),
         ];
         for (text, reason) in cases {
             let error = AllowedSigners::read(&text, 1).unwrap_err();

@@ -1,22 +1,23 @@
-//! What a file manager leaves in the folder of a result when somebody looks at it. Such files are no part of the result, and are never read.
+//! Recognises metadata files that file managers create in a result folder. They are not part of the result and are
+//! never read.
 
 use std::fs::{self, DirEntry};
 use std::path::Path;
 
 use saylau_tally::text::is_of_file_manager;
 
-use crate::signatures::{FOLDER, shown};
+use crate::signatures::{FOLDER, sanitise_name};
 
-/// Whether an entry of a folder is such a file. A folder or a link of that name is not.
+/// Returns `true` if `entry` is a file manager's metadata file. Folders and symlinks never match.
 pub fn is_left_behind(entry: &DirEntry) -> bool {
     is_of_file_manager(&entry.file_name().to_string_lossy()) && entry.file_type().is_ok_and(|kind| kind.is_file())
 }
 
-/// Their names in the result in `out` and among its signatures, as they may be printed.
+/// Returns the sanitised names of such files in the result folder `out` and its `signatures` folder.
 pub fn left_behind(out: &Path) -> Vec<String> {
     let names = |folder: &Path| {
         let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-        entries.filter(is_left_behind).map(|entry| shown(&entry.file_name().to_string_lossy()))
+        entries.filter(is_left_behind).map(|entry| sanitise_name(&entry.file_name().to_string_lossy()))
     };
     let mut all: Vec<String> =
         names(out).chain(names(&out.join(FOLDER)).map(|name| format!("{FOLDER}/{name}"))).collect();

@@ -7,16 +7,17 @@
 //! ```
 //! use saylau_record::digest::{list, sha256};
 //!
-//! // What `sha256sum --check` reads.
+//! // The list is in the format that `sha256sum --check` reads.
 //! let protocol = sha256(b"station,votes\n1,40\n");
 //! assert_eq!(list([("protocols.csv", protocol.as_str())]), format!("{protocol}  protocols.csv\n").into_bytes());
 //! ```
 //!
-//! [`tree`] is the Merkle tree of the protocols, and [`proof`] the inclusion proof of one. [`signatures`] checks
-//! signatures against the result's commission, and [`known`] against one published elsewhere. [`secrecy`] merges
-//! stations whose figures would reveal a vote.
+//! [`tree`] builds the Merkle tree of the protocols, and [`proof`] proves that one protocol is included. [`signatures`]
+//! verifies signatures against the commission named in the result, and [`known`] against an independently published
+//! one. [`secrecy`] merges stations whose figures would reveal a vote.
 
 #![forbid(unsafe_code)]
+#![warn(clippy::missing_errors_doc)]
 
 pub mod below;
 pub mod bundle;
@@ -46,6 +47,7 @@ pub mod parts;
 #[doc(hidden)]
 pub mod places;
 pub mod previous;
+#[expect(clippy::missing_errors_doc, reason = "not documented yet")]
 pub mod private_key;
 pub mod proof;
 mod proof_form;
@@ -60,6 +62,7 @@ pub mod results_csv;
 pub mod secrecy;
 pub mod signatures;
 pub mod signers;
+#[expect(clippy::missing_errors_doc, reason = "not documented yet")]
 pub mod sshsig;
 pub mod staging;
 pub mod state;

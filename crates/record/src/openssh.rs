@@ -1,6 +1,7 @@
-//! Signs with `ssh-keygen`, for a key that only OpenSSH can use: one with a passphrase, in another format, in an agent or in a hardware token.
+//! Signs by running `ssh-keygen`, for keys that only OpenSSH can use: those with a passphrase, in another format, in an
+//! agent or on a hardware token.
 //!
-//! `ssh-keygen` talks to the member itself, so no passphrase ever passes through this program.
+//! `ssh-keygen` prompts the user directly, so the passphrase never passes through this program.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -9,10 +10,14 @@ use std::process::{Command, Stdio};
 
 use saylau_tally::message::{Message, say};
 
-/// The signature of `message` by the key in this file, or why there is none.
+/// Signs `message` with the key file `key`.
+///
+/// # Errors
+///
+/// Returns an error if `ssh-keygen` is not installed or fails, or if a temporary file cannot be written or read.
 pub fn sign(key: &Path, namespace: &str, message: &[u8]) -> Result<Vec<u8>, Message> {
-    let failed = |error| say!("`ssh-keygen` could not be called: {error}");
-    // The message lies in a file, for the passphrase may have to come from standard input.
+    let failed = |error| say!("cannot run `ssh-keygen`: {error}");
+    // Pass the message in a file, because standard input may be needed for the passphrase.
     let folder = tempfile::tempdir().map_err(failed)?;
     let file = folder.path().join("message");
     fs::write(&file, message).map_err(failed)?;
@@ -21,10 +26,10 @@ pub fn sign(key: &Path, namespace: &str, message: &[u8]) -> Result<Vec<u8>, Mess
     match command.status() {
         Ok(status) if status.success() => fs::read(file.with_extension("sig")).map_err(failed),
         Ok(_) => Err(say!(
-            "`ssh-keygen` did not sign with it; check the passphrase, or that the agent or the token holds the key"
+            "`ssh-keygen` failed to sign; check the passphrase, or that the key is in the agent or on the token"
         )),
         Err(error) if error.kind() == ErrorKind::NotFound => Err(say!(
-            "it takes `ssh-keygen` to sign with it; install OpenSSH, or sign on another computer and give that file with --add"
+            "this key requires `ssh-keygen`; install OpenSSH, or sign on another computer and pass the signature file with --add"
         )),
         Err(error) => Err(failed(error)),
     }

@@ -1,4 +1,4 @@
-//! The corrections and acceptances of lower commissions. The record of a higher one holds each as a note.
+//! The corrections and acceptances of lower commissions. The higher commission's record stores each as a note.
 
 use std::collections::BTreeMap;
 
@@ -10,15 +10,15 @@ use saylau_tally::text::{Id, Language, Text};
 
 use crate::record::Record;
 
-/// The prefix of the values that a note adds to those of the accepted finding.
-const ACCEPTED: &str = "accepted_";
+/// The prefix of the keys that a note adds to the accepted finding's values.
+const ACCEPTED_PREFIX: &str = "accepted_";
 
 /// A figure that a lower commission corrected.
 #[derive(Clone, Debug)]
 pub struct PartCorrection {
-    /// The commission, after those through which the result came: `Akmola / North`.
+    /// The lower commission, preceded by any intermediate ones, such as `Akmola / North`.
     pub part: String,
-    /// The correction. Its line is that in the commission's own table.
+    /// The correction. Its line number refers to the lower commission's corrections file.
     pub correction: Correction,
 }
 
@@ -28,14 +28,14 @@ impl PartCorrection {
         record.listed(LaterCode::PartCorrection.name()).filter_map(Self::parse)
     }
 
-    /// Returns the corrections in the result of `part`: those of its own parts, then its own.
+    /// Returns the corrections in the record of `part`, starting with those of its lower commissions.
     pub fn of_part(part: &str, record: &Record) -> Vec<Self> {
-        let lower = Self::all(record).map(|one| Self { part: format!("{part} / {}", one.part), ..one });
+        let lower = Self::all(record).map(|entry| Self { part: format!("{part} / {}", entry.part), ..entry });
         let own = record.corrections.iter().flat_map(|corrections| &corrections.made);
         lower.chain(own.map(|made| Self { part: part.to_owned(), correction: made.correction.clone() })).collect()
     }
 
-    /// Converts it to a note.
+    /// Converts the correction to a note.
     pub fn note(&self) -> Finding {
         let Correction { line, date, author, reason, contest, constituency, station, figure, old, new, .. } =
             &self.correction;
@@ -82,17 +82,17 @@ impl PartCorrection {
 /// A blocking finding that a lower commission accepted.
 #[derive(Clone, Debug)]
 pub struct PartAcceptance {
-    /// The commission, after those through which the result came: `Akmola / North`.
+    /// The lower commission, preceded by any intermediate ones, such as `Akmola / North`.
     pub part: String,
-    /// Who accepted it.
+    /// The person who accepted the finding.
     pub author: Text,
-    /// When it was accepted.
+    /// The date of the acceptance.
     pub date: jiff::civil::Date,
-    /// Why it was accepted.
+    /// The reason for the acceptance.
     pub reason: Text,
-    /// The finding, without its place in the files.
+    /// The finding, without its file location.
     pub finding: Finding,
-    /// If not 0, this entry stands for so many findings of its code that the part's record does not list in full.
+    /// If non-zero, the number of findings with this code that the part's record counts but does not list.
     pub unlisted: u64,
 }
 
@@ -102,26 +102,26 @@ impl PartAcceptance {
         record.listed(LaterCode::PartAccepted.name()).filter_map(Self::parse)
     }
 
-    /// Returns the acceptances in the result of `part`: those of its own parts, then its own.
+    /// Returns the acceptances in the record of `part`, starting with those of its lower commissions.
     pub fn of_part(part: &str, record: &Record) -> Vec<Self> {
         let accepted = |finding: Finding, unlisted| {
-            let mut of_code = record.acceptances.iter().filter(|one| one.code == finding.code);
-            let by = of_code.find(|one| unlisted > 0 || one.covers(&finding))?;
-            let [author, reason] = [&by.author, &by.reason].map(Text::clone);
-            Some(Self { part: part.to_owned(), author, date: by.date, reason, finding, unlisted })
+            let mut candidates = record.acceptances.iter().filter(|entry| entry.code == finding.code);
+            let acceptance = candidates.find(|entry| unlisted > 0 || entry.covers(&finding))?;
+            let [author, reason] = [&acceptance.author, &acceptance.reason].map(Text::clone);
+            Some(Self { part: part.to_owned(), author, date: acceptance.date, reason, finding, unlisted })
         };
-        let listed = || record.findings.listed.iter().filter(|one| one.accepted).map(|one| &one.finding);
+        let listed = || record.findings.listed.iter().filter(|entry| entry.accepted).map(|entry| &entry.finding);
         let own = listed().filter_map(|finding| accepted(Finding { place: None, ..finding.clone() }, 0));
         let others = record.findings.counts.iter().filter_map(|count| {
-            let shown = listed().filter(|finding| finding.code == count.code).count() as u64;
-            let unlisted = count.accepted.checked_sub(shown).filter(|unlisted| *unlisted > 0)?;
-            accepted(blocking(&count.code), unlisted)
+            let listed_count = listed().filter(|finding| finding.code == count.code).count() as u64;
+            let unlisted = count.accepted.checked_sub(listed_count).filter(|unlisted| *unlisted > 0)?;
+            accepted(blocking_finding(&count.code), unlisted)
         });
-        let lower = Self::all(record).map(|one| Self { part: format!("{part} / {}", one.part), ..one });
+        let lower = Self::all(record).map(|entry| Self { part: format!("{part} / {}", entry.part), ..entry });
         lower.chain(own).chain(others).collect()
     }
 
-    /// Converts it to a note.
+    /// Converts the acceptance to a note.
     pub fn note(&self) -> Finding {
         let Self { part, author, date, reason, finding, unlisted } = self;
         let texts = [("by", part), ("code", &finding.code)];
@@ -131,10 +131,10 @@ impl PartAcceptance {
         let mut note = LaterCode::PartAccepted.finding(Severity::Note);
         (note.contest, note.station, note.values) =
             (finding.contest.clone(), finding.station.clone(), finding.values.clone());
-        note.values.extend(values.map(|(key, value)| (format!("{ACCEPTED}{key}"), value)));
+        note.values.extend(values.map(|(key, value)| (format!("{ACCEPTED_PREFIX}{key}"), value)));
         for (key, text) in [("author", author), ("reason", reason)] {
             let translated = |language: Language| {
-                (format!("{ACCEPTED}{key}_{}", language.code()), Value::Text(text.get(language).to_owned()))
+                (format!("{ACCEPTED_PREFIX}{key}_{}", language.code()), Value::Text(text.get(language).to_owned()))
             };
             note.values.extend(Language::ALL.map(translated));
         }
@@ -142,27 +142,28 @@ impl PartAcceptance {
     }
 
     fn parse(note: &Finding) -> Option<Self> {
-        let text = |key: &str| note.text(&format!("{ACCEPTED}{key}")).map(str::to_owned);
+        let text = |key: &str| note.text(&format!("{ACCEPTED_PREFIX}{key}")).map(str::to_owned);
         let [author, reason] = ["author", "reason"].map(|key| {
             let [kk, ru, en] = Language::ALL.map(|language| text(&format!("{key}_{}", language.code())));
             Text { kk, ru, en }
         });
-        let Value::Date(date) = *note.values.get(&format!("{ACCEPTED}on"))? else { return None };
+        let Value::Date(date) = *note.values.get(&format!("{ACCEPTED_PREFIX}on"))? else { return None };
         let mut finding = Finding { code: text("code")?, severity: Severity::Blocking, ..note.clone() };
-        finding.values.retain(|key, _| !key.starts_with(ACCEPTED));
-        let unlisted = note.number(&format!("{ACCEPTED}unlisted")).unwrap_or(0);
+        finding.values.retain(|key, _| !key.starts_with(ACCEPTED_PREFIX));
+        let unlisted = note.number(&format!("{ACCEPTED_PREFIX}unlisted")).unwrap_or(0);
         Some(Self { part: text("by")?, author, date, reason, finding, unlisted })
     }
 }
 
-/// Whether a note has figures of a part or of one of its stations. They could reveal those of a merged station.
+/// Returns `true` if a note contains figures of a part or of one of its stations, which could reveal those of a merged
+/// station.
 pub fn has_figures(note: &Finding) -> bool {
     note.code == LaterCode::PartFigures.name()
         || note.code == LaterCode::PartCorrection.name()
         || (note.code == LaterCode::PartAccepted.name() && note.station.is_some())
 }
 
-fn blocking(code: &str) -> Finding {
+fn blocking_finding(code: &str) -> Finding {
     let (code, values) = (code.to_owned(), BTreeMap::new());
     Finding { code, severity: Severity::Blocking, place: None, contest: None, station: None, values }
 }

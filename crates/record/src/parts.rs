@@ -1,4 +1,4 @@
-//! The summary table of a result that adds up those of lower commissions. The record holds each row as a note.
+//! The summary table of a result that adds up lower commissions' results. The record stores each row as a note.
 
 use std::collections::BTreeMap;
 
@@ -11,28 +11,28 @@ use saylau_tally::text::Id;
 use crate::difference::{Difference, difference};
 use crate::record::Record;
 
-/// What the stations of one part add up to on one ballot paper.
+/// The totals of one part (a lower commission's result) for one ballot paper.
 #[derive(Clone, Debug)]
 pub struct PartRow<'a> {
-    /// The part.
+    /// The name of the part.
     pub part: &'a str,
-    /// The SHA-256 digest of the record that its commission signed.
+    /// The SHA-256 digest of the record that the lower commission signed.
     pub record: &'a str,
     /// The contest.
     pub contest: &'a Id,
     /// The constituency.
     pub constituency: &'a str,
-    /// The votes, and the accounts that all its stations report.
+    /// The votes, and the accounts that every station in the part reported.
     pub count: Count,
 }
 
 impl<'a> PartRow<'a> {
-    /// The rows of a record, by contest and then in the order of the commissions.
+    /// Returns the rows in a record, ordered by contest and then by commission.
     pub fn all(record: &'a Record) -> impl Iterator<Item = Self> {
-        record.listed(LaterCode::PartFigures.name()).filter_map(Self::read)
+        record.listed(LaterCode::PartFigures.name()).filter_map(Self::parse)
     }
 
-    /// The row as a note.
+    /// Converts the row to a note.
     pub fn note(&self) -> Finding {
         let mut note = LaterCode::PartFigures.finding(Severity::Note).about(self.contest);
         let votes = self.count.votes.iter().map(u64::to_string).collect::<Vec<_>>().join(" ");
@@ -43,7 +43,7 @@ impl<'a> PartRow<'a> {
         note.with("stations", self.count.stations)
     }
 
-    fn read(note: &'a Finding) -> Option<Self> {
+    fn parse(note: &'a Finding) -> Option<Self> {
         let votes = note.text("votes")?.split(' ').map(|votes| votes.parse().ok()).collect::<Option<_>>()?;
         let mut count = Count { stations: note.number("stations")?, votes, ..Count::empty(0) };
         for account in Account::ALL {
@@ -56,17 +56,17 @@ impl<'a> PartRow<'a> {
     }
 }
 
-/// The rows must add up to the sums that the law decided on.
-pub(crate) fn misfit(record: &Record) -> Option<Difference> {
-    (adds_up(record) != Some(true)).then(|| {
+/// Checks that the rows add up to the record's sums.
+pub(crate) fn validate(record: &Record) -> Option<Difference> {
+    (rows_match_totals(record) != Some(true)).then(|| {
         difference("record.json", LaterCode::PartFigures.name(), say!("rows that add up to the totals"), say!("others"))
     })
 }
 
-fn adds_up(record: &Record) -> Option<bool> {
+fn rows_match_totals(record: &Record) -> Option<bool> {
     let mut sums: BTreeMap<_, (Count, &Count)> = BTreeMap::new();
     for note in record.listed(LaterCode::PartFigures.name()) {
-        let PartRow { contest, constituency, count, .. } = PartRow::read(note)?;
+        let PartRow { contest, constituency, count, .. } = PartRow::parse(note)?;
         let total = record.count_of(contest, &Id::new(constituency).ok()?);
         let total = total.filter(|total| total.votes.len() == count.votes.len())?;
         let (sum, _) = sums.entry((contest, constituency)).or_insert((Count::empty(count.votes.len()), total));

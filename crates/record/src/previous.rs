@@ -1,4 +1,4 @@
-//! An earlier result as a record keeps it: the votes and seats of whoever stands again, to say what changed.
+//! The votes and seats from an earlier election, stored in a record for comparison.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -16,13 +16,13 @@ use crate::record::Record;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Previous {
-    /// The title of its election.
+    /// The title of the earlier election.
     pub title: Text,
-    /// The day of its voting.
+    /// The date of the earlier election.
     pub date: Date,
-    /// The SHA-256 digest of its record.
+    /// The SHA-256 digest of the earlier record.
     pub sha256: String,
-    /// The contests that both elections have: of the same kind, with one ballot paper for all voters.
+    /// The contests that both elections share. They must be of the same kind and have a single constituency.
     pub contests: Vec<PreviousContest>,
 }
 
@@ -30,11 +30,11 @@ pub struct Previous {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PreviousContest {
-    /// The contest of this election that it is held beside.
+    /// The corresponding contest in the current election.
     pub contest: Id,
     /// The votes cast for all options.
     pub votes: u64,
-    /// The options of this election that were on the ballot paper then.
+    /// The current options that were also on the earlier ballot paper.
     pub options: Vec<PreviousOption>,
 }
 
@@ -42,64 +42,70 @@ pub struct PreviousContest {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PreviousOption {
-    /// The option of this election.
+    /// The identifier of the option in the current election.
     pub option: Id,
-    /// The votes it had.
+    /// The votes received in the earlier election.
     pub votes: u64,
-    /// The seats it took, where lists took seats.
+    /// The seats won, if the contest allocated seats to lists.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seats: Option<u64>,
 }
 
 impl Previous {
-    /// What the bytes of an earlier `record.json` hold of the contests of an election.
+    /// Parses an earlier `record.json` and extracts the contests that it shares with `election`.
     ///
-    /// The error says in a few words what is wrong with them.
+    /// # Errors
+    ///
+    /// Returns an error if the record is invalid, does not predate `election`, or has no comparable contest.
     pub fn of(bytes: &[u8], election: &Election) -> Result<Self, Message> {
         let record: Record = reading::read(bytes).map_err(|unread| unread.to_message())?;
         if record.election.date >= election.date {
             return Err(say!("that election was held on {}, which is not before this one", record.election.date));
         }
-        let contests: Vec<_> = election.contests.iter().filter_map(|contest| beside(contest, &record)).collect();
+        let contests: Vec<_> = election.contests.iter().filter_map(|contest| match_contest(contest, &record)).collect();
         if contests.is_empty() {
-            return Err(say!("nobody who stands now stood for the same office in it"));
+            return Err(say!("none of the current candidates or parties stood for the same office in that election"));
         }
         let (title, date) = (record.election.title.clone(), record.election.date);
         Ok(Self { title, date, sha256: digest::sha256(bytes), contests })
     }
 }
 
-fn beside(contest: &Contest, record: &Record) -> Option<PreviousContest> {
+fn match_contest(contest: &Contest, record: &Record) -> Option<PreviousContest> {
     let same_kind = |other: &&Contest| {
         std::mem::discriminant(&other.kind) == std::mem::discriminant(&contest.kind)
             && matches!((&other.round, &contest.round), (Round::First, Round::First))
             && other.constituencies.len() == 1
     };
-    let [now] = contest.constituencies.as_slice() else { return None };
+    let [current] = contest.constituencies.as_slice() else { return None };
     let mut others = record.election.contests.iter().filter(same_kind);
     let same_id = others.clone().find(|other| other.id == contest.id);
     let other = same_id.or_else(|| others.next().filter(|_| others.next().is_none()))?;
-    let then = other.constituencies.first()?;
-    let count = record.count_of(&other.id, &then.id)?;
+    let earlier = other.constituencies.first()?;
+    let count = record.count_of(&other.id, &earlier.id)?;
     let result = record.results.iter().find(|result| result.contest == other.id)?;
     let option = |option: &BallotOption| {
-        let place = then.options.iter().position(|other| is_same(option, other))?;
-        let seats =
-            result.determinations.first().and_then(|determination| seats(determination, &then.options[place].id));
-        Some(PreviousOption { option: option.id.clone(), votes: *count.votes.get(place)?, seats })
+        let index = earlier.options.iter().position(|other| is_same_option(option, other))?;
+        let seats = result
+            .determinations
+            .first()
+            .and_then(|determination| seats_won(determination, &earlier.options[index].id));
+        Some(PreviousOption { option: option.id.clone(), votes: *count.votes.get(index)?, seats })
     };
-    let options: Vec<_> = now.options.iter().filter_map(option).collect();
+    let options: Vec<_> = current.options.iter().filter_map(option).collect();
     let votes = count.votes_cast().ok().filter(|votes| *votes > 0 && !options.is_empty())?;
     Some(PreviousContest { contest: contest.id.clone(), votes, options })
 }
 
-/// Whether two options of two elections are the same party or person: by their party, else by identifier and role, else by name.
-fn is_same(now: &BallotOption, then: &BallotOption) -> bool {
-    let same_party = now.party.is_some() && now.party == then.party && now.party.as_ref() == Some(&now.id);
-    now.role == then.role && (same_party || now.id == then.id || now.name == then.name)
+/// Returns `true` if options from two elections are the same party or person: they have the same role and the same
+/// party, identifier or name.
+fn is_same_option(current: &BallotOption, earlier: &BallotOption) -> bool {
+    let same_party =
+        current.party.is_some() && current.party == earlier.party && current.party.as_ref() == Some(&current.id);
+    current.role == earlier.role && (same_party || current.id == earlier.id || current.name == earlier.name)
 }
 
-fn seats(determination: &Determination, option: &Id) -> Option<u64> {
+fn seats_won(determination: &Determination, option: &Id) -> Option<u64> {
     let Outcome::Seats { seats, .. } = &determination.outcome else { return None };
     Some(seats.iter().find(|list| list.option == *option).map_or(0, ListSeats::taken))
 }

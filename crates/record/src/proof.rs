@@ -1,7 +1,8 @@
-//! Proofs: a few hashes and sums that show that a row's figures are in the count of the nation (docs/development/record.md, "Proofs").
+//! Inclusion proofs, which show that a row's figures are part of the national count (docs/development/record.md,
+//! "Proofs").
 //!
-//! A proof is made from a result and checked without it. Checking trusts nothing but a root: every hash and every sum on the way
-//! is made again from the figures that the proof states.
+//! A proof is created from a result but can be verified without it. Verification trusts only the root: every hash and
+//! sum on the path is recomputed from the figures in the proof.
 
 use serde::{Deserialize, Serialize};
 
@@ -14,54 +15,54 @@ use crate::error::Error;
 use crate::proof_form;
 use crate::record::Record;
 use crate::results_csv;
-use crate::tree::{self, Beside, ContestTree, Element, Hash, Leaf, Level, NoSum, Part};
+use crate::tree::{self, ContestTree, Hash, Leaf, Level, Node, Part, Sibling, SumError};
 
-/// A proof.
+/// An inclusion proof.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proof {
     /// The SHA-256 digest of `record.json`.
     pub record_sha256: String,
-    /// The root of the contest.
+    /// The root hash of the contest.
     pub root: String,
     /// The identifier of the election.
     pub election: Id,
     /// Whether all constituencies of the contest have the same ballot paper.
     pub same_paper: bool,
-    /// What is proved.
+    /// The row or sum whose inclusion is proved.
     pub subject: Subject,
     /// The steps from the subject to the root.
     pub path: Vec<Step>,
 }
 
-/// What a proof is about: a row of a station, or the sums of a region or a constituency.
+/// The subject of a proof: a station's row, or the sums of a region or constituency.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "level", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Subject {
-    /// A row of a station, or of several that are published together.
+    /// The row of one station, or of several merged stations.
     Station {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// The region, where there is one.
+        /// The region, if any.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         region: Option<Id>,
-        /// The station; of a merged row all of them.
+        /// The station, or all stations of a merged row.
         stations: Vec<Id>,
         /// The figures.
         #[serde(with = "proof_form::figures")]
         count: Count,
     },
-    /// The stations of a constituency in one region, or in none.
+    /// The stations of a constituency that are in one region, or that have no region.
     Region {
         /// The contest.
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// The region, where there is one.
+        /// The region, if any.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         region: Option<Id>,
-        /// The hash of the tree over its stations.
+        /// The hash of the tree of the region's stations.
         sha256: String,
         /// The sums.
         #[serde(with = "proof_form::figures")]
@@ -73,7 +74,7 @@ pub enum Subject {
         contest: Id,
         /// The constituency.
         constituency: Id,
-        /// The hash of the tree over its regions.
+        /// The hash of the tree of the constituency's regions.
         sha256: String,
         /// The sums.
         #[serde(with = "proof_form::figures")]
@@ -82,7 +83,7 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// The contest.
+    /// Returns the contest.
     pub fn contest(&self) -> &Id {
         match self {
             Self::Station { contest, .. } | Self::Region { contest, .. } | Self::Constituency { contest, .. } => {
@@ -91,7 +92,7 @@ impl Subject {
         }
     }
 
-    /// The constituency.
+    /// Returns the constituency.
     pub fn constituency(&self) -> &Id {
         match self {
             Self::Station { constituency, .. }
@@ -100,7 +101,7 @@ impl Subject {
         }
     }
 
-    /// The region, where there is one.
+    /// Returns the region, if any.
     pub fn region(&self) -> Option<&Id> {
         match self {
             Self::Station { region, .. } | Self::Region { region, .. } => region.as_ref(),
@@ -108,7 +109,7 @@ impl Subject {
         }
     }
 
-    /// The figures.
+    /// Returns the figures.
     pub fn count(&self) -> &Count {
         match self {
             Self::Station { count, .. } | Self::Region { count, .. } | Self::Constituency { count, .. } => count,
@@ -116,27 +117,27 @@ impl Subject {
     }
 }
 
-/// A step on the way from the subject to the root.
+/// A step on the path from the subject to the root.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// A neighbour on the left.
+    /// A sibling on the left.
     Left(Neighbour),
-    /// A neighbour on the right.
+    /// A sibling on the right.
     Right(Neighbour),
-    /// A level is complete.
+    /// The end of a level.
     Part(PartOf),
 }
 
-/// A neighbour on the way: a hash and the count it commits to.
+/// A sibling node on the path: a hash and the count that it commits to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Neighbour {
-    /// The sums below it.
+    /// The sums of the subtree.
     pub count: Count,
-    /// Its hash.
+    /// The hash of the subtree.
     pub hash: [u8; 32],
 }
 
-/// The levels of a tree from below.
+/// The levels of the tree, from lowest to highest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PartOf {
     /// All stations of a constituency in a region.
@@ -147,75 +148,71 @@ pub enum PartOf {
     Nation,
 }
 
-/// Which place of the tree is wanted.
+/// A query that selects the subject of a proof.
 #[derive(Clone, Debug, Default)]
 pub struct Wanted {
-    /// The contest, where only one is meant.
+    /// Restricts the search to this contest.
     pub contest: Option<Id>,
-    /// The constituency, where only one is meant.
+    /// Restricts the search to this constituency.
     pub constituency: Option<Id>,
-    /// The station; where absent the region, else the constituency is proved.
+    /// The station to prove. If `None`, the subject is the region if one is given, and otherwise the constituency.
     pub station: Option<Id>,
-    /// The region, where only one is meant.
+    /// Restricts the search to this region.
     pub region: Option<Id>,
 }
 
-/// Why a proof does not hold. Each is found by itself, before anything that could hide it.
+/// The reason why a proof was rejected. Specific errors are detected before more general ones that could mask them.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Refusal {
-    /// It is not a proof.
-    #[error("this is not a proof (docs/development/record.md): {0}")]
+    /// The input could not be parsed as a proof.
+    #[error("not a valid proof (docs/development/record.md): {0}")]
     NotAProof(String),
-    /// Its subject names more or fewer stations than its figures are of.
-    #[error("the figures are of {counted} stations and {named} are named, or one is named twice")]
+    /// The subject lists a station twice, or lists a different number of stations than its count covers.
+    #[error("the figures cover {counted} stations but {named} are listed, or a station is listed twice")]
     Stations {
-        /// How many stations the count is of.
+        /// The number of stations in the count.
         counted: u64,
-        /// How many are named.
+        /// The number of stations listed.
         named: usize,
     },
-    /// A number no record holds.
-    #[error("{0}: a number is larger than 9007199254740991, or an account is of more stations than the count")]
+    /// A number is out of range.
+    #[error("{0}: a number exceeds 9007199254740991, or an account covers more stations than the count")]
     Number(At),
-    /// A neighbour that is not written as a neighbour of this subject.
-    #[error("{0}: the neighbour is not a side, a hash and as many numbers as the subject has options and accounts")]
+    /// A sibling is malformed or does not match the subject's options and accounts.
+    #[error("{0}: malformed sibling: expected a side, a hash and a number for each option and account")]
     Neighbour(At),
-    /// A path through more or fewer levels than stand above the subject.
-    #[error(
-        "the path has {found} levels, and {expected} stand above what is proved: of region, constituency and nation"
-    )]
+    /// The path has the wrong number of levels for the subject.
+    #[error("the path has {found} levels, expected {expected} (those above the subject: region, constituency, nation)")]
     Levels {
-        /// How many levels stand above the subject.
+        /// The number of levels above the subject.
         expected: usize,
-        /// How many the path has.
+        /// The number of levels in the path.
         found: usize,
     },
-    /// A step where none of its sort can be.
-    #[error(
-        "{0}: the levels must be complete in the order region, constituency, nation, and the nation must be the last step"
-    )]
+    /// A step is out of order.
+    #[error("{0}: the levels must be in the order region, constituency, nation, and the nation must be the last step")]
     Order(At),
-    /// A hash that is none.
+    /// A hash is malformed.
     #[error("{0}: `{1}` is not a SHA-256 hash in lower-case hexadecimal digits")]
     Hash(At, String),
-    /// The way leads to another root than the proof says: a figure, a name or a hash was changed.
-    #[error("the figures lead to the root {found}, the proof states {stated}: a figure, a name or a hash was changed")]
+    /// The computed root differs from the one in the proof, so a figure, name or hash was changed.
+    #[error("the computed root is {found}, but the proof states {stated}: a figure, name or hash was changed")]
     Altered {
         /// The root in the proof.
         stated: String,
-        /// The root that follows from its figures.
+        /// The root computed from the figures.
         found: String,
     },
-    /// The way leads to its root, but another one is trusted.
-    #[error("the proof is of the root {stated}, the trusted one is {trusted}: it is of another result, or was made up")]
+    /// The proof is consistent, but its root is not the trusted one.
+    #[error("the proof has root {stated}, but the trusted root is {trusted}: it is for another result or is forged")]
     OtherRoot {
         /// The root in the proof.
         stated: String,
-        /// The root that is trusted.
+        /// The trusted root.
         trusted: String,
     },
-    /// It names another record than the one it is held against.
-    #[error("the proof is of the record {stated}, this one is {found}")]
+    /// The proof refers to a different record.
+    #[error("the proof is for record {stated}, but this record is {found}")]
     OtherRecord {
         /// The digest in the proof.
         stated: String,
@@ -225,13 +222,13 @@ pub enum Refusal {
     /// The record has no such contest.
     #[error("the record has no contest `{0}`")]
     NoContest(Id),
-    /// A sum on the way is not the one that the record decides on.
-    #[error("{0}: the sum on the way is not the one in the record: the record contradicts its own root")]
+    /// A sum on the path differs from the corresponding sum in the record.
+    #[error("{0}: the sum on the path differs from the record's: the record is inconsistent with its root")]
     OtherSum(At),
 }
 
 impl Refusal {
-    /// The name under which the words are found, as `proof-<code>`.
+    /// Returns the error code. The key of the localised message is `proof-<code>`.
     pub fn code(&self) -> &'static str {
         match self {
             Self::NotAProof(_) => "not-a-proof",
@@ -250,14 +247,14 @@ impl Refusal {
     }
 }
 
-/// A place in a proof.
+/// A location in a proof.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum At {
     /// The subject.
     Subject,
-    /// A step of the path, 1 for the first.
+    /// A step of the path, numbered from 1.
     Step(usize),
-    /// Behind the last step.
+    /// After the last step.
     End,
 }
 
@@ -271,31 +268,44 @@ impl std::fmt::Display for At {
     }
 }
 
-/// What a proof that holds has shown.
+/// The facts established by a valid proof.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proved {
-    /// The root it was held against.
+    /// The root that the proof was verified against.
     pub root: String,
-    /// The count of the whole contest that the root stands for.
+    /// The count of the whole contest, which the root commits to.
     pub nation: Count,
-    /// For each level that the path completes, its count with all votes.
+    /// The count at each completed level, before any votes are dropped for differing ballot papers.
     parts: Vec<(PartOf, At, Count)>,
 }
 
 impl Proof {
-    /// The proof in some bytes, those of its file or of its page. Spaces and the order of members do not matter; anything else that is not as it is written does.
+    /// Parses a proof from its JSON file or its HTML page.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the proof is malformed or not in canonical form. Whitespace and the order of members are
+    /// ignored.
     pub fn read(bytes: &[u8]) -> Result<Self, Refusal> {
         proof_form::read(bytes)
     }
 
-    /// The proof as it stands in its file.
+    /// Serialises the proof as canonical JSON.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`Error::NumberTooLarge`] if a figure of the subject exceeds 2^53 - 1.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Error> {
         proof_form::write(self)
     }
 
-    /// Checks the proof against a root that is trusted.
+    /// Verifies the proof against a trusted root.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the proof is inconsistent or leads to a different root.
     pub fn holds_for_root(&self, trusted: &str) -> Result<Proved, Refusal> {
-        let proved = self.follow()?;
+        let proved = self.recompute()?;
         let trusted = trusted.to_ascii_lowercase();
         if proved.root != trusted {
             return Err(Refusal::OtherRoot { stated: self.root.clone(), trusted });
@@ -303,7 +313,12 @@ impl Proof {
         Ok(proved)
     }
 
-    /// Checks the proof against a record, whose bytes are those of `record.json`: its digest, its root, and the sums on the way.
+    /// Verifies the proof against `record`, which was parsed from `bytes`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the proof is inconsistent, the record lacks its contest, or the root, the record's digest or
+    /// a sum on the path does not match.
     pub fn holds_for_record(&self, record: &Record, bytes: &[u8]) -> Result<Proved, Refusal> {
         let contest = self.subject.contest();
         let root = record.roots.iter().find(|root| root.contest == *contest);
@@ -316,54 +331,54 @@ impl Proof {
         let sums = record.sums.iter().find(|sums| sums.contest == *contest);
         for (part, at, count) in &proved.parts {
             let constituency = self.subject.constituency();
-            let held = match part {
+            let recorded = match part {
                 PartOf::Nation => Some(&root.count),
                 PartOf::Constituency => sums.and_then(|sums| sums.constituencies.get(constituency)),
                 PartOf::Region => match self.subject.region() {
                     Some(region) => sums.and_then(|sums| sums.regions.get(constituency)?.get(region)),
-                    // The stations without a region have no sum of their own in a record.
+                    // A record has no separate sum for stations without a region.
                     None => continue,
                 },
             };
-            if held != Some(count) {
+            if recorded != Some(count) {
                 return Err(Refusal::OtherSum(*at));
             }
         }
         Ok(proved)
     }
 
-    /// Goes from the subject to the root, making every hash and every sum again.
-    fn follow(&self) -> Result<Proved, Refusal> {
-        let mut way = Way::begin(self)?;
+    /// Walks from the subject to the root, recomputing every hash and sum.
+    fn recompute(&self) -> Result<Proved, Refusal> {
+        let mut walker = PathWalker::new(self)?;
         for (number, step) in (1..).zip(&self.path) {
-            way.step(At::Step(number), step)?;
+            walker.step(At::Step(number), step)?;
         }
-        if way.complete != Some(PartOf::Nation) {
+        if walker.completed != Some(PartOf::Nation) {
             return Err(Refusal::Order(At::End));
         }
-        let found = hexadecimal(&way.here.hash);
+        let found = hexadecimal(&walker.node.hash);
         if found != self.root {
             return Err(Refusal::Altered { stated: self.root.clone(), found });
         }
-        Ok(Proved { root: found, nation: way.here.count, parts: way.parts })
+        Ok(Proved { root: found, nation: walker.node.count, parts: walker.parts })
     }
 }
 
-/// How far the way from a subject to the root has come.
-struct Way<'a> {
+/// The state of a walk from the subject to the root.
+struct PathWalker<'a> {
     proof: &'a Proof,
-    here: Element,
-    /// The level that was completed last.
-    complete: Option<PartOf>,
+    node: Node,
+    /// The most recently completed level.
+    completed: Option<PartOf>,
     parts: Vec<(PartOf, At, Count)>,
 }
 
-impl<'a> Way<'a> {
-    fn begin(proof: &'a Proof) -> Result<Self, Refusal> {
+impl<'a> PathWalker<'a> {
+    fn new(proof: &'a Proof) -> Result<Self, Refusal> {
         let subject = &proof.subject;
-        sound(subject.count(), At::Subject)?;
+        validate_count(subject.count(), At::Subject)?;
         let (contest, count) = (subject.contest(), subject.count());
-        let (hash, complete) = match subject {
+        let (hash, completed) = match subject {
             Subject::Station { constituency, region, stations, .. } => {
                 let mut distinct: Vec<&Id> = stations.iter().collect();
                 distinct.sort_unstable();
@@ -376,38 +391,38 @@ impl<'a> Way<'a> {
             }
             Subject::Region { constituency, region, sha256, .. } => {
                 let level = Level::Region { constituency, region: region.as_ref() };
-                let sha256 = &hash_at(sha256, At::Subject)?;
+                let sha256 = &parse_hash(sha256, At::Subject)?;
                 (Part { level, contest, sha256, count }.hash(), Some(PartOf::Region))
             }
             Subject::Constituency { constituency, sha256, .. } => {
                 let level = Level::Constituency { constituency };
-                let sha256 = &hash_at(sha256, At::Subject)?;
+                let sha256 = &parse_hash(sha256, At::Subject)?;
                 (Part { level, contest, sha256, count }.hash(), Some(PartOf::Constituency))
             }
         };
-        let here = Element { hash, count: count.clone() };
-        let parts = complete.map(|part| (part, At::Subject, count.clone())).into_iter().collect();
-        let mut way = Self { proof, here, complete, parts };
-        way.above_the_constituency();
-        Ok(way)
+        let node = Node { hash, count: count.clone() };
+        let parts = completed.map(|part| (part, At::Subject, count.clone())).into_iter().collect();
+        let mut walker = Self { proof, node, completed, parts };
+        walker.drop_incomparable_votes();
+        Ok(walker)
     }
 
     fn step(&mut self, at: At, step: &Step) -> Result<(), Refusal> {
-        // Nothing stands above the nation.
-        if self.complete == Some(PartOf::Nation) {
+        // The nation is the top level.
+        if self.completed == Some(PartOf::Nation) {
             return Err(Refusal::Order(at));
         }
         match step {
             Step::Left(neighbour) => {
-                let left = element(neighbour, at)?;
-                self.here = Element::above(&left, &self.here).map_err(|no_sum| refusal(no_sum, at))?;
+                let left = sibling_node(neighbour, at)?;
+                self.node = Node::parent(&left, &self.node).map_err(|error| sum_refusal(error, at))?;
             }
             Step::Right(neighbour) => {
-                let right = element(neighbour, at)?;
-                self.here = Element::above(&self.here, &right).map_err(|no_sum| refusal(no_sum, at))?;
+                let right = sibling_node(neighbour, at)?;
+                self.node = Node::parent(&self.node, &right).map_err(|error| sum_refusal(error, at))?;
             }
             Step::Part(part) => {
-                let next = match self.complete {
+                let next = match self.completed {
                     None => PartOf::Region,
                     Some(PartOf::Region) => PartOf::Constituency,
                     Some(_) => PartOf::Nation,
@@ -415,13 +430,13 @@ impl<'a> Way<'a> {
                 if *part != next {
                     return Err(Refusal::Order(at));
                 }
-                self.close(next, at);
+                self.complete_level(next, at);
             }
         }
-        sound(&self.here.count, at)
+        validate_count(&self.node.count, at)
     }
 
-    fn close(&mut self, part: PartOf, at: At) {
+    fn complete_level(&mut self, part: PartOf, at: At) {
         let subject = &self.proof.subject;
         let constituency = subject.constituency();
         let level = match part {
@@ -429,86 +444,88 @@ impl<'a> Way<'a> {
             PartOf::Constituency => Level::Constituency { constituency },
             PartOf::Nation => Level::Nation { election: &self.proof.election },
         };
-        let (contest, sha256, count) = (subject.contest(), &self.here.hash, &self.here.count);
-        self.here.hash = Part { level, contest, sha256, count }.hash();
-        self.complete = Some(part);
-        self.parts.push((part, at, self.here.count.clone()));
-        self.above_the_constituency();
+        let (contest, sha256, count) = (subject.contest(), &self.node.hash, &self.node.count);
+        self.node.hash = Part { level, contest, sha256, count }.hash();
+        self.completed = Some(part);
+        self.parts.push((part, at, self.node.count.clone()));
+        self.drop_incomparable_votes();
     }
 
-    /// Above a constituency the votes of different ballot papers are not added up.
-    fn above_the_constituency(&mut self) {
-        if self.complete == Some(PartOf::Constituency) && !self.proof.same_paper {
-            self.here.count.votes.clear();
+    /// Drops the votes above constituency level if the ballot papers differ, because they cannot be added up.
+    fn drop_incomparable_votes(&mut self) {
+        if self.completed == Some(PartOf::Constituency) && !self.proof.same_paper {
+            self.node.count.votes.clear();
         }
     }
 }
 
-/// Refuses a count that stands in no record.
-fn sound(count: &Count, at: At) -> Result<(), Refusal> {
-    let fits = tree::fits(count) && count.accounts.values().all(|figure| figure.stations <= count.stations);
-    if fits { Ok(()) } else { Err(Refusal::Number(at)) }
+/// Rejects a count with an oversized number, or with an account reported by more stations than the count covers.
+fn validate_count(count: &Count, at: At) -> Result<(), Refusal> {
+    let is_valid = tree::is_in_range(count) && count.accounts.values().all(|figure| figure.stations <= count.stations);
+    if is_valid { Ok(()) } else { Err(Refusal::Number(at)) }
 }
 
-fn element(neighbour: &Neighbour, at: At) -> Result<Element, Refusal> {
-    sound(&neighbour.count, at)?;
-    Ok(Element { hash: neighbour.hash, count: neighbour.count.clone() })
+fn sibling_node(neighbour: &Neighbour, at: At) -> Result<Node, Refusal> {
+    validate_count(&neighbour.count, at)?;
+    Ok(Node { hash: neighbour.hash, count: neighbour.count.clone() })
 }
 
-fn hash_at(text: &str, at: At) -> Result<Hash, Refusal> {
+fn parse_hash(text: &str, at: At) -> Result<Hash, Refusal> {
     digest::from_hexadecimal(text).ok_or_else(|| Refusal::Hash(at, text.to_owned()))
 }
 
-fn refusal(no_sum: NoSum, at: At) -> Refusal {
-    match no_sum {
-        NoSum::Votes => Refusal::Neighbour(at),
-        NoSum::TooLarge => Refusal::Number(at),
+fn sum_refusal(error: SumError, at: At) -> Refusal {
+    match error {
+        SumError::OptionCountMismatch => Refusal::Neighbour(at),
+        SumError::TooLarge => Refusal::Number(at),
     }
 }
 
-/// Makes the proof of one place of a result, from the bytes of its `record.json` and `results.csv`.
-pub fn prove(record: &Record, record_bytes: &[u8], results_csv: &[u8], wanted: &Wanted) -> Result<Proof, Error> {
+/// Creates an inclusion proof from a record and the contents of `record.json` and `results.csv`.
+///
+/// # Errors
+///
+/// Returns [`Error::NothingToProve`] or [`Error::SeveralToProve`] unless `query` has exactly one match. Returns another
+/// error if `results.csv` is malformed or inconsistent with the record.
+pub fn prove(record: &Record, record_bytes: &[u8], results_csv: &[u8], query: &Wanted) -> Result<Proof, Error> {
     let counts = results_csv::read(results_csv, record)
         .map_err(|reason| Error::Document { file: "proof.json", reason: format!("results.csv, {reason}") })?;
     let mut found = Vec::new();
     for (contest, count) in record.election.contests.iter().zip(&counts) {
-        if wanted.contest.as_ref().is_none_or(|wanted| *wanted == contest.id) {
+        if query.contest.as_ref().is_none_or(|id| *id == contest.id) {
             let tree = ContestTree::new(&record.election.id, contest, count, &record.secrecy.merged);
-            found.extend(places(&tree, wanted).into_iter().map(|place| (count, contest, place)));
+            found.extend(find_locations(&tree, query).into_iter().map(|location| (count, contest, location)));
         }
     }
-    let (count, contest, place) = match found.as_slice() {
-        [] => return Err(Error::NothingToProve { wanted: wanted.to_string() }),
+    let (count, contest, location) = match found.as_slice() {
+        [] => return Err(Error::NothingToProve { wanted: query.to_string() }),
         [only] => only,
         several => {
-            let list = several.iter().map(|(_, contest, place)| format!("contest `{}`, {place}", contest.id));
-            return Err(Error::SeveralToProve {
-                wanted: wanted.to_string(),
-                list: list.collect::<Vec<_>>().join("; "),
-            });
+            let list = several.iter().map(|(_, contest, location)| format!("contest `{}`, {location}", contest.id));
+            return Err(Error::SeveralToProve { wanted: query.to_string(), list: list.collect::<Vec<_>>().join("; ") });
         }
     };
     let count: &ContestCount = count;
     let tree = ContestTree::new(&record.election.id, contest, count, &record.secrecy.merged);
-    let proof = proof(&tree, place, digest::sha256(record_bytes))?;
-    // What is written must hold: a result that contradicts itself gives no proof.
+    let proof = build_proof(&tree, location, digest::sha256(record_bytes))?;
+    // Verify the new proof, so that an inconsistent result never yields one.
     proof
         .holds_for_record(record, record_bytes)
         .map_err(|refusal| Error::Document { file: "proof.json", reason: format!("{refusal}; verify the result") })?;
     Ok(proof)
 }
 
-/// A place of a tree: the constituency, the region in it, and the row in that, each by its position.
-struct Place {
+/// A node in the tree, identified by the indices of its constituency, region and row.
+struct Location {
     constituency: usize,
     region: Option<usize>,
     row: Option<usize>,
-    words: String,
+    description: String,
 }
 
-impl std::fmt::Display for Place {
+impl std::fmt::Display for Location {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.words)
+        f.write_str(&self.description)
     }
 }
 
@@ -520,89 +537,93 @@ impl std::fmt::Display for Wanted {
             ("region", &self.region),
             ("station", &self.station),
         ];
-        let said = names.iter().filter_map(|(what, id)| Some(format!("{what} `{}`", id.as_ref()?)));
-        f.write_str(&said.collect::<Vec<_>>().join(", "))
+        let terms = names.iter().filter_map(|(label, id)| Some(format!("{label} `{}`", id.as_ref()?)));
+        f.write_str(&terms.collect::<Vec<_>>().join(", "))
     }
 }
 
-fn places(tree: &ContestTree, wanted: &Wanted) -> Vec<Place> {
-    let mut places = Vec::new();
-    for (at, (constituency, regions)) in tree.constituencies.iter().enumerate() {
-        if wanted.constituency.as_ref().is_some_and(|wanted| wanted != *constituency) {
+fn find_locations(tree: &ContestTree, query: &Wanted) -> Vec<Location> {
+    let mut locations = Vec::new();
+    for (constituency_index, (constituency, regions)) in tree.constituencies.iter().enumerate() {
+        if query.constituency.as_ref().is_some_and(|id| id != *constituency) {
             continue;
         }
-        let words = format!("constituency `{constituency}`");
-        if wanted.station.is_none() && wanted.region.is_none() {
-            places.push(Place { constituency: at, region: None, row: None, words });
+        let description = format!("constituency `{constituency}`");
+        if query.station.is_none() && query.region.is_none() {
+            locations.push(Location { constituency: constituency_index, region: None, row: None, description });
             continue;
         }
-        for (number, (region, rows)) in regions.iter().enumerate() {
-            if wanted.region.as_ref().is_some_and(|wanted| Some(wanted) != *region) {
+        for (region_index, (region, rows)) in regions.iter().enumerate() {
+            if query.region.as_ref().is_some_and(|id| Some(id) != *region) {
                 continue;
             }
-            let place = |row, words| Place { constituency: at, region: Some(number), row, words };
-            match &wanted.station {
-                None => places.push(place(None, words.clone())),
+            let location = |row, description| Location {
+                constituency: constituency_index,
+                region: Some(region_index),
+                row,
+                description,
+            };
+            match &query.station {
+                None => locations.push(location(None, description.clone())),
                 Some(station) => {
-                    let of_station = |row: &usize| tree.stations_of(rows[*row]).contains(station);
-                    let found = (0..rows.len()).find(of_station);
-                    places.extend(found.map(|row| place(Some(row), words.clone())));
+                    let contains_station = |row: &usize| tree.row_stations(rows[*row]).contains(station);
+                    let found = (0..rows.len()).find(contains_station);
+                    locations.extend(found.map(|row| location(Some(row), description.clone())));
                 }
             }
         }
     }
-    places
+    locations
 }
 
-fn proof(tree: &ContestTree, place: &Place, record_sha256: String) -> Result<Proof, Error> {
-    let (constituency, regions) = &tree.constituencies[place.constituency];
+fn build_proof(tree: &ContestTree, location: &Location, record_sha256: String) -> Result<Proof, Error> {
+    let (constituency, regions) = &tree.constituencies[location.constituency];
     let contest = tree.contest.id.clone();
     let mut path = Vec::new();
     let mut subject = None;
-    if let Some((number, (region, rows))) = place.region.and_then(|number| Some((number, regions.iter().nth(number)?)))
-    {
-        let (closed, way) = up(tree, tree.leaves(rows), place.row)?;
+    if let Some((index, (region, rows))) = location.region.and_then(|index| Some((index, regions.iter().nth(index)?))) {
+        let (top, steps) = root_and_path(tree, tree.leaves(rows), location.row)?;
         let (id, region) = ((*constituency).clone(), (*region).cloned());
-        subject = Some(if let Some(row) = place.row {
-            let (count, stations) = (rows[row].count.clone(), tree.stations_of(rows[row]).to_vec());
-            path.extend(way);
+        subject = Some(if let Some(row) = location.row {
+            let (count, stations) = (rows[row].count.clone(), tree.row_stations(rows[row]).to_vec());
+            path.extend(steps);
             path.push(Step::Part(PartOf::Region));
             Subject::Station { contest: contest.clone(), constituency: id, region, stations, count }
         } else {
-            let (sha256, count) = (hexadecimal(&closed.hash), closed.count);
+            let (sha256, count) = (hexadecimal(&top.hash), top.count);
             Subject::Region { contest: contest.clone(), constituency: id, region, sha256, count }
         });
-        path.extend(up(tree, tree.regions(constituency, regions)?, Some(number))?.1);
+        path.extend(root_and_path(tree, tree.region_nodes(constituency, regions)?, Some(index))?.1);
         path.push(Step::Part(PartOf::Constituency));
     }
     let subject = if let Some(subject) = subject {
         subject
     } else {
-        let (closed, _) = up(tree, tree.regions(constituency, regions)?, None)?;
-        let (sha256, count) = (hexadecimal(&closed.hash), closed.count);
+        let (top, _) = root_and_path(tree, tree.region_nodes(constituency, regions)?, None)?;
+        let (sha256, count) = (hexadecimal(&top.hash), top.count);
         Subject::Constituency { contest, constituency: (*constituency).clone(), sha256, count }
     };
-    let (nation, way) = up(tree, tree.nation()?, Some(place.constituency))?;
+    let (nation, steps) = root_and_path(tree, tree.constituency_nodes()?, Some(location.constituency))?;
     let root = tree.part(Level::Nation { election: tree.election }, Some(nation));
-    path.extend(way);
+    path.extend(steps);
     path.push(Step::Part(PartOf::Nation));
     Ok(Proof {
         record_sha256,
         root: hexadecimal(&root.hash),
         election: tree.election.clone(),
-        same_paper: tree.same_paper(),
+        same_paper: tree.has_same_paper(),
         subject,
         path,
     })
 }
 
-/// The tree of a list, and the steps up from one of its elements.
-fn up(tree: &ContestTree, elements: Vec<Element>, wanted: Option<usize>) -> Result<(Element, Vec<Step>), Error> {
-    let (root, way) = tree.tree(elements, wanted)?.ok_or_else(|| Error::NothingToProve { wanted: String::new() })?;
-    let neighbour = |Element { hash, count }| Neighbour { count, hash };
-    let steps = way.into_iter().map(|beside| match beside {
-        Beside::Left(left) => Step::Left(neighbour(left)),
-        Beside::Right(right) => Step::Right(neighbour(right)),
+/// Builds a tree from `nodes` and returns its root and the path from the node at `index`.
+fn root_and_path(tree: &ContestTree, nodes: Vec<Node>, index: Option<usize>) -> Result<(Node, Vec<Step>), Error> {
+    let (root, siblings) = tree.tree(nodes, index)?.ok_or_else(|| Error::NothingToProve { wanted: String::new() })?;
+    let neighbour = |Node { hash, count }| Neighbour { count, hash };
+    let steps = siblings.into_iter().map(|sibling| match sibling {
+        Sibling::Left(left) => Step::Left(neighbour(left)),
+        Sibling::Right(right) => Step::Right(neighbour(right)),
     });
     Ok((root, steps.collect()))
 }

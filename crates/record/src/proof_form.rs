@@ -1,7 +1,7 @@
-//! How a proof is written: the figures it proves in words, its neighbours packed (docs/development/record.md, "Proofs").
+//! The file format of proofs (docs/development/record.md, "Proofs").
 //!
-//! A path through ten thousand stations has some three hundred numbers. As JSON with names they are most of the file, and nobody
-//! reads them; packed, a proof is a kilobyte or two, and still says in plain words whose figures it proves.
+//! A path through ten thousand stations contains about three hundred numbers, which would dominate the file as plain
+//! JSON. Siblings are therefore packed, keeping a proof to a kilobyte or two, while the subject stays human-readable.
 
 use std::collections::BTreeMap;
 
@@ -18,15 +18,15 @@ use crate::difference::Difference;
 use crate::error::Error;
 use crate::proof::{At, Neighbour, PartOf, Proof, Refusal, Step, Subject};
 
-/// What a proof calls its own form.
+/// The format identifier of a proof.
 const FORMAT: &str = "saylau-proof-2";
 
-/// Of the first byte of a neighbour: it stands on the right.
+/// Flag in a packed sibling's first byte: the sibling is on the right.
 const RIGHT: u8 = 1;
-/// Of the first byte of a neighbour: not every station of it reported every account.
-const PARTLY: u8 = 2;
+/// Flag in a packed sibling's first byte: not every station reported every account.
+const PARTIAL: u8 = 2;
 
-/// A proof as it stands in its file.
+/// The serialised form of a proof.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Form {
@@ -36,58 +36,59 @@ struct Form {
     election: Id,
     same_paper: bool,
     subject: Subject,
-    /// Accounts that neighbours have and the subject has not.
+    /// Accounts that occur in siblings but not in the subject.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     more_accounts: Vec<Account>,
-    /// For each level above the subject its neighbours, packed.
+    /// The packed siblings for each level above the subject.
     path: Vec<Vec<String>>,
 }
 
-/// The proof as it stands in its file.
+/// Serialises a proof as canonical JSON.
 pub(crate) fn write(proof: &Proof) -> Result<Vec<u8>, Error> {
-    canonical::to_bytes(&Form::of(proof), "proof.json")
+    canonical::to_bytes(&Form::from_proof(proof), "proof.json")
 }
 
-/// What stands before a proof inside its page, and after it.
-const OPENED: &[u8] = b"<script type=\"application/json\" id=\"proof\">";
-const CLOSED: &[u8] = b"</script>";
+/// The tags that enclose a proof in its HTML page.
+const OPEN_TAG: &[u8] = b"<script type=\"application/json\" id=\"proof\">";
+const CLOSE_TAG: &[u8] = b"</script>";
 
-/// The proof in some bytes: those of its file, or of its page, which holds the same. Spaces and the order of members do not matter; anything else that is not as it is written does.
+/// Parses a proof from its JSON file or its HTML page. It must be canonical, except for whitespace and the order of
+/// members.
 pub(crate) fn read(bytes: &[u8]) -> Result<Proof, Refusal> {
-    let bytes = inside(bytes).unwrap_or(bytes);
+    let bytes = extract_from_page(bytes).unwrap_or(bytes);
     let not_a_proof = |error: serde_json::Error| Refusal::NotAProof(error.to_string());
     let found: Value = serde_json::from_slice(bytes).map_err(not_a_proof)?;
     let format = found.get("format").and_then(Value::as_str);
     if let Some(format) = format.filter(|format| *format != FORMAT) {
-        return Err(Refusal::NotAProof(format!("its form is `{format}`, not `{FORMAT}`")));
+        return Err(Refusal::NotAProof(format!("its format is `{format}`, not `{FORMAT}`")));
     }
     let form: Form = serde_json::from_slice(bytes).map_err(not_a_proof)?;
-    let proof = form.proof()?;
-    // There is one way to write a proof, so that a changed one is another one.
-    let expected = serde_json::to_value(Form::of(&proof)).map_err(not_a_proof)?;
+    let proof = form.into_proof()?;
+    // Require the canonical encoding, so that any change to the data yields a different proof.
+    let expected = serde_json::to_value(Form::from_proof(&proof)).map_err(not_a_proof)?;
     if let Some(difference) = Difference::of_json("proof", &expected, &found) {
-        return Err(Refusal::NotAProof(format!("{} is not written as a proof has it", difference.at)));
+        return Err(Refusal::NotAProof(format!("{} is not in canonical form", difference.at)));
     }
     Ok(proof)
 }
 
-/// The proof inside its page.
-fn inside(page: &[u8]) -> Option<&[u8]> {
-    let begins = page.windows(OPENED.len()).position(|window| window == OPENED)? + OPENED.len();
-    let rest = page.get(begins..)?;
-    rest.windows(CLOSED.len()).position(|window| window == CLOSED).and_then(|end| rest.get(..end))
+/// Extracts the proof's JSON from an HTML page.
+fn extract_from_page(page: &[u8]) -> Option<&[u8]> {
+    let start = page.windows(OPEN_TAG.len()).position(|window| window == OPEN_TAG)? + OPEN_TAG.len();
+    let rest = page.get(start..)?;
+    rest.windows(CLOSE_TAG.len()).position(|window| window == CLOSE_TAG).and_then(|end| rest.get(..end))
 }
 
 impl Form {
-    fn of(proof: &Proof) -> Self {
+    fn from_proof(proof: &Proof) -> Self {
         let subject = &proof.subject.count().accounts;
         let counts = proof.path.iter().filter_map(|step| match step {
             Step::Left(neighbour) | Step::Right(neighbour) => Some(&neighbour.count),
             Step::Part(_) => None,
         });
-        let more = counts.flat_map(|count| count.accounts.keys()).filter(|account| !subject.contains_key(account));
-        let more = by_name(more.copied());
-        let all = by_name(subject.keys().chain(&more).copied());
+        let extra = counts.flat_map(|count| count.accounts.keys()).filter(|account| !subject.contains_key(account));
+        let extra = sort_by_name(extra.copied());
+        let all = sort_by_name(subject.keys().chain(&extra).copied());
         Self {
             format: FORMAT.to_owned(),
             record_sha256: proof.record_sha256.clone(),
@@ -95,14 +96,14 @@ impl Form {
             election: proof.election.clone(),
             same_paper: proof.same_paper,
             subject: proof.subject.clone(),
-            more_accounts: more,
-            path: packed(&proof.path, &all),
+            more_accounts: extra,
+            path: pack_path(&proof.path, &all),
         }
     }
 
-    fn proof(self) -> Result<Proof, Refusal> {
-        let own = self.subject.count().accounts.keys().copied();
-        let accounts = by_name(own.chain(self.more_accounts.iter().copied()));
+    fn into_proof(self) -> Result<Proof, Refusal> {
+        let subject_accounts = self.subject.count().accounts.keys().copied();
+        let accounts = sort_by_name(subject_accounts.chain(self.more_accounts.iter().copied()));
         let levels: &[PartOf] = match self.subject {
             Subject::Station { .. } => &[PartOf::Region, PartOf::Constituency, PartOf::Nation],
             Subject::Region { .. } => &[PartOf::Constituency, PartOf::Nation],
@@ -113,12 +114,12 @@ impl Form {
         }
         let mut path = Vec::new();
         for (part, neighbours) in levels.iter().zip(&self.path) {
-            // Above a constituency the votes of different ballot papers are not added up.
+            // Votes for different ballot papers are not added up above constituency level.
             let without_votes = *part == PartOf::Nation && !self.same_paper;
             let votes = if without_votes { 0 } else { self.subject.count().votes.len() };
             for neighbour in neighbours {
                 let at = At::Step(path.len() + 1);
-                path.push(unpacked(neighbour, votes, &accounts, at)?);
+                path.push(unpack_sibling(neighbour, votes, &accounts, at)?);
             }
             path.push(Step::Part(*part));
         }
@@ -133,18 +134,18 @@ impl Form {
     }
 }
 
-/// Accounts in the order of their names, each once.
-fn by_name(accounts: impl Iterator<Item = Account>) -> Vec<Account> {
+/// Sorts accounts by name and removes duplicates.
+fn sort_by_name(accounts: impl Iterator<Item = Account>) -> Vec<Account> {
     accounts.map(|account| (account.name(), account)).collect::<BTreeMap<_, _>>().into_values().collect()
 }
 
-/// The neighbours of each level.
-fn packed(path: &[Step], accounts: &[Account]) -> Vec<Vec<String>> {
+/// Packs the siblings on `path`, grouped by level.
+fn pack_path(path: &[Step], accounts: &[Account]) -> Vec<Vec<String>> {
     let levels = path.split_inclusive(|step| matches!(step, Step::Part(_)));
     let neighbours = |level: &[Step]| {
         let texts = level.iter().filter_map(|step| match step {
-            Step::Left(neighbour) => Some(pack(neighbour, 0, accounts)),
-            Step::Right(neighbour) => Some(pack(neighbour, RIGHT, accounts)),
+            Step::Left(neighbour) => Some(pack_sibling(neighbour, 0, accounts)),
+            Step::Right(neighbour) => Some(pack_sibling(neighbour, RIGHT, accounts)),
             Step::Part(_) => None,
         });
         texts.collect()
@@ -152,52 +153,52 @@ fn packed(path: &[Step], accounts: &[Account]) -> Vec<Vec<String>> {
     levels.map(neighbours).collect()
 }
 
-fn pack(neighbour: &Neighbour, side: u8, accounts: &[Account]) -> String {
+fn pack_sibling(neighbour: &Neighbour, side: u8, accounts: &[Account]) -> String {
     let count = &neighbour.count;
     let figure = |account| count.accounts.get(account).copied().unwrap_or_default();
-    let partly = accounts.iter().any(|account| figure(account).stations != count.stations);
-    let mut bytes = vec![side | if partly { PARTLY } else { 0 }];
+    let is_partial = accounts.iter().any(|account| figure(account).stations != count.stations);
+    let mut bytes = vec![side | if is_partial { PARTIAL } else { 0 }];
     bytes.extend_from_slice(&neighbour.hash);
-    put(count.stations, &mut bytes);
-    count.votes.iter().for_each(|votes| put(*votes, &mut bytes));
+    write_leb128(count.stations, &mut bytes);
+    count.votes.iter().for_each(|votes| write_leb128(*votes, &mut bytes));
     for account in accounts {
-        if partly {
-            put(figure(account).stations, &mut bytes);
+        if is_partial {
+            write_leb128(figure(account).stations, &mut bytes);
         }
-        put(figure(account).sum, &mut bytes);
+        write_leb128(figure(account).sum, &mut bytes);
     }
     base64::encode_for_addresses(&bytes)
 }
 
-fn unpacked(text: &str, votes: usize, accounts: &[Account], at: At) -> Result<Step, Refusal> {
-    let wrong = || Refusal::Neighbour(at);
-    let bytes = base64::decode_for_addresses(text).ok_or_else(wrong)?;
-    let (first, rest) = bytes.split_first().ok_or_else(wrong)?;
-    let (hash, mut rest) = rest.split_first_chunk().ok_or_else(wrong)?;
-    if first & !(RIGHT | PARTLY) != 0 {
-        return Err(wrong());
+fn unpack_sibling(text: &str, votes: usize, accounts: &[Account], at: At) -> Result<Step, Refusal> {
+    let malformed = || Refusal::Neighbour(at);
+    let bytes = base64::decode_for_addresses(text).ok_or_else(malformed)?;
+    let (flags, rest) = bytes.split_first().ok_or_else(malformed)?;
+    let (hash, mut rest) = rest.split_first_chunk().ok_or_else(malformed)?;
+    if flags & !(RIGHT | PARTIAL) != 0 {
+        return Err(malformed());
     }
-    let mut number = || take(&mut rest).ok_or_else(wrong);
+    let mut number = || read_leb128(&mut rest).ok_or_else(malformed);
     let stations = number()?;
     let votes = (0..votes).map(|_| number()).collect::<Result<Vec<u64>, _>>()?;
     let mut figures = Accounts::new();
     for account in accounts {
-        let stations = if first & PARTLY == 0 { stations } else { number()? };
+        let stations = if flags & PARTIAL == 0 { stations } else { number()? };
         let sum = number()?;
-        // An account that none of the stations reported is not in a count.
+        // A count omits accounts that no station reported.
         if stations > 0 || sum > 0 {
             figures.insert(*account, Figure { sum, stations });
         }
     }
     if !rest.is_empty() {
-        return Err(wrong());
+        return Err(malformed());
     }
     let neighbour = Neighbour { hash: *hash, count: Count { stations, votes, accounts: figures } };
-    Ok(if first & RIGHT == 0 { Step::Left(neighbour) } else { Step::Right(neighbour) })
+    Ok(if flags & RIGHT == 0 { Step::Left(neighbour) } else { Step::Right(neighbour) })
 }
 
-/// Writes a number in groups of seven bits, the lowest first; all but the last have the highest bit set (LEB128).
-fn put(mut number: u64, bytes: &mut Vec<u8>) {
+/// Appends `number` as unsigned LEB128.
+fn write_leb128(mut number: u64, bytes: &mut Vec<u8>) {
     loop {
         let [low, ..] = (number & 0x7f).to_le_bytes();
         number >>= 7;
@@ -208,8 +209,8 @@ fn put(mut number: u64, bytes: &mut Vec<u8>) {
     }
 }
 
-/// Takes a number from the front; none where the bytes end before it or it has more than 63 bits.
-fn take(bytes: &mut &[u8]) -> Option<u64> {
+/// Reads an unsigned LEB128 number and advances `bytes`. Returns `None` if it is truncated or longer than 63 bits.
+fn read_leb128(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for shift in (0..63).step_by(7) {
         let (first, rest) = bytes.split_first()?;
@@ -222,8 +223,8 @@ fn take(bytes: &mut &[u8]) -> Option<u64> {
     None
 }
 
-/// How the figures of the subject are written: an account that all its stations reported is its sum, another one the sum and the number
-/// of stations that reported it.
+/// Serde support for the subject's figures. An account is written as its sum if all stations reported it, and otherwise
+/// as `[sum, stations]`.
 pub(crate) mod figures {
     use serde::{Deserializer, Serializer, de::Error as _};
 
@@ -276,38 +277,38 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_written_as_the_examples_of_dwarf_have_them() {
+    fn leb128_matches_dwarf_examples() {
         // DWARF 5, section 7.6, the examples of unsigned LEB128.
         for (number, bytes) in
             [(2, &[2_u8][..]), (127, &[127]), (128, &[0x80, 1]), (129, &[0x81, 1]), (12857, &[0xb9, 0x64])]
         {
             let mut written = Vec::new();
-            put(number, &mut written);
+            write_leb128(number, &mut written);
             assert_eq!(written, bytes);
-            assert_eq!(take(&mut &bytes[..]), Some(number));
+            assert_eq!(read_leb128(&mut &bytes[..]), Some(number));
         }
-        assert_eq!(take(&mut &[0x80_u8][..]), None);
-        assert_eq!(take(&mut &[0xff_u8; 10][..]), None);
+        assert_eq!(read_leb128(&mut &[0x80_u8][..]), None);
+        assert_eq!(read_leb128(&mut &[0xff_u8; 10][..]), None);
     }
 
     #[test]
-    fn a_neighbour_says_which_accounts_only_some_of_its_stations_reported() {
+    fn sibling_with_partial_accounts_round_trips() {
         let accounts = [Account::Blank, Account::Invalid, Account::OnList];
         let figures =
             [(Account::Invalid, Figure { sum: 300, stations: 2 }), (Account::OnList, Figure { sum: 0, stations: 1 })];
         let count = Count { stations: 2, votes: vec![1, 128], accounts: figures.into_iter().collect() };
         let neighbour = Neighbour { hash: [7; 32], count };
-        let text = pack(&neighbour, RIGHT, &accounts);
+        let text = pack_sibling(&neighbour, RIGHT, &accounts);
         let mut bytes = vec![3_u8];
         bytes.extend([7; 32]);
         bytes.extend([2, 1, 0x80, 1, 0, 0, 2, 0xac, 2, 1, 0]);
         assert_eq!(base64::decode_for_addresses(&text).unwrap(), bytes);
-        assert_eq!(unpacked(&text, 2, &accounts, At::Step(1)), Ok(Step::Right(neighbour)));
+        assert_eq!(unpack_sibling(&text, 2, &accounts, At::Step(1)), Ok(Step::Right(neighbour)));
         for (votes, accounts) in [(1, &accounts[..]), (3, &accounts), (2, &accounts[1..])] {
-            assert_eq!(unpacked(&text, votes, accounts, At::Step(1)), Err(Refusal::Neighbour(At::Step(1))));
+            assert_eq!(unpack_sibling(&text, votes, accounts, At::Step(1)), Err(Refusal::Neighbour(At::Step(1))));
         }
         for text in ["", "A", "AA", "!", &text[1..]] {
-            assert_eq!(unpacked(text, 2, &accounts, At::Step(4)), Err(Refusal::Neighbour(At::Step(4))), "{text}");
+            assert_eq!(unpack_sibling(text, 2, &accounts, At::Step(4)), Err(Refusal::Neighbour(At::Step(4))), "{text}");
         }
     }
 }

@@ -1,7 +1,8 @@
-//! Reads records, whichever release wrote them.
+//! Parses records written by any release.
 //!
-//! A release adds members to its records that may be missing. Whatever else it changes has its step in [`Stored::renew`], and a new number in the member
-//! `format` where an earlier release could take it for something else. The file stays as it was signed: only what is read from it is put in today's form.
+//! A release may add optional members to its records. Any other change needs a migration in [`Stored::renew`], and a
+//! new `format` number if an earlier release could misread it. Only the parsed value is migrated; the signed file is
+//! never modified.
 
 use std::path::PathBuf;
 
@@ -13,46 +14,47 @@ use serde_json::Value;
 
 use crate::difference::{Difference, difference};
 use crate::digest;
-use crate::earlier::renew_election;
+use crate::earlier::migrate_election;
 use crate::error::Error;
 use crate::fit;
 
-/// This program and its version, as results name it.
+/// The name and version of this program, as written in results.
 pub const PROGRAM: &str = concat!("saylau ", env!("CARGO_PKG_VERSION"));
 
-/// A record that a result holds in a file of its own.
+/// A record that is stored as a file in a result.
 pub trait Stored: Serialize + DeserializeOwned {
-    /// What the record calls its own form.
+    /// The value of the record's `format` member.
     const FORMAT: &'static str;
-    /// The file it stands in.
+    /// The name of the file.
     const FILE: &'static str;
 
-    /// Puts the JSON that another release wrote in today's form.
+    /// Migrates JSON written by another release to the current format.
     fn renew(_: &mut Value) {}
 
-    /// Takes note that another release wrote the file with this digest. What only explains an outcome is worked out as this release does it.
+    /// Called after parsing a file from another release, with the file's digest. Regenerates the data that only
+    /// explains outcomes.
     fn renewed(&mut self, _sha256: String) {}
 
-    /// What in the record fits nothing else in it, so that nothing can be made of the whole.
+    /// Validates the record and returns the first internal inconsistency.
     fn misfit(&self) -> Option<Difference>;
 }
 
-/// Why a file is no record that this release reads.
+/// The reason why a record could not be read.
 #[derive(Debug, ToMessage, thiserror::Error)]
 pub enum Unread {
-    /// It has another form.
+    /// The file could not be deserialised.
     #[error("this is not a result ({})", format_args!("{_0}"))]
     Form(serde_json::Error),
-    /// It contradicts itself.
+    /// The record is internally inconsistent.
     #[error("the result contradicts itself: {0}")]
     Misfit(Difference),
-    /// A later release wrote it: the program, or the form that this one does not know.
+    /// The file is from a newer release. Contains the program version or the unknown format identifier.
     #[error("it was written by {0}, and this is {PROGRAM}; use the later version")]
     Later(String),
 }
 
 impl Unread {
-    /// The error about the file at `path`.
+    /// Converts this into an [`Error`] about the file at `path`.
     pub fn at(self, path: PathBuf) -> Error {
         match self {
             Self::Form(source) => Error::NotARecord { path, source },
@@ -62,62 +64,74 @@ impl Unread {
     }
 }
 
-/// What every record says of itself first.
+/// The members that identify a record's format and the program that wrote it.
 #[derive(Default, Deserialize)]
-struct Head {
+struct Header {
     #[serde(default)]
     format: String,
     #[serde(default)]
     program: String,
 }
 
-/// Reads a record.
+/// Parses and validates a record, migrating it if another release wrote it.
+///
+/// # Errors
+///
+/// Returns [`Unread::Later`] if the record is from a newer release and cannot be read, [`Unread::Form`] if it is
+/// malformed, and [`Unread::Misfit`] if it is inconsistent.
 pub fn read<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
-    let Head { format, program } = serde_json::from_slice(bytes).unwrap_or_default();
+    let Header { format, program } = serde_json::from_slice(bytes).unwrap_or_default();
     if is_later(&format, R::FORMAT) {
         return Err(Unread::Later(if is_later(&program, PROGRAM) { program } else { format }));
     }
-    // What no release calls itself was written by none, and is a misfit.
-    let of_another = program != PROGRAM && !program.is_empty() && fit::program(&program).is_none();
-    let read = if of_another { renewed(bytes) } else { serde_json::from_slice(bytes).map_err(Unread::Form) };
-    let fits = read.and_then(|record: R| {
+    // A malformed program name does not count as another release; validation rejects it below.
+    let is_other_release = program != PROGRAM && !program.is_empty() && fit::program(&program).is_none();
+    let parsed =
+        if is_other_release { parse_and_migrate(bytes) } else { serde_json::from_slice(bytes).map_err(Unread::Form) };
+    let validated = parsed.and_then(|record: R| {
         if format != R::FORMAT {
             return Err(Unread::Misfit(difference(R::FILE, "", R::FORMAT.to_owned(), &format)));
         }
         record.misfit().map_or(Ok(record), |misfit| Err(Unread::Misfit(misfit)))
     });
-    match fits {
-        Ok(mut record) if of_another => {
+    match validated {
+        Ok(mut record) if is_other_release => {
             record.renewed(digest::sha256(bytes));
             Ok(record)
         }
         Err(_) if is_later(&program, PROGRAM) => Err(Unread::Later(program)),
-        fits => fits,
+        validated => validated,
     }
 }
 
-/// Reads an election that stands in another file than a record, such as the log of an evening, whichever release wrote it. It is for `deserialize_with`.
-pub fn election<'de, D: Deserializer<'de>>(source: D) -> Result<Election, D::Error> {
-    let mut value = Value::deserialize(source)?;
-    renew_election(&mut value);
+/// Deserialises an election written by any release, for use with `deserialize_with` in other files, such as an
+/// election-night log.
+///
+/// # Errors
+///
+/// Returns an error if the value is not a valid election after migration.
+pub fn election<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Election, D::Error> {
+    let mut value = Value::deserialize(deserializer)?;
+    migrate_election(&mut value);
     Election::deserialize(value).map_err(D::Error::custom)
 }
 
-fn renewed<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
+fn parse_and_migrate<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
     let mut value: Value = serde_json::from_slice(bytes).map_err(Unread::Form)?;
     R::renew(&mut value);
     serde_json::from_value(value).map_err(Unread::Form)
 }
 
-/// Whether one of two names that end with a number or a version, `saylau 0.10.0` or `saylau-record-2`, has the later one.
-pub fn is_later(name: &str, than: &str) -> bool {
-    fn parts(name: &str) -> (&str, Vec<u64>) {
-        let named = name.trim_end_matches(|c: char| c.is_ascii_digit() || c == '.');
-        let numbers = name[named.len()..].split('.').map(|part| part.parse().unwrap_or(u64::MAX));
-        (named, numbers.collect())
+/// Returns `true` if `name` has the same prefix as `other` and a higher version. Names look like `saylau 0.10.0` or
+/// `saylau-record-2`.
+pub fn is_later(name: &str, other: &str) -> bool {
+    fn split_version(name: &str) -> (&str, Vec<u64>) {
+        let prefix = name.trim_end_matches(|c: char| c.is_ascii_digit() || c == '.');
+        let numbers = name[prefix.len()..].split('.').map(|part| part.parse().unwrap_or(u64::MAX));
+        (prefix, numbers.collect())
     }
-    let (name, than) = (parts(name), parts(than));
-    name.0 == than.0 && name.1 > than.1
+    let (name, other) = (split_version(name), split_version(other));
+    name.0 == other.0 && name.1 > other.1
 }
 
 #[cfg(test)]
@@ -125,7 +139,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn versions_are_compared_as_numbers_and_only_those_of_one_name() {
+    fn compares_versions_numerically() {
         for (later, earlier) in [
             ("saylau 0.10.0", "saylau 0.9.9"),
             ("saylau 1.0.0", "saylau 0.10.0"),
@@ -137,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn an_election_of_the_first_release_is_read_wherever_it_stands() {
+    fn migrates_embedded_election_from_first_release() {
         #[derive(Deserialize)]
         struct Log {
             #[serde(deserialize_with = "election")]

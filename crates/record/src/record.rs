@@ -1,7 +1,7 @@
-//! The record: one file that says what was counted, what the law makes of it, and why.
+//! `record.json`: the counts, the outcomes and the reasons for them.
 //!
-//! It is self-contained. Whoever has it can run the law again on its sums, and whoever has the inputs too can make the whole
-//! of it again and compare the bytes. `docs/development/record.md` describes it for those who write a verifier of their own.
+//! The record is self-contained: the law can be reapplied to its sums. Given the inputs, the whole record can be
+//! reproduced byte for byte. `docs/development/record.md` specifies the format for authors of independent verifiers.
 
 use std::borrow::Cow;
 use std::path::Path;
@@ -32,13 +32,13 @@ use crate::secrecy::Secrecy;
 use crate::tree::Root;
 use crate::{canonical, digest, earlier, fit};
 
-/// What a record calls its own form.
+/// The format identifier of a record.
 pub const FORMAT: &str = "saylau-record-1";
 
-/// How many findings a record holds word for word; `findings.csv` has all of them.
+/// The number of findings that a record lists in full. `findings.csv` contains all findings.
 pub const LISTED: usize = 100;
 
-/// The findings that a record holds word for word wherever they stand, for its readers are told them whatever else was found.
+/// The findings that a record lists even beyond [`LISTED`], because readers must always see them.
 #[doc(hidden)]
 pub const ALWAYS_LISTED: [Code; 8] = [
     Code::BallotPaperAssumed,
@@ -51,7 +51,7 @@ pub const ALWAYS_LISTED: [Code; 8] = [
     Code::StationsNotStated,
 ];
 
-/// Whether the notes of this code are rows of a table, which a record holds in full.
+/// Returns `true` if notes with this code are table rows, which a record always lists in full.
 #[doc(hidden)]
 pub fn is_table_row(code: &str) -> bool {
     const ROWS: [LaterCode; 8] = [
@@ -67,79 +67,91 @@ pub fn is_table_row(code: &str) -> bool {
     ROWS.iter().any(|row| row.name() == code)
 }
 
-/// What was counted, what the law makes of it, and why.
+/// The counts and outcomes of an election, with the reasons for each outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Record {
-    /// The form of the record: `saylau-record-1`.
+    /// The format identifier: `saylau-record-1`.
     pub format: String,
-    /// The program that made it, with its version.
+    /// The name and version of the program that wrote the record.
     pub program: String,
-    /// Whether the result is shown without being certified.
+    /// Whether the result is provisional rather than certified.
     pub provisional: bool,
-    /// The election as its file defines it.
+    /// The election, as defined in `election.toml`.
     pub election: Election,
     /// The edition of the law.
     pub edition: Edition,
-    /// The sums the law decided on, one element a contest.
+    /// The sums that the outcomes are based on, one element per contest.
     pub sums: Vec<ContestSums>,
-    /// How many stations there are and which have not reported, for the contests of which anybody says it.
+    /// The expected and missing stations, for each contest that specifies them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub expected: Vec<Expected>,
-    /// The root of each contest's tree, in the same order.
+    /// The root of each contest's tree, in contest order.
     pub roots: Vec<Root>,
-    /// How the secrecy of small stations is kept.
+    /// The measures that protect ballot secrecy at small stations.
     pub secrecy: Secrecy,
     /// The lots and rulings that were replayed.
     pub decisions: Vec<RecordedDecision>,
     /// The outcome of each contest in each constituency, with its steps.
     pub results: Vec<ContestResult>,
-    /// How many ballots each outcome hangs on, where all stations are in.
+    /// The margin of each outcome, in ballots, for fully counted constituencies.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub closeness: Vec<Closeness>,
-    /// What is certain where stations are missing and their voters are known.
+    /// The conclusions that missing stations cannot change, if their numbers of voters are known.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub certainty: Vec<Certainty>,
-    /// The doubts about the inputs.
+    /// The findings about the inputs.
     pub findings: FindingsRecord,
-    /// The findings the commission accepts.
+    /// The commission's acceptances of blocking findings.
     pub acceptances: Vec<Acceptance>,
-    /// Who signs the result, where the election's file names anybody.
+    /// The commission that signs the result, if `election.toml` names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub commission: Option<Commission>,
-    /// The SHA-256 digest of the record of the result that this one replaces, where the election's file names one.
+    /// The SHA-256 digest of the record that this result replaces, if `election.toml` names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
-    /// What an earlier election gave, where the election's file names its result.
+    /// The result of an earlier election, if `election.toml` names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous: Option<Previous>,
-    /// The corrections of single figures, where the election's file names a file of them.
+    /// The corrections to individual figures, if `election.toml` names a corrections file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub corrections: Option<Corrections>,
     /// The input files, ordered by path.
     pub sources: Vec<Source>,
-    /// Which column of them became which figure, in the order in which the sources name it.
+    /// The mappings from input columns to figures, in order of first use by the sources.
     pub mappings: Vec<Mapping>,
     /// The digests of the other files of the result.
     pub digests: Digests,
-    /// The SHA-256 digest of the file, where another release wrote it and its record was put in the form of this one.
+    /// The SHA-256 digest of the original file, if the record was migrated from another release.
     #[serde(skip)]
     pub renewed_from: Option<String>,
 }
 
-/// The record in a result's folder, whichever release wrote it, unchecked.
+/// Reads the record in the result folder `out`, without verifying the result.
+///
+/// # Errors
+///
+/// Returns an error if `record.json` cannot be read, is malformed or inconsistent, or needs a newer release.
 pub fn record_at(out: &Path) -> Result<Record, Error> {
     let path = out.join("record.json");
     reading::read(&result_file(&path)?).map_err(|unread| unread.at(path))
 }
 
 impl Record {
-    /// The record in the form of this release.
+    /// Serialises the record as canonical JSON in the current format.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`Error::NumberTooLarge`] if a number exceeds 2^53 - 1.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Error> {
         canonical::to_bytes(self, "record.json")
     }
 
-    /// The SHA-256 digest of its file.
+    /// Returns the SHA-256 digest of the record's file. For a migrated record, this is the digest of the original.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if [`to_bytes`](Self::to_bytes) fails.
     pub fn sha256(&self) -> Result<String, Error> {
         self.renewed_from.clone().map_or_else(|| Ok(digest::sha256(&self.to_bytes()?)), Ok)
     }
@@ -150,12 +162,12 @@ impl Stored for Record {
     const FILE: &'static str = "record.json";
 
     fn renew(value: &mut Value) {
-        earlier::renew(value);
+        earlier::migrate_record(value);
     }
 
     fn renewed(&mut self, sha256: String) {
         self.renewed_from = Some(sha256);
-        earlier::explain(self);
+        earlier::regenerate_explanations(self);
     }
 
     fn misfit(&self) -> Option<Difference> {
@@ -163,29 +175,38 @@ impl Stored for Record {
     }
 }
 
-/// An edition of the law: its name and every parameter it decides by.
+/// An edition of the law, with all its parameters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Edition {
-    /// Its name, such as `2004`.
+    /// The name, such as `2004`.
     pub name: String,
-    /// The first day it is in force.
+    /// The date on which the edition came into force.
     pub in_force_from: Date,
-    /// Its parameters.
+    /// The parameters.
     pub parameters: Vec<Parameter>,
     /// The SHA-256 digest of the canonical JSON of `parameters`.
     pub sha256: String,
 }
 
 impl Edition {
-    /// The edition of this name that the program has, with the election's own quorum and list settings.
+    /// Returns the built-in edition with this name, with the election's custom quorum and list settings applied.
     #[doc(hidden)]
     pub fn law(&self) -> Option<Cow<'static, law::Edition>> {
-        let own = |key| self.parameters.iter().find(|one| one.key == key).map(|one| one.value.as_str());
-        Some(law::Edition::named(&self.name)?.with_own(own(law::Edition::OWN_QUORUM), own(law::Edition::OWN_LISTS)))
+        let stored_value = |key| {
+            self.parameters.iter().find(|parameter| parameter.key == key).map(|parameter| parameter.value.as_str())
+        };
+        Some(
+            law::Edition::named(&self.name)?
+                .with_own(stored_value(law::Edition::OWN_QUORUM), stored_value(law::Edition::OWN_LISTS)),
+        )
     }
 
-    /// An edition of the law as a record holds it, with the digest of its parameters.
+    /// Converts a built-in edition to its stored form and computes the digest of its parameters.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the parameters cannot be serialised as canonical JSON.
     pub fn of(edition: &law::Edition) -> Result<Self, Error> {
         let parameters = edition.parameters().to_vec();
         let sha256 = digest::sha256(&canonical::to_bytes(&parameters, "record.json")?);
@@ -193,29 +214,29 @@ impl Edition {
     }
 }
 
-/// The findings in short: how many of each, and the gravest in full.
+/// A summary of the findings: counts by code, and the most severe findings in full.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FindingsRecord {
-    /// How many findings of each code and severity, the gravest first, then by code.
+    /// The number of findings for each code and severity, sorted by descending severity and then by code.
     pub counts: Vec<FindingCount>,
-    /// The first findings of `findings.csv`, at most 100, and behind them those that say what was assumed.
+    /// The first 100 findings of `findings.csv` at most, followed by those that state assumptions.
     pub listed: Vec<ListedFinding>,
-    /// How many rows were set aside; `rejected.csv` holds them.
+    /// The number of rows that were not counted. They are listed in `rejected.csv`.
     pub rows_set_aside: u64,
 }
 
 impl FindingsRecord {
-    /// The findings of a severity, and how many of them are accepted.
+    /// Returns the total and accepted numbers of findings with the given severity.
     pub fn of_severity(&self, severity: Severity) -> (u64, u64) {
-        let of_severity = self.counts.iter().filter(|count| count.severity == severity);
-        of_severity.fold((0, 0), |(found, accepted): (u64, u64), count| {
+        let matching = self.counts.iter().filter(|count| count.severity == severity);
+        matching.fold((0, 0), |(found, accepted): (u64, u64), count| {
             (found.saturating_add(count.found), accepted.saturating_add(count.accepted))
         })
     }
 }
 
-/// How many findings of one code there are.
+/// The number of findings with one code and severity.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FindingCount {
@@ -223,9 +244,9 @@ pub struct FindingCount {
     pub code: String,
     /// The severity.
     pub severity: Severity,
-    /// How many there are.
+    /// The total number of findings.
     pub found: u64,
-    /// How many of them the commission accepts.
+    /// The number of findings that the commission accepted.
     pub accepted: u64,
 }
 
@@ -233,7 +254,7 @@ pub struct FindingCount {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListedFinding {
-    /// Whether an acceptance covers it.
+    /// Whether an acceptance covers the finding.
     pub accepted: bool,
     /// The finding.
     pub finding: Finding,
@@ -243,58 +264,59 @@ pub struct ListedFinding {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Digests {
-    /// Of `results.csv`.
+    /// The digest of `results.csv`.
     pub results_csv: String,
-    /// Of `findings.csv`.
+    /// The digest of `findings.csv`.
     pub findings_csv: String,
-    /// Of `rejected.csv`.
+    /// The digest of `rejected.csv`.
     pub rejected_csv: String,
-    /// Of `inputs.sha256`.
+    /// The digest of `inputs.sha256`.
     pub inputs_sha256: String,
 }
 
 impl Record {
-    /// The list settings of a contest.
+    /// Returns the list settings of a contest.
     #[doc(hidden)]
     pub fn list_settings(&self, contest: &Contest) -> ListSettings {
-        self.with_list_settings().map(|law| law.list_settings(contest).clone()).unwrap_or_default()
+        self.edition_with_list_settings().map(|law| law.list_settings(contest).clone()).unwrap_or_default()
     }
 
-    /// Whether the seats of each constituency of a contest depend on the votes in the others.
+    /// Returns `true` if the seats in each constituency of `contest` depend on the votes in the others.
     #[doc(hidden)]
     pub fn has_national_threshold(&self, contest: &Contest) -> bool {
-        self.with_list_settings().is_some_and(|law| law.has_national_threshold(contest))
+        self.edition_with_list_settings().is_some_and(|law| law.has_national_threshold(contest))
     }
 
-    fn with_list_settings(&self) -> Option<Cow<'static, law::Edition>> {
+    fn edition_with_list_settings(&self) -> Option<Cow<'static, law::Edition>> {
         self.edition.parameters.last().filter(|last| last.key == law::Edition::OWN_LISTS)?;
         self.edition.law()
     }
 
-    /// The findings of a code that it holds word for word.
+    /// Returns the listed findings with the given code.
     #[doc(hidden)]
     pub fn listed(&self, code: &'static str) -> impl Iterator<Item = &Finding> {
         self.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
     }
 
-    /// The sums of a constituency; nothing where none of its stations is counted.
+    /// Returns the sums of a constituency, or `None` if none of its stations has been counted.
     pub fn count_of(&self, contest: &Id, constituency: &Id) -> Option<&Count> {
         self.sums.iter().find(|sums| &sums.contest == contest)?.constituencies.get(constituency)
     }
 
-    /// Whether another edition of the law decides than the one in force on the day of voting: a what-if, which nobody signs.
+    /// Returns `true` if the result is hypothetical, because it applies an edition of the law that was not in force on
+    /// polling day.
     pub fn is_what_if(&self) -> bool {
         let in_force = law::Edition::on(self.election.date).map(law::Edition::name);
         !self.is_all_custom() && in_force != Some(self.edition.name.as_str())
     }
 
-    /// The edition of the law that `election.toml` names, if it names one.
+    /// Returns the edition of the law that `election.toml` names, if any.
     #[doc(hidden)]
     pub fn named_edition(&self) -> Option<&str> {
         self.listed(LaterCode::RestsOn.name()).next()?.text("edition")
     }
 
-    /// Whether every contest is decided by a rule of its own, and none by an edition of the law.
+    /// Returns `true` if every contest is decided by a custom rule rather than by the law.
     pub fn is_all_custom(&self) -> bool {
         self.election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Custom(_)))
     }

@@ -1,4 +1,4 @@
-//! What a record says about the earlier results of its election. It holds this as notes.
+//! The notes in which a record refers to earlier results of the same election.
 
 use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::law::{ChangedOutcome, ContestResult};
@@ -7,14 +7,14 @@ use saylau_tally::text::Id;
 
 use crate::record::Record;
 
-/// Returns the notes for the digests of the earlier `results` and, if they are known, the `outcomes` of the replaced one.
+/// Creates notes for the digests of the earlier `results` and, if known, the `outcomes` of the replaced result.
 pub fn notes(results: &[String], outcomes: Option<&[ChangedOutcome]>) -> Vec<Finding> {
     let mut list = LaterCode::EarlierResults.finding(Severity::Note).with("records", Value::Text(results.join(" ")));
     list.values.extend(outcomes.map(|outcomes| ("compared".to_owned(), Value::Number(outcomes.len() as u64))));
-    let note = |one: &ChangedOutcome| {
-        let outcome = serde_json::to_string(one.outcome.as_ref()?).ok()?;
-        let note = LaterCode::ReplacedOutcome.finding(Severity::Note).about(&one.contest);
-        Some(note.with("paper", Value::Text(one.constituency.to_string())).with("outcome", Value::Text(outcome)))
+    let note = |changed: &ChangedOutcome| {
+        let outcome = serde_json::to_string(changed.outcome.as_ref()?).ok()?;
+        let note = LaterCode::ReplacedOutcome.finding(Severity::Note).about(&changed.contest);
+        Some(note.with("paper", Value::Text(changed.constituency.to_string())).with("outcome", Value::Text(outcome)))
     };
     [list].into_iter().chain(outcomes.into_iter().flatten().filter_map(note)).collect()
 }
@@ -30,14 +30,17 @@ pub fn superseded(record: &Record) -> impl Iterator<Item = &str> {
     earlier_results(record.listed(LaterCode::EarlierResults.name())).chain(record.replaces.as_deref())
 }
 
-/// Returns the outcomes of a record for a later result to be compared with. A part has figures and no outcomes.
+/// Returns a record's outcomes for comparison with a later result. A part has only figures, and so no outcomes.
 pub fn outcomes(record: &Record) -> Vec<ChangedOutcome> {
-    let all = record.results.iter().flat_map(|result| result.determinations.iter().map(move |one| (result, one)));
-    all.filter(|(_, one)| one.outcome != Outcome::Figures)
-        .map(|(result, one)| ChangedOutcome {
+    let all = record
+        .results
+        .iter()
+        .flat_map(|result| result.determinations.iter().map(move |determination| (result, determination)));
+    all.filter(|(_, determination)| determination.outcome != Outcome::Figures)
+        .map(|(result, determination)| ChangedOutcome {
             contest: result.contest.clone(),
-            constituency: one.constituency.clone(),
-            outcome: Some(one.outcome.clone()),
+            constituency: determination.constituency.clone(),
+            outcome: Some(determination.outcome.clone()),
         })
         .collect()
 }
@@ -48,7 +51,8 @@ pub fn changed_outcomes(record: &Record) -> Option<Vec<ChangedOutcome>> {
     Some(record.listed(LaterCode::ReplacedOutcome.name()).filter_map(parse).collect())
 }
 
-/// Whether a finding is an outcome of the replaced result that `results` have too. A record omits these.
+/// Returns `true` if `finding` is an outcome of the replaced result that is the same in `results`. A record omits
+/// these.
 pub fn is_unchanged(finding: &Finding, results: &[ContestResult]) -> bool {
     parse(finding).is_some_and(|earlier| outcome_in(results, &earlier) == earlier.outcome.as_ref())
 }
@@ -56,7 +60,11 @@ pub fn is_unchanged(finding: &Finding, results: &[ContestResult]) -> bool {
 /// Returns the outcome that `results` have in the contest and constituency of `earlier`.
 pub fn outcome_in<'r>(results: &'r [ContestResult], earlier: &ChangedOutcome) -> Option<&'r Outcome> {
     let result = results.iter().find(|result| result.contest == earlier.contest)?;
-    result.determinations.iter().find(|one| one.constituency == earlier.constituency).map(|one| &one.outcome)
+    result
+        .determinations
+        .iter()
+        .find(|determination| determination.constituency == earlier.constituency)
+        .map(|determination| &determination.outcome)
 }
 
 fn parse(note: &Finding) -> Option<ChangedOutcome> {

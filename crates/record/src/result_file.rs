@@ -1,4 +1,4 @@
-//! The bytes of a file of a result, whoever made it.
+//! Reads files from an untrusted result folder.
 
 use std::fs::{self, File};
 use std::io::{self, Read as _};
@@ -6,22 +6,28 @@ use std::path::Path;
 
 use crate::error::Error;
 
-/// The most bytes that a file of a result may have; the stations of a nation take some megabytes.
-const MOST: u64 = 1 << 30;
+/// The maximum size of a file in a result. A national count needs only a few megabytes.
+const MAX_BYTES: u64 = 1 << 30;
 
-/// Reads a file of a result. What is no ordinary file is refused: a pipe may never say anything, a device never end, and a link lead to a file of
-/// whoever reads, which is nobody else's business.
+/// Reads a file from a result folder.
+///
+/// Only regular files are accepted: a pipe could block, a device could be endless, and a symlink could expose one of
+/// the user's private files.
+///
+/// # Errors
+///
+/// Returns [`Error::Read`] if `path` is not a regular file, is larger than 1 GiB or cannot be read.
 pub fn result_file(path: &Path) -> Result<Vec<u8>, Error> {
     let read = || {
         if !fs::symlink_metadata(path)?.is_file() {
-            return Err(io::Error::new(io::ErrorKind::InvalidInput, "it is no ordinary file"));
+            return Err(io::Error::new(io::ErrorKind::InvalidInput, "not a regular file"));
         }
         let mut bytes = Vec::new();
-        File::open(path)?.take(MOST + 1).read_to_end(&mut bytes)?;
-        if u64::try_from(bytes.len()).is_ok_and(|length| length <= MOST) {
+        File::open(path)?.take(MAX_BYTES + 1).read_to_end(&mut bytes)?;
+        if u64::try_from(bytes.len()).is_ok_and(|length| length <= MAX_BYTES) {
             return Ok(bytes);
         }
-        Err(io::Error::new(io::ErrorKind::InvalidData, format!("it is larger than {MOST} bytes")))
+        Err(io::Error::new(io::ErrorKind::InvalidData, format!("it is larger than {MAX_BYTES} bytes")))
     };
     read().map_err(|source| Error::Read { path: path.to_owned(), source })
 }
@@ -31,20 +37,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_an_ordinary_file_is_read_and_only_so_much_of_it() {
+    fn reads_only_regular_files() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("record.json");
         fs::write(&path, "{}").unwrap();
         assert_eq!(result_file(&path).unwrap(), b"{}");
-        assert!(result_file(folder.path()).unwrap_err().to_string().contains("no ordinary file"));
+        assert!(result_file(folder.path()).unwrap_err().to_string().contains("not a regular file"));
         #[cfg(unix)]
         {
             let link = folder.path().join("results.csv");
             std::os::unix::fs::symlink("/dev/zero", &link).unwrap();
-            assert!(result_file(&link).unwrap_err().to_string().contains("results.csv: it is no ordinary file"));
+            assert!(result_file(&link).unwrap_err().to_string().contains("results.csv: not a regular file"));
             let link = folder.path().join("findings.csv");
             std::os::unix::fs::symlink("record.json", &link).unwrap();
-            assert!(result_file(&link).unwrap_err().to_string().contains("findings.csv: it is no ordinary file"));
+            assert!(result_file(&link).unwrap_err().to_string().contains("findings.csv: not a regular file"));
         }
     }
 }

@@ -1,7 +1,7 @@
-//! What the folder `signatures` of a result shows: who signed, who dissents, and which files count for nothing.
+//! Verifies a result's `signatures` folder: who signed, who dissented and which files do not count.
 //!
-//! A file that is not a true signature of this record is a false statement and fails the verification. A true signature of a
-//! stranger, or a second one of a member, says nothing wrong: it is named and not counted.
+//! A file that is not a valid signature of the record fails verification. A valid signature from a non-member, or a
+//! member's second signature, is harmless: it is reported but not counted.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -21,68 +21,68 @@ use crate::left_behind::is_left_behind;
 use crate::signers::{Signers, fingerprint};
 use crate::sshsig::{self, Flaw};
 
-/// The folder of a result that holds them.
+/// The name of the signatures folder in a result.
 pub const FOLDER: &str = "signatures";
 
-/// The list of signers for `ssh-keygen -Y verify`.
+/// The name of the signer list for `ssh-keygen -Y verify`.
 pub const ALLOWED: &str = "allowed_signers";
 
-/// No signature and no opinion is larger.
-const LIMIT: u64 = 1 << 20;
+/// The maximum size of a signature or opinion, in bytes.
+const MAX_FILE_SIZE: u64 = 1 << 20;
 
-/// What the signatures of a result show.
+/// The verified contents of a result's signatures folder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Signatures {
-    /// The commission of the record, where it names one.
+    /// The commission named in the record, if any.
     pub commission: Option<Commission>,
-    /// The files, in the order of their names; the signature of an opinion is seen with the opinion.
+    /// The status of each file, sorted by name. An opinion and its signature share one entry.
     pub files: Vec<(String, Standing)>,
-    /// The keys of all true signatures of the record, whosever they are.
+    /// The keys of all valid signatures of the record, including those of non-members.
     pub keys: Vec<PublicKey>,
-    /// The dissenting opinions of members: who, and the text.
+    /// The author and text of each member's dissenting opinion.
     pub dissents: Vec<(Id, String)>,
 }
 
-/// What one file is.
+/// The status of a file in the signatures folder.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// A signature of the record that counts, of this member.
+    /// This member's valid signature of the record.
     Counts(Id),
-    /// A second signature of this member.
+    /// An additional signature from this member.
     Repeated(Id),
-    /// A true signature of somebody who is no member: the fingerprint of the key.
+    /// A valid signature from a non-member, with the key's fingerprint.
     Foreign(String),
     /// The dissenting opinion of this member.
     Dissent(Id),
-    /// A signed opinion of somebody who is no member: the fingerprint of the key.
+    /// A signed opinion from a non-member, with the key's fingerprint.
     ForeignDissent(String),
-    /// The list of allowed signers, as made from the record.
+    /// The list of allowed signers, which matches the record.
     Allowed,
-    /// Something that should not be here.
+    /// An invalid or unexpected file.
     Wrong(Wrong),
 }
 
-/// Why a file should not be in the folder.
+/// The reason why a file in the signatures folder is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wrong {
-    /// It is no signature of this record, or of the opinion beside it.
+    /// The file is not a valid signature of the record or of its opinion.
     Flawed(Flaw),
-    /// It is a list of other signers than those of the record.
+    /// The list of allowed signers does not match the record.
     Allowed,
-    /// The opinion or the signature that belongs to it is missing: the name of what is.
+    /// An opinion lacks its signature, or vice versa. Contains the name of the missing file.
     Alone(String),
-    /// The opinion is no text in UTF-8.
+    /// The opinion is not valid UTF-8.
     NoText,
-    /// The opinion does not name this record by its digest.
+    /// The opinion does not contain the record's digest.
     OtherRecord,
-    /// It is no file of this folder: a folder, a link, another name, or larger than 1 MiB.
+    /// The entry is a folder or symlink, has an unexpected name, or is larger than 1 MiB.
     Strange,
 }
 
 impl Signatures {
-    /// Looks at the files of a result's folder of signatures.
+    /// Verifies `files` against the contents of `record.json` and its commission.
     pub fn of(files: &SignatureFiles, record: &[u8], commission: Option<&Commission>) -> Self {
-        let mut look = Look {
+        let mut verifier = Verifier {
             files,
             record,
             signers: Signers::of(commission),
@@ -90,7 +90,7 @@ impl Signatures {
             keys: Vec::new(),
             dissents: Vec::new(),
         };
-        let mut seen = Vec::new();
+        let mut standings = Vec::new();
         for (name, content) in &files.0 {
             let standing = match content {
                 None => Standing::Wrong(Wrong::Strange),
@@ -98,41 +98,41 @@ impl Signatures {
                     Some(commission) if *bytes == Signers::allowed(commission) => Standing::Allowed,
                     _ => Standing::Wrong(Wrong::Allowed),
                 },
-                Some(bytes) => match look.file(name, bytes) {
+                Some(bytes) => match verifier.verify_file(name, bytes) {
                     Some(standing) => standing,
                     None => continue,
                 },
             };
-            seen.push((name.clone(), standing));
+            standings.push((name.clone(), standing));
         }
-        Self { commission: commission.cloned(), files: seen, keys: look.keys, dissents: look.dissents }
+        Self { commission: commission.cloned(), files: standings, keys: verifier.keys, dissents: verifier.dissents }
     }
 
-    /// The members whose signature counts, in the order of the commission.
+    /// Returns the members who signed, in the commission's order.
     pub fn signed(&self) -> Vec<&Member> {
-        self.members(true)
+        self.filter_members(true)
     }
 
-    /// The members without a signature that counts, in the order of the commission.
+    /// Returns the members who have not signed, in the commission's order.
     pub fn not_signed(&self) -> Vec<&Member> {
-        self.members(false)
+        self.filter_members(false)
     }
 
-    fn members(&self, signed: bool) -> Vec<&Member> {
-        let counts = |member: &&Member| {
+    fn filter_members(&self, signed: bool) -> Vec<&Member> {
+        let is_match = |member: &&Member| {
             self.files.iter().any(|(_, standing)| matches!(standing, Standing::Counts(id) if *id == member.id))
                 == signed
         };
-        self.commission.iter().flat_map(|commission| &commission.members).filter(counts).collect()
+        self.commission.iter().flat_map(|commission| &commission.members).filter(is_match).collect()
     }
 
-    /// Whether as many members signed as must.
+    /// Returns `true` if enough members signed.
     pub fn suffices(&self) -> bool {
         let signed = u64::try_from(self.signed().len()).unwrap_or(u64::MAX);
         self.commission.as_ref().is_some_and(|commission| signed >= commission.must_sign)
     }
 
-    /// The first file that should not be there.
+    /// Returns the difference for the first invalid file.
     pub fn first_wrong(&self) -> Option<Difference> {
         let (name, wrong) = self.files.iter().find_map(|(name, standing)| match standing {
             Standing::Wrong(wrong) => Some((name, wrong)),
@@ -144,11 +144,11 @@ impl Signatures {
 }
 
 impl Wrong {
-    /// What should be there, and what is.
+    /// Returns the expected and actual descriptions of the file `name`.
     pub fn in_words(&self, name: &str) -> (Message, Message) {
-        let of = match Claim::of(name) {
-            Claim::Opinion | Claim::OfOpinion(_) => say!("this opinion"),
-            Claim::OfRecord | Claim::Nothing => say!("this record"),
+        let of = match FileKind::from_name(name) {
+            FileKind::Opinion | FileKind::OpinionSignature(_) => say!("this opinion"),
+            FileKind::RecordSignature | FileKind::Unknown => say!("this record"),
         };
         let (expected, found) = match self {
             Self::Flawed(Flaw::Form(found)) => (say!("a signature of {of}"), found.clone()),
@@ -159,7 +159,7 @@ impl Wrong {
                 (say!("a signature of {of}"), say!("one by something else than a key ({key})"))
             }
             Self::Flawed(Flaw::Namespace(namespace)) => {
-                let wanted = if matches!(Claim::of(name), Claim::Opinion | Claim::OfOpinion(_)) {
+                let wanted = if matches!(FileKind::from_name(name), FileKind::Opinion | FileKind::OpinionSignature(_)) {
                     sshsig::DISSENT
                 } else {
                     sshsig::RECORD
@@ -181,19 +181,23 @@ impl Wrong {
     }
 }
 
-/// The files of a folder of signatures by name; without content where one cannot be a signature at all.
+/// The files in a signatures folder, by name. The contents are `None` if an entry's type, name or size is unacceptable.
 #[derive(Debug, Default)]
 pub struct SignatureFiles(pub BTreeMap<String, Option<Vec<u8>>>);
 
 impl SignatureFiles {
-    /// Reads the folder `signatures` of the result in `out`; empty where there is none.
+    /// Reads the `signatures` folder of the result in `out`. A missing folder is treated as empty.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`Error::Read`] if the folder or one of its files cannot be read.
     pub fn read(out: &Path) -> Result<Self, Error> {
         let folder = out.join(FOLDER);
         let unreadable = |source| Error::Read { path: folder.clone(), source };
         match fs::symlink_metadata(&folder) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Self::default()),
             Err(source) => return Err(unreadable(source)),
-            // Something else of that name is for those who look at the names in a result.
+            // A non-folder with this name is reported when the result's file names are checked.
             Ok(metadata) if !metadata.is_dir() => return Ok(Self::default()),
             Ok(_) => {}
         }
@@ -206,17 +210,17 @@ impl SignatureFiles {
             let metadata = entry.metadata().map_err(unreadable)?;
             let name = entry.file_name();
             let name = name.to_string_lossy();
-            let content = if metadata.is_file() && is_plain(&name) { read_file(&entry.path())? } else { None };
-            files.insert(shown(&name), content);
+            let content = if metadata.is_file() && is_safe_name(&name) { read_file(&entry.path())? } else { None };
+            files.insert(sanitise_name(&name), content);
         }
         Ok(Self(files))
     }
 
-    /// The same of files in memory, each with its name in the folder of signatures.
+    /// Like [`read`](Self::read), but takes the names and contents of files in memory.
     #[doc(hidden)]
     pub fn of_files<'f>(files: impl IntoIterator<Item = (&'f str, &'f [u8])>) -> Self {
         let file = |(name, bytes): (&str, &[u8])| {
-            (shown(name), (is_plain(name) && bytes.len() as u64 <= LIMIT).then(|| bytes.to_vec()))
+            (sanitise_name(name), (is_safe_name(name) && bytes.len() as u64 <= MAX_FILE_SIZE).then(|| bytes.to_vec()))
         };
         Self(files.into_iter().filter(|(name, _)| !is_of_file_manager(name)).map(file).collect())
     }
@@ -226,53 +230,57 @@ impl SignatureFiles {
     }
 }
 
-fn is_plain(name: &str) -> bool {
-    name.is_ascii() && name == shown(name) && !name.starts_with('.')
+fn is_safe_name(name: &str) -> bool {
+    name.is_ascii() && name == sanitise_name(name) && !name.starts_with('.')
 }
 
-/// A name as it may be printed. Anybody can add a file, and one that is named with spaces and a sentence would look like a line of this program.
-pub(crate) fn shown(name: &str) -> String {
-    const LONGEST: usize = 64;
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
-    let plain = name.chars().take(LONGEST).map(|c| if is_plain(c) { c } else { '\u{fffd}' });
-    plain.chain(name.chars().nth(LONGEST).map(|_| '…')).collect()
+/// Sanitises a file name for display, so that a crafted name cannot imitate the program's output.
+pub(crate) fn sanitise_name(name: &str) -> String {
+    const MAX_CHARS: usize = 64;
+    let is_safe = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
+    let plain = name.chars().take(MAX_CHARS).map(|c| if is_safe(c) { c } else { '\u{fffd}' });
+    plain.chain(name.chars().nth(MAX_CHARS).map(|_| '…')).collect()
 }
 
-/// The bytes of a file; nothing where it is larger than any signature or opinion.
+/// Reads a signature or opinion. Returns `None` if the file is larger than 1 MiB.
+///
+/// # Errors
+///
+/// Returns [`Error::Read`] if the file cannot be read.
 pub fn read_file(path: &Path) -> Result<Option<Vec<u8>>, Error> {
     let unreadable = |source| Error::Read { path: path.to_owned(), source };
     let file = fs::File::open(path).map_err(unreadable)?;
     let mut bytes = Vec::new();
-    file.take(LIMIT + 1).read_to_end(&mut bytes).map_err(unreadable)?;
-    Ok(u64::try_from(bytes.len()).is_ok_and(|length| length <= LIMIT).then_some(bytes))
+    file.take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes).map_err(unreadable)?;
+    Ok(u64::try_from(bytes.len()).is_ok_and(|length| length <= MAX_FILE_SIZE).then_some(bytes))
 }
 
-/// What a file claims to be by its name.
-enum Claim<'a> {
+/// The kind of a file, according to its name.
+enum FileKind<'a> {
     /// A dissenting opinion.
     Opinion,
-    /// The signature of the opinion of this name.
-    OfOpinion(&'a str),
+    /// The signature of the opinion with this name.
+    OpinionSignature(&'a str),
     /// A signature of the record.
-    OfRecord,
-    /// Nothing that belongs here.
-    Nothing,
+    RecordSignature,
+    /// An unrecognised name.
+    Unknown,
 }
 
-impl<'a> Claim<'a> {
-    fn of(name: &'a str) -> Self {
+impl<'a> FileKind<'a> {
+    fn from_name(name: &'a str) -> Self {
         let is_opinion = |name: &str| name.strip_suffix(".txt").is_some();
         match name.strip_suffix(".sig") {
-            Some(opinion) if is_opinion(opinion) => Self::OfOpinion(opinion),
-            Some(_) => Self::OfRecord,
+            Some(opinion) if is_opinion(opinion) => Self::OpinionSignature(opinion),
+            Some(_) => Self::RecordSignature,
             None if is_opinion(name) => Self::Opinion,
-            None => Self::Nothing,
+            None => Self::Unknown,
         }
     }
 }
 
-/// One look over the files, in the order of their names.
-struct Look<'a> {
+/// The state accumulated while verifying the files in name order.
+struct Verifier<'a> {
     files: &'a SignatureFiles,
     record: &'a [u8],
     signers: Signers<'a>,
@@ -281,17 +289,17 @@ struct Look<'a> {
     dissents: Vec<(Id, String)>,
 }
 
-impl Look<'_> {
-    /// What a file is; nothing for the signature of an opinion, which is seen with it.
-    fn file(&mut self, name: &str, bytes: &[u8]) -> Option<Standing> {
-        match Claim::of(name) {
-            Claim::OfRecord => {}
-            Claim::Opinion => return Some(self.opinion(name, bytes).unwrap_or_else(Standing::Wrong)),
-            Claim::OfOpinion(opinion) => {
-                let alone = || Standing::Wrong(Wrong::Alone(opinion.to_owned()));
-                return self.files.get(opinion).is_none().then(alone);
+impl Verifier<'_> {
+    /// Verifies one file. Returns `None` for an opinion's signature, which is verified with the opinion.
+    fn verify_file(&mut self, name: &str, bytes: &[u8]) -> Option<Standing> {
+        match FileKind::from_name(name) {
+            FileKind::RecordSignature => {}
+            FileKind::Opinion => return Some(self.verify_opinion(name, bytes).unwrap_or_else(Standing::Wrong)),
+            FileKind::OpinionSignature(opinion) => {
+                let unpaired = || Standing::Wrong(Wrong::Alone(opinion.to_owned()));
+                return self.files.get(opinion).is_none().then(unpaired);
             }
-            Claim::Nothing => return Some(Standing::Wrong(Wrong::Strange)),
+            FileKind::Unknown => return Some(Standing::Wrong(Wrong::Strange)),
         }
         Some(match sshsig::signer(bytes, sshsig::RECORD, self.record) {
             Err(flaw) => Standing::Wrong(Wrong::Flawed(flaw)),
@@ -306,14 +314,14 @@ impl Look<'_> {
         })
     }
 
-    fn opinion(&mut self, name: &str, bytes: &[u8]) -> Result<Standing, Wrong> {
-        let signature = format!("{name}.sig");
-        let Some(signed) = self.files.get(&signature) else { return Err(Wrong::Alone(signature)) };
+    fn verify_opinion(&mut self, name: &str, bytes: &[u8]) -> Result<Standing, Wrong> {
+        let signature_name = format!("{name}.sig");
+        let Some(signature) = self.files.get(&signature_name) else { return Err(Wrong::Alone(signature_name)) };
         let text = std::str::from_utf8(bytes).map_err(|_| Wrong::NoText)?;
         if !text.contains(&digest::sha256(self.record)) {
             return Err(Wrong::OtherRecord);
         }
-        let key = sshsig::signer(signed, sshsig::DISSENT, bytes).map_err(Wrong::Flawed)?;
+        let key = sshsig::signer(signature, sshsig::DISSENT, bytes).map_err(Wrong::Flawed)?;
         Ok(match self.signers.whose(&key) {
             None => Standing::ForeignDissent(fingerprint(&key)),
             Some(member) => {

@@ -1,4 +1,4 @@
-//! The keys of a commission: what they may be, and whose a key is.
+//! Validates a commission's keys and maps keys to members.
 
 use saylau_tally::base64;
 use saylau_tally::commission::{Commission, Member};
@@ -11,22 +11,22 @@ use crate::difference::{Difference, difference};
 use crate::digest;
 use crate::error::Error;
 
-/// The members of a commission who can sign, each with the key.
+/// The members of a commission who can sign, with their keys.
 pub struct Signers<'a>(Vec<(&'a Member, PublicKey)>);
 
 impl<'a> Signers<'a> {
-    /// The signers of a commission whose keys are those of a record, that is: without [`misfit`].
+    /// Collects the members who have a key. The commission should already have been validated with [`misfit`].
     pub fn of(commission: Option<&'a Commission>) -> Self {
         let members = commission.into_iter().flat_map(|commission| &commission.members);
         Self(members.filter_map(|member| Some((member, PublicKey::read(member.key.as_deref()?).ok()?))).collect())
     }
 
-    /// The member whose key this is.
+    /// Returns the member who owns `key`.
     pub fn whose(&self, key: &PublicKey) -> Option<&'a Member> {
-        self.0.iter().find(|(_, own)| own == key).map(|(member, _)| *member)
+        self.0.iter().find(|(_, member_key)| member_key == key).map(|(member, _)| *member)
     }
 
-    /// The list of signers that `ssh-keygen -Y verify` reads.
+    /// Renders the `allowed_signers` file for `ssh-keygen -Y verify`.
     pub fn allowed(commission: &Commission) -> Vec<u8> {
         let mut list = String::new();
         for member in &commission.members {
@@ -39,65 +39,69 @@ impl<'a> Signers<'a> {
     }
 }
 
-/// The SHA-256 digest of a commission: of its canonical JSON, as it stands in a record. Published before the vote, it stands for all members and
-/// their keys.
+/// Returns the SHA-256 digest of a commission's canonical JSON. Publishing it before the vote commits to all members
+/// and their keys.
+///
+/// # Errors
+///
+/// Returns [`Error::NumberTooLarge`] if `must_sign` exceeds 2^53 - 1.
 pub fn commission_sha256(commission: &Commission) -> Result<String, Error> {
     Ok(digest::sha256(&canonical::to_bytes(commission, "record.json")?))
 }
 
-/// The fingerprint of a key as `ssh-keygen -l` prints it.
+/// Returns the fingerprint of a key, as printed by `ssh-keygen -l`.
 pub fn fingerprint(key: &PublicKey) -> String {
     format!("SHA256:{}", base64::encode(&saylau_tally::digest::sha256(&key.to_wire())).trim_end_matches('='))
 }
 
-/// The fingerprint of a member's key, where the member has one that can sign.
+/// Returns the fingerprint of a member's key, or `None` if the member has no usable key.
 pub fn fingerprint_of(member: &Member) -> Option<String> {
     PublicKey::read(member.key.as_deref()?).ok().as_ref().map(fingerprint)
 }
 
-/// What makes a record's commission one that no election's file can name.
+/// Validates a record's commission by the rules for `election.toml` and returns the first violation.
 pub fn misfit(commission: &Commission) -> Option<Difference> {
-    let wrong = |at: &str, expected: Message, found: Message| {
+    let invalid = |at: &str, expected: Message, found: Message| {
         Some(difference("record.json", format!("commission.{at}"), expected, found))
     };
     let names = commission.members.iter().map(|member| &member.name).chain([&commission.name]);
-    let unfit = |text: &Text| {
+    let is_invalid = |text: &Text| {
         let texts = [&text.kk, &text.ru, &text.en];
         text.is_empty() || texts.into_iter().flatten().any(|text| text.contains(is_control))
     };
-    if names.into_iter().any(unfit) {
-        return wrong("name", say!("names without control characters"), say!("none, or another"));
+    if names.into_iter().any(is_invalid) {
+        return invalid("name", say!("names without control characters"), say!("none, or another"));
     }
     let mut keys: Vec<PublicKey> = Vec::new();
     for (index, member) in commission.members.iter().enumerate() {
-        let (id, before) = (member.id.as_str(), &commission.members[..index]);
-        let at = |what: &str| format!("members[{index}].{what}");
+        let (id, earlier) = (member.id.as_str(), &commission.members[..index]);
+        let at = |field: &str| format!("members[{index}].{field}");
         if !Member::is_fit(id) {
-            return wrong(&at("id"), say!("the identifier of a member"), id.to_message());
+            return invalid(&at("id"), say!("the identifier of a member"), id.to_message());
         }
-        if before.iter().any(|other| other.id == member.id) {
-            return wrong(&at("id"), say!("members with identifiers of their own"), id.to_message());
+        if earlier.iter().any(|other| other.id == member.id) {
+            return invalid(&at("id"), say!("members with identifiers of their own"), id.to_message());
         }
         let Some(line) = &member.key else { continue };
         match PublicKey::read(line) {
             Ok(key) if key.line() != *line => {
-                return wrong(&at("key"), say!("a public key of OpenSSH without a comment"), line.to_message());
+                return invalid(&at("key"), say!("a public key of OpenSSH without a comment"), line.to_message());
             }
             Ok(key) if keys.iter().any(|other| other.is_of_the_same_holder(&key)) => {
-                return wrong(&at("key"), say!("members with keys of their own"), line.to_message());
+                return invalid(&at("key"), say!("members with keys of their own"), line.to_message());
             }
             Ok(key) => keys.push(key),
             Err(KeyError::Weak) => {
-                return wrong(&at("key"), say!("a key that not everybody can sign with"), line.to_message());
+                return invalid(&at("key"), say!("a key that not everybody can sign with"), line.to_message());
             }
-            Err(_) => return wrong(&at("key"), say!("a public key of OpenSSH that can sign"), line.to_message()),
+            Err(_) => return invalid(&at("key"), say!("a public key of OpenSSH that can sign"), line.to_message()),
         }
     }
     let all = u64::try_from(commission.members.len()).unwrap_or(u64::MAX);
     let majority = Commission::majority(all);
     if !(majority..=all).contains(&commission.must_sign) {
         let expected = say!("a majority of all members, from {majority} to {all}");
-        return wrong("must_sign", expected, commission.must_sign.to_message());
+        return invalid("must_sign", expected, commission.must_sign.to_message());
     }
     None
 }

@@ -1,8 +1,8 @@
-//! A folder beside the target, in which everything is made before it takes the target's name.
+//! Temporary folders in which output is prepared before being renamed to its target.
 //!
-//! A run holds its folder locked while it lives, and the system lets go of the lock however the run ends. So a folder of this kind that
-//! nobody holds was left by a run that was killed, and the next run beside it takes it away. Where folders have no locks, as on
-//! Windows, it goes by their age.
+//! Each run locks its staging folder, and the operating system releases the lock however the run ends. An unlocked
+//! staging folder was therefore left by a killed run, and the next run in the same parent folder removes it. If folders
+//! cannot be locked, as on Windows, stale ones are identified by age.
 
 use std::fs::{self, File, TryLockError};
 use std::io::Write;
@@ -13,229 +13,251 @@ use std::{io, thread};
 use tempfile::TempDir;
 
 use crate::error::Error;
-use crate::windows::lock_file_of;
+use crate::windows::open_lock_file;
 #[doc(hidden)]
 pub use crate::windows::rename;
 
-/// How the names of such folders begin.
+/// The prefix of staging folder names.
 #[doc(hidden)]
 pub const PREFIX: &str = ".saylau-new-";
 
-/// A folder beside the target, gone with all that is still in it when this is dropped.
+/// A temporary folder next to the target. It is deleted with its contents on drop.
 #[derive(Debug)]
 pub struct Staging {
     folder: TempDir,
-    /// Let go of after the folder is gone.
-    _held: Option<File>,
+    /// Declared after `folder` so that the lock is released after the folder is deleted.
+    _lock: Option<File>,
 }
 
 impl Staging {
-    /// A new folder on the same disk as `target`, so that what is made in it can be renamed into place.
+    /// Creates a staging folder on the same file system as `target`, so that its contents can be renamed into place.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`Error::Write`] if the parent of `target` does not exist or a folder cannot be created in it.
     pub fn of(target: &Path) -> Result<Self, Error> {
-        // What is there may have no name in its path, such as `.`, or be behind a link to another disk.
+        // The target may be a path such as `.`, or a symlink to another file system.
         let target = &fs::canonicalize(target).unwrap_or_else(|_| target.to_owned());
         let parent = parent(target);
         let failed = |source| Error::Write { path: target.to_owned(), source };
         fs::metadata(parent).map_err(failed)?;
-        take_away_what_is_left(parent);
+        remove_stale_folders(parent);
         loop {
             let folder = tempfile::Builder::new().prefix(PREFIX).tempdir_in(parent).map_err(failed)?;
-            // Between the two steps another run may have taken it for one that is left.
-            match held(folder.path()) {
-                Held::By(lock) if folder.path().exists() => return Ok(Self { folder, _held: Some(lock) }),
-                Held::Never => return Ok(Self { folder, _held: None }),
-                Held::By(_) | Held::BySomebody => {}
+            // Another run may have removed the folder as stale before it was locked.
+            match try_lock_folder(folder.path()) {
+                LockState::Acquired(lock) if folder.path().exists() => return Ok(Self { folder, _lock: Some(lock) }),
+                LockState::Unsupported => return Ok(Self { folder, _lock: None }),
+                LockState::Acquired(_) | LockState::Busy => {}
             }
         }
     }
 
-    /// The place of a file or folder that is made here.
+    /// Returns the path of `name` in the staging folder.
     pub fn join(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
     }
 
-    /// Gives the folder that was made here its place, where there is nothing yet.
+    /// Moves the staged folder `name` to `target`, which must not exist.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`Error::Overtaken`] if `target` has been created in the meantime, and [`Error::Write`] if the move or
+    /// flush fails.
     pub fn put(&self, name: &str, target: &Path) -> Result<(), Error> {
         put(&self.join(name), target, false)
     }
 }
 
-/// The folder that a path lies in.
+/// Returns the parent folder of `path`, or `.` if it has none.
 pub fn parent(path: &Path) -> &Path {
     path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
-/// Flushes the names in a folder to the disk.
+/// Flushes a folder's entries to disk.
+///
+/// # Errors
+///
+/// Returns an error if the folder cannot be opened or flushed. Lack of file system support is not an error.
 pub fn sync_folder(path: &Path) -> io::Result<()> {
-    folder_to_sync(path)?.map_or(Ok(()), |folder| sync_names(&folder))
+    open_for_sync(path)?.map_or(Ok(()), |folder| sync_entries(&folder))
 }
 
-/// The same for an open folder. Some network drives cannot flush a folder, only its files; that is no error of the disk.
-pub(crate) fn sync_names(folder: &File) -> io::Result<()> {
+/// Flushes an open folder's entries to disk. Some network drives do not support this, which is not an error.
+pub(crate) fn sync_entries(folder: &File) -> io::Result<()> {
     match folder.sync_all() {
         Err(error) if matches!(error.kind(), io::ErrorKind::InvalidInput | io::ErrorKind::Unsupported) => Ok(()),
         other => other,
     }
 }
 
-/// A folder, opened so that its names can be flushed to the disk; other systems than Unix do that with the files.
-pub(crate) fn folder_to_sync(path: &Path) -> io::Result<Option<File>> {
+/// Opens a folder for flushing. Returns `None` on non-Unix systems, which flush entries together with the files.
+pub(crate) fn open_for_sync(path: &Path) -> io::Result<Option<File>> {
     if cfg!(unix) { File::open(path).map(Some) } else { Ok(None) }
 }
 
-/// Who holds a folder.
-enum Held {
-    By(File),
-    BySomebody,
-    /// The system or the disk has no locks on folders.
-    Never,
+/// The outcome of trying to lock a folder.
+enum LockState {
+    Acquired(File),
+    Busy,
+    /// The platform or file system cannot lock folders.
+    Unsupported,
 }
 
-fn held(folder: &Path) -> Held {
+fn try_lock_folder(folder: &Path) -> LockState {
     let file = match File::open(folder) {
         Ok(file) => file,
-        // Another run took it for one that is left, and was quicker.
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Held::BySomebody,
-        Err(_) => return Held::Never,
+        // Another run has already removed the folder as stale.
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return LockState::Busy,
+        Err(_) => return LockState::Unsupported,
     };
     match file.try_lock() {
-        Ok(()) => Held::By(file),
-        Err(TryLockError::WouldBlock) => Held::BySomebody,
-        Err(TryLockError::Error(_)) => Held::Never,
+        Ok(()) => LockState::Acquired(file),
+        Err(TryLockError::WouldBlock) => LockState::Busy,
+        Err(TryLockError::Error(_)) => LockState::Unsupported,
     }
 }
 
-/// Takes away the folders of runs that were killed. Where that fails they lie there as before.
-fn take_away_what_is_left(parent: &Path) {
+/// Removes the staging folders of killed runs, ignoring errors.
+fn remove_stale_folders(parent: &Path) {
     for entry in fs::read_dir(parent).into_iter().flatten().flatten() {
-        let ours = entry.file_name().to_str().is_some_and(|name| name.starts_with(PREFIX));
-        // What is no folder, such as a link to one, was not left by this program.
-        if ours && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-            let held = held(&entry.path());
-            if is_left(&held, &entry.path()) {
+        let is_staging = entry.file_name().to_str().is_some_and(|name| name.starts_with(PREFIX));
+        // This program only creates folders, so skip files and symlinks.
+        if is_staging && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            let lock = try_lock_folder(&entry.path());
+            if is_stale(&lock, &entry.path()) {
                 let _ = fs::remove_dir_all(entry.path());
             }
         }
     }
 }
 
-/// No run writes into its folder for as long as this.
-const A_DAY: Duration = Duration::from_secs(24 * 60 * 60);
+/// The age at which a folder that cannot be locked is considered stale. No run takes this long.
+const STALE_AGE: Duration = Duration::from_secs(24 * 60 * 60);
 
-fn is_left(held: &Held, folder: &Path) -> bool {
+fn is_stale(lock: &LockState, folder: &Path) -> bool {
     let age = || fs::metadata(folder).ok()?.modified().ok()?.elapsed().ok();
-    match held {
-        Held::By(_) => true,
-        Held::BySomebody => false,
-        Held::Never => age().is_some_and(|age| age > A_DAY),
+    match lock {
+        LockState::Acquired(_) => true,
+        LockState::Busy => false,
+        LockState::Unsupported => age().is_some_and(|age| age > STALE_AGE),
     }
 }
 
-/// How long another run may take to put its files in their places.
-const PATIENCE: Duration = Duration::from_secs(10);
+/// The maximum time to wait for another run to release its lock.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Waits until nobody else changes the folder that stands at `path`, and keeps others from it until the lock is dropped; nothing where
-/// the system or the disk has no such locks. An error where somebody holds it for longer than any run of this program does.
+/// Waits for an exclusive lock on the folder at `path`. Dropping the returned file releases the lock. Returns `None` if
+/// locking is unsupported.
+///
+/// # Errors
+///
+/// Returns an error if the folder cannot be opened or is still locked after ten seconds.
 pub fn hold(path: &Path) -> io::Result<Option<File>> {
-    hold_within(path, PATIENCE)
+    lock_with_timeout(path, LOCK_TIMEOUT)
 }
 
-fn hold_within(path: &Path, patience: Duration) -> io::Result<Option<File>> {
-    let begun = Instant::now();
+fn lock_with_timeout(path: &Path, timeout: Duration) -> io::Result<Option<File>> {
+    let start = Instant::now();
     loop {
-        let file = if cfg!(unix) { File::open(path).map(Some)? } else { lock_file_of(path).ok() };
+        let file = if cfg!(unix) { File::open(path).map(Some)? } else { open_lock_file(path).ok() };
         let Some(file) = file else { return Ok(None) };
         match file.try_lock() {
             Ok(()) => {}
-            Err(TryLockError::WouldBlock) if begun.elapsed() < patience => {
+            Err(TryLockError::WouldBlock) if start.elapsed() < timeout => {
                 thread::sleep(Duration::from_millis(10));
                 continue;
             }
             Err(TryLockError::WouldBlock) => {
-                let reason = format!("another program holds the folder {} locked", path.display());
+                let reason = format!("the folder {} is locked by another program", path.display());
                 return Err(io::Error::new(io::ErrorKind::ResourceBusy, reason));
             }
             Err(TryLockError::Error(_)) => return Ok(None),
         }
-        // Whoever was quicker may have put another folder in its place.
-        if is_at(&file, path)? {
+        // The previous lock holder may have replaced the folder.
+        if is_same_file(&file, path)? {
             return Ok(Some(file));
         }
     }
 }
 
 #[cfg(unix)]
-fn is_at(file: &File, path: &Path) -> io::Result<bool> {
+fn is_same_file(file: &File, path: &Path) -> io::Result<bool> {
     use std::os::unix::fs::MetadataExt as _;
-    let (held, there) = (file.metadata()?, fs::metadata(path)?);
-    Ok((held.dev(), held.ino()) == (there.dev(), there.ino()))
+    let (locked, current) = (file.metadata()?, fs::metadata(path)?);
+    Ok((locked.dev(), locked.ino()) == (current.dev(), current.ino()))
 }
 
 #[cfg(not(unix))]
-#[expect(clippy::unnecessary_wraps, reason = "on Unix it can fail")]
-fn is_at(_file: &File, _path: &Path) -> io::Result<bool> {
+#[expect(clippy::unnecessary_wraps, reason = "the Unix version can fail")]
+fn is_same_file(_file: &File, _path: &Path) -> io::Result<bool> {
     Ok(true)
 }
 
-/// Gives a finished folder the target's name, in one move where the system has one, and flushes the name to the disk.
+/// Moves the folder `staged` to `out`, atomically if possible, and flushes the rename to disk.
 ///
-/// What stood there before is at `fresh` then. After an error it stands where it was.
-pub fn put(fresh: &Path, out: &Path, replaces: bool) -> Result<(), Error> {
+/// If `replaces` is `true`, the old folder ends up at `staged`. On error, it is restored to `out`.
+///
+/// # Errors
+///
+/// Returns [`Error::Overtaken`] if another run created or removed `out`, and [`Error::Write`] for other I/O errors.
+pub fn put(staged: &Path, out: &Path, replaces: bool) -> Result<(), Error> {
     if !replaces {
-        rename(fresh, out).map_err(|source| overtaken(out, source))?;
-        return flushed(out, || rename(out, fresh));
+        rename(staged, out).map_err(|source| overtaken(out, source))?;
+        return sync_or_roll_back(out, || rename(out, staged));
     }
-    match exchange(fresh, out) {
-        Ok(()) => flushed(out, || exchange(fresh, out)),
+    match exchange(staged, out) {
+        Ok(()) => sync_or_roll_back(out, || exchange(staged, out)),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Err(overtaken(out, error)),
-        // Not every system and not every disk can swap two folders.
-        Err(_) => replace(fresh, out),
+        // Not all platforms and file systems can swap two folders.
+        Err(_) => replace(staged, out),
     }
 }
 
-/// Flushes the name of a folder that was moved to the disk; where that fails, the move is taken back.
-pub(crate) fn flushed(out: &Path, back: impl FnOnce() -> io::Result<()>) -> Result<(), Error> {
+/// Flushes the rename of `out` to disk, calling `roll_back` if that fails.
+pub(crate) fn sync_or_roll_back(out: &Path, roll_back: impl FnOnce() -> io::Result<()>) -> Result<(), Error> {
     sync_folder(parent(out)).map_err(|source| {
-        // The error that matters is the first one.
-        let _ = back();
+        // Report the original error even if the rollback fails.
+        let _ = roll_back();
         failed(out, source)
     })
 }
 
-/// Swaps two folders in one move, so that there is no moment without a result.
+/// Swaps two folders atomically, so that `out` always exists.
 #[cfg(target_os = "linux")]
-pub(crate) fn exchange(fresh: &Path, out: &Path) -> io::Result<()> {
+pub(crate) fn exchange(staged: &Path, out: &Path) -> io::Result<()> {
     use rustix::fs::{CWD, RenameFlags, renameat_with};
-    Ok(renameat_with(CWD, fresh, CWD, out, RenameFlags::EXCHANGE)?)
+    Ok(renameat_with(CWD, staged, CWD, out, RenameFlags::EXCHANGE)?)
 }
 
 #[cfg(not(target_os = "linux"))]
-pub(crate) fn exchange(_fresh: &Path, _out: &Path) -> io::Result<()> {
+pub(crate) fn exchange(_staged: &Path, _out: &Path) -> io::Result<()> {
     Err(io::ErrorKind::Unsupported.into())
 }
 
-/// Replaces a folder in two moves, with a moment between them in which it stands beside its place.
-pub(crate) fn replace(fresh: &Path, out: &Path) -> Result<(), Error> {
-    let beside = parent(parent(fresh));
-    let old = tempfile::Builder::new().prefix(".saylau-old-").tempdir_in(beside);
-    let old = old.map_err(|source| failed(beside, source))?;
-    let moved = old.path().join("result");
-    rename(out, &moved).map_err(|source| overtaken(out, source))?;
-    let taken = rename(fresh, out).map_err(|source| overtaken(out, source));
-    if let Err(error) = taken.and_then(|()| flushed(out, || rename(out, fresh))) {
-        // The error that matters is the first one; what was there is put back where it was, unless another run put its own.
-        if rename(&moved, out).is_err() {
-            let _ = old.keep();
+/// Replaces a folder with two renames. `out` does not exist between them.
+pub(crate) fn replace(staged: &Path, out: &Path) -> Result<(), Error> {
+    let parent_folder = parent(parent(staged));
+    let backup = tempfile::Builder::new().prefix(".saylau-old-").tempdir_in(parent_folder);
+    let backup = backup.map_err(|source| failed(parent_folder, source))?;
+    let backup_path = backup.path().join("result");
+    rename(out, &backup_path).map_err(|source| overtaken(out, source))?;
+    let renamed = rename(staged, out).map_err(|source| overtaken(out, source));
+    if let Err(error) = renamed.and_then(|()| sync_or_roll_back(out, || rename(out, staged))) {
+        // Restore the old folder. If that fails, for example because another run wrote `out`, keep the backup. Report
+        // the original error either way.
+        if rename(&backup_path, out).is_err() {
+            let _ = backup.keep();
         }
         return Err(error);
     }
-    // The new one has its place, whatever becomes of the old one.
-    let _ = rename(&moved, fresh);
+    // The new folder is in place, so failing to move the old one is harmless.
+    let _ = rename(&backup_path, staged);
     Ok(())
 }
 
-/// The error of a folder that could not take its name: the target was looked at before, so where it has come or gone since, another
-/// run was quicker.
+/// Converts an error from renaming a folder to `out`. The target was checked earlier, so if it has since appeared or
+/// disappeared, the result is [`Error::Overtaken`].
 pub fn overtaken(out: &Path, source: io::Error) -> Error {
     match source.kind() {
         io::ErrorKind::NotFound | io::ErrorKind::AlreadyExists | io::ErrorKind::DirectoryNotEmpty => {
@@ -245,14 +267,18 @@ pub fn overtaken(out: &Path, source: io::Error) -> Error {
     }
 }
 
-/// Writes a new file and flushes it to the disk.
+/// Writes a new file and flushes it to disk.
+///
+/// # Errors
+///
+/// Returns an error if the file already exists or cannot be written.
 pub fn write_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let mut file = File::create_new(path)?;
     file.write_all(bytes)?;
     file.sync_all()
 }
 
-/// A file or folder could not be written.
+/// Creates an [`Error::Write`] for `path`.
 pub fn failed(path: &Path, source: io::Error) -> Error {
     Error::Write { path: path.to_owned(), source }
 }
@@ -263,21 +289,21 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn a_drive_that_flushes_no_folders_is_no_broken_one() {
-        let unable = File::open("/dev/null").unwrap();
-        assert_eq!(unable.sync_all().unwrap_err().kind(), io::ErrorKind::InvalidInput);
-        sync_names(&unable).unwrap();
+    fn unsupported_sync_is_not_an_error() {
+        let device = File::open("/dev/null").unwrap();
+        assert_eq!(device.sync_all().unwrap_err().kind(), io::ErrorKind::InvalidInput);
+        sync_entries(&device).unwrap();
     }
 
     #[cfg(unix)]
     #[test]
-    fn what_a_killed_run_left_is_taken_away_and_what_a_living_one_holds_is_not() {
+    fn removes_only_stale_staging_folders() {
         let parent = tempfile::tempdir().unwrap();
-        let living = Staging::of(&parent.path().join("out")).unwrap();
-        fs::write(living.join("record.json"), "half").unwrap();
-        let left = parent.path().join(".saylau-new-abc");
-        fs::create_dir(&left).unwrap();
-        fs::write(left.join("record.json"), "half").unwrap();
+        let active = Staging::of(&parent.path().join("out")).unwrap();
+        fs::write(active.join("record.json"), "half").unwrap();
+        let stale = parent.path().join(".saylau-new-abc");
+        fs::create_dir(&stale).unwrap();
+        fs::write(stale.join("record.json"), "half").unwrap();
         let others = [".saylau-old-abc", "saylau-new-abc"].map(|name| parent.path().join(name));
         for folder in &others {
             fs::create_dir(folder).unwrap();
@@ -286,39 +312,39 @@ mod tests {
         std::os::unix::fs::symlink(&others[0], &link).unwrap();
 
         let next = Staging::of(&parent.path().join("out")).unwrap();
-        assert!(!left.exists());
-        assert!(living.join("record.json").exists() && next.folder.path().exists());
+        assert!(!stale.exists());
+        assert!(active.join("record.json").exists() && next.folder.path().exists());
         assert!(link.exists() && others.iter().all(|folder| folder.exists()));
     }
 
     #[cfg(unix)]
     #[test]
-    fn a_folder_that_stays_locked_is_an_error_that_names_it() {
+    fn lock_timeout_error_names_folder() {
         let parent = tempfile::tempdir().unwrap();
         let out = parent.path().join("out");
         fs::create_dir(&out).unwrap();
         let _other = hold(&out).unwrap().unwrap();
-        let error = hold_within(&out, Duration::from_millis(30)).unwrap_err().to_string();
-        assert_eq!(error, format!("another program holds the folder {} locked", out.display()));
+        let error = lock_with_timeout(&out, Duration::from_millis(30)).unwrap_err().to_string();
+        assert_eq!(error, format!("the folder {} is locked by another program", out.display()));
     }
 
     #[cfg(unix)]
     #[test]
-    fn without_locks_a_folder_is_left_once_it_is_a_day_old() {
+    fn staleness_falls_back_to_age() {
         let folder = tempfile::tempdir().unwrap();
-        assert!(!is_left(&Held::Never, folder.path()));
-        File::open(folder.path()).unwrap().set_modified(std::time::SystemTime::now() - 2 * A_DAY).unwrap();
-        assert!(is_left(&Held::Never, folder.path()) && !is_left(&Held::BySomebody, folder.path()));
+        assert!(!is_stale(&LockState::Unsupported, folder.path()));
+        File::open(folder.path()).unwrap().set_modified(std::time::SystemTime::now() - 2 * STALE_AGE).unwrap();
+        assert!(is_stale(&LockState::Unsupported, folder.path()) && !is_stale(&LockState::Busy, folder.path()));
     }
 
     #[test]
-    fn a_folder_that_another_run_took_away_is_not_one_without_locks() {
+    fn removed_folder_is_reported_as_busy() {
         let parent = tempfile::tempdir().unwrap();
-        assert!(matches!(held(&parent.path().join(".saylau-new-gone")), Held::BySomebody));
+        assert!(matches!(try_lock_folder(&parent.path().join(".saylau-new-gone")), LockState::Busy));
     }
 
     #[test]
-    fn the_folder_that_a_point_names_has_the_new_one_beside_it() {
+    fn resolves_dot_components_in_target() {
         let parent = tempfile::tempdir().unwrap();
         let out = parent.path().join("out");
         fs::create_dir_all(out.join("inner")).unwrap();
@@ -328,7 +354,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn whoever_waited_for_a_folder_holds_the_one_that_stands_there_now() {
+    fn waiter_locks_replacement_folder() {
         let parent = tempfile::tempdir().unwrap();
         let out = parent.path().join("out");
         let next = parent.path().join("next");
@@ -337,10 +363,10 @@ mod tests {
         let first = hold(&out).unwrap().unwrap();
         std::thread::scope(|scope| {
             let second = scope.spawn(|| hold(&out).unwrap().unwrap());
-            // An empty folder is replaced in one move, so that the other thread finds one whenever it looks.
+            // Renaming over an empty folder is atomic, so the other thread always finds a folder.
             fs::rename(&next, &out).unwrap();
             drop(first);
-            assert!(is_at(&second.join().unwrap(), &out).unwrap());
+            assert!(is_same_file(&second.join().unwrap(), &out).unwrap());
         });
     }
 }

@@ -1,7 +1,7 @@
-//! What a result is called. Every output takes the word from here, so that none says more than another.
+//! The status of a result. All outputs derive their wording from it, so that none overstates the result.
 //!
-//! *Certified* belongs to what more than half of all members of a commission signed; what anybody computes from files is *counted*; and
-//! while stations are missing nobody is elected, nothing adopted and no seat won.
+//! A result is *certified* only if more than half of the commission's members signed it; otherwise it is at most
+//! *counted*. While stations are missing, no candidate is elected, no question adopted and no seat won.
 
 use serde::Serialize;
 
@@ -13,44 +13,44 @@ use crate::certification::is_resolved;
 use crate::record::Record;
 use crate::signatures::Signatures;
 
-/// What a result is called.
+/// The status of a result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "name", rename_all = "kebab-case")]
 pub enum State {
     /// Stations are known to be missing.
     Counting(Progress),
-    /// All stations are in, and another edition of the law decided than the one in force on the day of voting.
+    /// All stations have reported, but the edition of the law applied was not in force on polling day.
     OtherEdition {
-        /// The edition that decided.
+        /// The edition that was applied.
         edition: String,
     },
-    /// The law or a fact leaves a question: an outcome is open, or nobody has accepted a blocking finding.
+    /// An outcome is unresolved, or a blocking finding has not been accepted.
     Open,
-    /// More than half of all members of the commission signed exactly this.
+    /// More than half of the commission's members signed this record.
     Certified {
-        /// How many signed.
+        /// The number of members who signed.
         signed: u64,
-        /// How many members there are.
+        /// The total number of members.
         members: u64,
     },
-    /// All stations are in and no question is open, by the rule in the election's own file.
+    /// Like [`Counted`](Self::Counted), but decided by custom rules in `election.toml`.
     OwnRule,
-    /// All stations are in and no question is open.
+    /// All stations have reported and nothing is unresolved.
     Counted,
 }
 
-/// How far a count is.
+/// The progress of a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Progress {
-    /// The stations that are counted.
+    /// The number of stations counted.
     pub counted: u64,
-    /// All stations; absent where nobody says how many are missing.
+    /// The total number of stations, if known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stations: Option<u64>,
 }
 
 impl State {
-    /// The state of a record, with what its signatures show where they are at hand.
+    /// Determines the state of a record, taking its signatures into account if given.
     pub fn of(record: &Record, signatures: Option<&Signatures>) -> Self {
         let contests = record.election.contests.iter();
         let counting = contests.filter_map(|contest| record.progress(&contest.id));
@@ -63,9 +63,9 @@ impl State {
         if record.has_open_question() {
             return Self::Open;
         }
-        let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
+        let to_u64 = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
         if let Some((signatures, commission)) = signatures.zip(record.commission.as_ref()) {
-            let (signed, members) = (number(signatures.signed().len()), number(commission.members.len()));
+            let (signed, members) = (to_u64(signatures.signed().len()), to_u64(commission.members.len()));
             if signed > members / 2 {
                 return Self::Certified { signed, members };
             }
@@ -73,26 +73,28 @@ impl State {
         if record.is_all_custom() { Self::OwnRule } else { Self::Counted }
     }
 
-    /// Whether the outcomes are final: a commission can sign them, and others may compute with them.
+    /// Returns `true` if the outcomes are final, so that they can be signed and used as inputs.
     pub fn is_final(&self) -> bool {
         matches!(self, Self::Certified { .. } | Self::OwnRule | Self::Counted)
     }
 }
 
 impl Record {
-    /// Whether an outcome is open, or nobody has accepted a blocking finding.
+    /// Returns `true` if an outcome is unresolved or a blocking finding has not been accepted.
     pub(crate) fn has_open_question(&self) -> bool {
         let (blocking, accepted) = self.findings.of_severity(Severity::Blocking);
         accepted < blocking || !self.results.iter().all(is_resolved)
     }
 
-    /// How far the count of a contest is; nothing where all stations are in, as far as anybody says. What a commission accepted to be
-    /// without a protocol is no longer waited for, and without anything open the result is not provisional.
+    /// Returns the progress of a contest's count, or `None` if no station is known to be missing.
+    ///
+    /// A record that is not provisional always returns `None`, because the commission has accepted any missing
+    /// protocols.
     pub fn progress(&self, contest: &Id) -> Option<Progress> {
         if self.provisional { self.missing(contest) } else { None }
     }
 
-    /// The same, whatever the record says of itself.
+    /// Like [`progress`](Self::progress), but also reports missing stations if the record is not provisional.
     pub fn missing(&self, contest: &Id) -> Option<Progress> {
         let sums = self.sums.iter().find(|sums| sums.contest == *contest)?;
         let expected = self.expected.iter().find(|expected| expected.contest == *contest);
@@ -104,18 +106,21 @@ impl Record {
                 || expected.stations.is_some_and(|stations| stations > counted)
         });
         let constituencies = self.election.contest(contest).map_or(0, |contest| contest.constituencies.len());
-        let nothing_of = self.provisional && sums.constituencies.len() < constituencies;
+        let lacks_constituency = self.provisional && sums.constituencies.len() < constituencies;
         let stations = expected.and_then(|expected| expected.stations).filter(|stations| *stations > counted);
-        (missing || nothing_of || (self.provisional && counted == 0)).then_some(Progress { counted, stations })
+        (missing || lacks_constituency || (self.provisional && counted == 0)).then_some(Progress { counted, stations })
     }
 
-    /// The same for one constituency. Where only the number of all stations is known, each constituency may lack some.
-    /// Under a national threshold, each waits for all.
+    /// Returns the progress of one constituency.
+    ///
+    /// If only the total number of stations is known, every constituency may be incomplete. Under a national threshold,
+    /// each is incomplete until all are complete.
     pub fn progress_in(&self, contest: &Id, constituency: &Id) -> Option<Progress> {
-        let whole = self.progress(contest)?;
-        let is_one = |contest: &Contest| contest.constituencies.len() == 1 || self.has_national_threshold(contest);
-        if self.election.contest(contest).is_some_and(is_one) {
-            return Some(whole);
+        let overall = self.progress(contest)?;
+        let is_single_count =
+            |contest: &Contest| contest.constituencies.len() == 1 || self.has_national_threshold(contest);
+        if self.election.contest(contest).is_some_and(is_single_count) {
+            return Some(overall);
         }
         let sums = self.sums.iter().find(|sums| sums.contest == *contest)?;
         let counted = sums.constituencies.get(constituency).map_or(0, |count| count.stations);
@@ -123,21 +128,21 @@ impl Record {
         let Some(expected) = expected else {
             return (counted == 0).then_some(Progress { counted, stations: None });
         };
-        let number = |stations: usize| u64::try_from(stations).unwrap_or(u64::MAX);
-        // They are ordered by constituency, those without one first.
-        let before = |last: bool| {
+        let to_u64 = |stations: usize| u64::try_from(stations).unwrap_or(u64::MAX);
+        // Missing stations are sorted by constituency, with `None` first.
+        let boundary = |inclusive: bool| {
             expected.missing.partition_point(|missing| match missing.constituency.as_ref() {
-                Some(other) => other < constituency || (last && other == constituency),
+                Some(other) => other < constituency || (inclusive && other == constituency),
                 None => true,
             })
         };
-        let (here, named) = (number(before(true) - before(false)), number(expected.missing.len()));
-        let all_named = expected.missing.first().is_none_or(|missing| missing.constituency.is_some())
+        let (missing_here, listed) = (to_u64(boundary(true) - boundary(false)), to_u64(expected.missing.len()));
+        let all_listed = expected.missing.first().is_none_or(|missing| missing.constituency.is_some())
             && expected.regions.is_empty()
-            && expected.stations.is_none_or(|stations| stations <= whole.counted.saturating_add(named));
-        match (all_named, here) {
+            && expected.stations.is_none_or(|stations| stations <= overall.counted.saturating_add(listed));
+        match (all_listed, missing_here) {
             (true, 0) => (counted == 0).then_some(Progress { counted, stations: None }),
-            (true, _) => Some(Progress { counted, stations: Some(counted.saturating_add(here)) }),
+            (true, _) => Some(Progress { counted, stations: Some(counted.saturating_add(missing_here)) }),
             (false, _) => Some(Progress { counted, stations: None }),
         }
     }

@@ -1,8 +1,8 @@
-//! The tree over the rows of stations: hashes that commit to figures and to their sums (docs/development/record.md, "The tree").
+//! The Merkle sum tree of station rows (docs/development/record.md, "The tree").
 //!
-//! Every node stands for a count as well as for a hash, so that the root is the national count and a short path shows that one
-//! station's figures are in it. Each contest has three levels, regions inside constituencies inside the nation, because then the
-//! sums of a region and of a constituency are nodes too and can be proved like a station.
+//! Every node has a count as well as a hash, so the root commits to the national count and a short path proves that a
+//! station is included. The tree has three levels (region, constituency and nation), so that regional and constituency
+//! sums are also nodes and can be proved like a station.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -16,90 +16,90 @@ use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::text::Id;
 
-use crate::canonical::{LARGEST, put_number, put_text};
+use crate::canonical::{LARGEST, put_number, put_string};
 use crate::error::Error;
 use crate::secrecy::MergedRow;
 
-/// The root of a contest's tree, as the record holds it.
+/// The root of a contest's tree, as stored in the record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Root {
     /// The contest.
     pub contest: Id,
-    /// The sums of the whole contest; without votes where its ballot papers differ.
+    /// The sums of the whole contest. Votes are omitted if the ballot papers differ.
     pub count: Count,
-    /// How many rows of stations the tree is built on.
+    /// The number of station rows in the tree.
     pub leaves: u64,
-    /// The root, in lower-case hexadecimal digits.
+    /// The root hash, in lower-case hexadecimal.
     pub sha256: String,
 }
 
 /// A SHA-256 hash.
 pub(crate) type Hash = [u8; 32];
 
-/// What stands in front of a leaf, a node and a part before they are hashed, so that none can be passed off as another.
-const LEAF: u8 = 0;
-const NODE: u8 = 1;
-const PART: u8 = 2;
+/// Domain separation tags, hashed first so that leaves, nodes and parts cannot be confused.
+const LEAF_TAG: u8 = 0;
+const NODE_TAG: u8 = 1;
+const PART_TAG: u8 = 2;
 
-/// The accounts in the order of their names, in which a canonical object has them, each with what stands before its figures.
-static BY_NAME: LazyLock<[(Account, String); Account::ALL.len()]> = LazyLock::new(|| {
+/// The accounts in canonical order (by name), each with the JSON that precedes its figures.
+static ACCOUNT_PREFIXES: LazyLock<[(Account, String); Account::ALL.len()]> = LazyLock::new(|| {
     let mut accounts = Account::ALL;
     accounts.sort_unstable_by_key(|account| account.name());
     accounts.map(|account| (account, format!("\"{}\":{{\"stations\":", account.name())))
 });
 
-/// How many hashes are worth a thread of their own.
-const TOGETHER: usize = 64;
+/// The minimum number of hashes per parallel task.
+const MIN_PARALLEL_LEN: usize = 64;
 
 /// A node with the count it commits to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Element {
+pub(crate) struct Node {
     pub(crate) hash: Hash,
     pub(crate) count: Count,
 }
 
-/// Why two counts have no sum that a record holds.
+/// An error from adding two counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NoSum {
-    /// They are of ballot papers with different numbers of options.
-    Votes,
-    /// The sum is larger than the largest number a record holds.
+pub(crate) enum SumError {
+    /// The counts have different numbers of options.
+    OptionCountMismatch,
+    /// The sum exceeds [`LARGEST`].
     TooLarge,
 }
 
-impl Element {
-    /// The node above two neighbours.
-    pub(crate) fn above(left: &Self, right: &Self) -> Result<Self, NoSum> {
-        left.clone().joined(right, &mut Vec::new())
+impl Node {
+    /// Returns the parent of two sibling nodes.
+    pub(crate) fn parent(left: &Self, right: &Self) -> Result<Self, SumError> {
+        left.clone().into_parent(right, &mut Vec::new())
     }
 
-    /// The same in the place of the left one. Its text is made in `room`.
-    fn joined(mut self, right: &Self, room: &mut Vec<u8>) -> Result<Self, NoSum> {
-        let mut text = Text::new(NODE, room);
-        text.open("left").neighbour(&self);
-        text.open("right").neighbour(right);
-        add(&mut self.count, &right.count)?;
-        Ok(Self { hash: text.hash(), ..self })
+    /// Turns this node into the parent of itself and `right`, using `buffer` as scratch space.
+    fn into_parent(mut self, right: &Self, buffer: &mut Vec<u8>) -> Result<Self, SumError> {
+        let mut input = HashInput::new(NODE_TAG, buffer);
+        input.write_key("left").write_child(&self);
+        input.write_key("right").write_child(right);
+        checked_add(&mut self.count, &right.count)?;
+        Ok(Self { hash: input.hash(), ..self })
     }
 }
 
-/// Adds a count to another, as the law's sums are added, but never beyond what a record holds.
-fn add(sum: &mut Count, other: &Count) -> Result<(), NoSum> {
+/// Adds `other` to `sum`, failing if any number would exceed [`LARGEST`].
+fn checked_add(sum: &mut Count, other: &Count) -> Result<(), SumError> {
     if sum.votes.len() != other.votes.len() {
-        return Err(NoSum::Votes);
+        return Err(SumError::OptionCountMismatch);
     }
-    sum.add(other).map_err(|_| NoSum::TooLarge)?;
-    if fits(sum) { Ok(()) } else { Err(NoSum::TooLarge) }
+    sum.add(other).map_err(|_| SumError::TooLarge)?;
+    if is_in_range(sum) { Ok(()) } else { Err(SumError::TooLarge) }
 }
 
-/// Whether a record holds every number of a count.
-pub(crate) fn fits(count: &Count) -> bool {
+/// Returns `true` if no number in `count` exceeds [`LARGEST`].
+pub(crate) fn is_in_range(count: &Count) -> bool {
     let figures = count.accounts.values().flat_map(|figure| [figure.sum, figure.stations]);
     count.votes.iter().copied().chain(figures).chain([count.stations]).all(|number| number <= LARGEST)
 }
 
-/// A row of a station: of one station, or of several that are published together.
+/// The row of one station, or of several merged stations.
 pub(crate) struct Leaf<'a> {
     pub(crate) contest: &'a Id,
     pub(crate) constituency: &'a Id,
@@ -110,36 +110,36 @@ pub(crate) struct Leaf<'a> {
 
 impl Leaf<'_> {
     pub(crate) fn hash(&self) -> Hash {
-        self.hash_in(&mut Vec::new())
+        self.hash_with_buffer(&mut Vec::new())
     }
 
-    fn hash_in(&self, room: &mut Vec<u8>) -> Hash {
-        let mut text = Text::new(LEAF, room);
-        text.open("constituency").text(self.constituency);
-        text.open("contest").text(self.contest);
-        text.open("count").count(self.count);
-        text.open("level").quoted("station");
+    fn hash_with_buffer(&self, buffer: &mut Vec<u8>) -> Hash {
+        let mut input = HashInput::new(LEAF_TAG, buffer);
+        input.write_key("constituency").write_id(self.constituency);
+        input.write_key("contest").write_id(self.contest);
+        input.write_key("count").write_count(self.count);
+        input.write_key("level").write_quoted("station");
         if let Some(region) = self.region {
-            text.open("region").text(region);
+            input.write_key("region").write_id(region);
         }
-        text.open("stations").texts(self.stations);
-        text.hash()
+        input.write_key("stations").write_ids(self.stations);
+        input.hash()
     }
 }
 
-/// A part: everything in one region, constituency or contest.
+/// The node that labels the subtree of one region, constituency or contest.
 pub(crate) struct Part<'a> {
     pub(crate) level: Level<'a>,
     pub(crate) contest: &'a Id,
-    /// The hash of the tree that the part closes.
+    /// The root hash of the subtree.
     pub(crate) sha256: &'a Hash,
     pub(crate) count: &'a Count,
 }
 
-/// What a part is the whole of.
+/// The area that a [`Part`] covers.
 #[derive(Clone, Copy)]
 pub(crate) enum Level<'a> {
-    /// The stations of a constituency in one region, or those in none.
+    /// The stations of a constituency that are in one region, or that have no region.
     Region { constituency: &'a Id, region: Option<&'a Id> },
     /// The stations of a constituency.
     Constituency { constituency: &'a Id },
@@ -149,123 +149,125 @@ pub(crate) enum Level<'a> {
 
 impl Part<'_> {
     pub(crate) fn hash(&self) -> Hash {
-        let mut room = Vec::new();
-        let mut text = Text::new(PART, &mut room);
+        let mut buffer = Vec::new();
+        let mut input = HashInput::new(PART_TAG, &mut buffer);
         if let Level::Region { constituency, .. } | Level::Constituency { constituency } = self.level {
-            text.open("constituency").text(constituency);
+            input.write_key("constituency").write_id(constituency);
         }
-        text.open("contest").text(self.contest);
-        text.open("count").count(self.count);
+        input.write_key("contest").write_id(self.contest);
+        input.write_key("count").write_count(self.count);
         if let Level::Nation { election } = self.level {
-            text.open("election").text(election);
+            input.write_key("election").write_id(election);
         }
-        text.open("level").quoted(match self.level {
+        input.write_key("level").write_quoted(match self.level {
             Level::Region { .. } => "region",
             Level::Constituency { .. } => "constituency",
             Level::Nation { .. } => "nation",
         });
         if let Level::Region { region: Some(region), .. } = self.level {
-            text.open("region").text(region);
+            input.write_key("region").write_id(region);
         }
-        text.open("sha256").quoted(&hexadecimal(self.sha256));
-        text.hash()
+        input.write_key("sha256").write_quoted(&hexadecimal(self.sha256));
+        input.hash()
     }
 }
 
-/// The bytes that are hashed: a tag, then an object in canonical form. The members are opened in the order of their names.
-struct Text<'b> {
+/// Builds the input to a hash: a tag followed by a canonical JSON object. Callers must write the keys in sorted order.
+struct HashInput<'b> {
     bytes: &'b mut Vec<u8>,
-    members: bool,
+    has_members: bool,
 }
 
-impl<'b> Text<'b> {
+impl<'b> HashInput<'b> {
     fn new(tag: u8, bytes: &'b mut Vec<u8>) -> Self {
         bytes.clear();
         bytes.reserve(1024);
         bytes.extend_from_slice(&[tag, b'{']);
-        Self { bytes, members: false }
+        Self { bytes, has_members: false }
     }
 
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "a name of known length is copied without a call")]
-    fn open(&mut self, name: &str) -> &mut Self {
-        if self.members {
+    fn write_key(&mut self, name: &str) -> &mut Self {
+        if self.has_members {
             self.bytes.push(b',');
         }
-        self.members = true;
-        self.quoted(name);
+        self.has_members = true;
+        self.write_quoted(name);
         self.bytes.push(b':');
         self
     }
 
     #[inline]
-    fn quoted(&mut self, plain: &str) -> &mut Self {
+    fn write_quoted(&mut self, plain: &str) -> &mut Self {
         self.bytes.push(b'"');
         self.bytes.extend_from_slice(plain.as_bytes());
         self.bytes.push(b'"');
         self
     }
 
-    fn text(&mut self, id: &Id) -> &mut Self {
-        put_text(id.as_str(), self.bytes);
+    fn write_id(&mut self, id: &Id) -> &mut Self {
+        put_string(id.as_str(), self.bytes);
         self
     }
 
-    fn texts(&mut self, ids: &[Id]) -> &mut Self {
-        let mut between = b'[';
+    fn write_ids(&mut self, ids: &[Id]) -> &mut Self {
+        let mut separator = b'[';
         for id in ids {
-            self.bytes.push(between);
-            self.text(id);
-            between = b',';
+            self.bytes.push(separator);
+            self.write_id(id);
+            separator = b',';
         }
         if ids.is_empty() {
-            self.bytes.push(between);
+            self.bytes.push(separator);
         }
         self.bytes.push(b']');
         self
     }
 
-    fn neighbour(&mut self, element: &Element) {
+    fn write_child(&mut self, node: &Node) {
         self.bytes.extend_from_slice(b"{\"count\":");
-        self.count(&element.count);
+        self.write_count(&node.count);
         self.bytes.extend_from_slice(b",\"sha256\":\"");
-        let digit = |half: u8| half + if half < 10 { b'0' } else { b'a' - 10 };
+        let digit = |nibble: u8| nibble + if nibble < 10 { b'0' } else { b'a' - 10 };
         let mut digits = [[0; 2]; 32];
-        for (pair, byte) in digits.iter_mut().zip(element.hash) {
+        for (pair, byte) in digits.iter_mut().zip(node.hash) {
             *pair = [digit(byte >> 4), digit(byte & 15)];
         }
         self.bytes.extend_from_slice(digits.as_flattened());
         self.bytes.extend_from_slice(b"\"}");
     }
 
-    /// A count as [`canonical`](crate::canonical) writes it; written by hand because a tree of a nation holds tens of thousands.
-    fn count(&mut self, count: &Count) -> &mut Self {
+    /// Writes a count as [`canonical`](crate::canonical) JSON. Bypasses serde for speed, since a national tree has tens
+    /// of thousands of counts.
+    fn write_count(&mut self, count: &Count) -> &mut Self {
         self.bytes.extend_from_slice(b"{\"accounts\":{");
-        let accounts = BY_NAME.iter().filter_map(|(account, text)| Some((text, count.accounts.get(account)?)));
+        let accounts =
+            ACCOUNT_PREFIXES.iter().filter_map(|(account, prefix)| Some((prefix, count.accounts.get(account)?)));
         for (index, (account, figure)) in accounts.take(count.accounts.values().count()).enumerate() {
             if index > 0 {
                 self.bytes.push(b',');
             }
             self.bytes.extend_from_slice(account.as_bytes());
-            self.number(figure.stations);
+            self.write_number(figure.stations);
             self.bytes.extend_from_slice(b",\"sum\":");
-            self.number(figure.sum);
+            self.write_number(figure.sum);
             self.bytes.push(b'}');
         }
         self.bytes.extend_from_slice(b"},\"stations\":");
-        self.number(count.stations);
+        self.write_number(count.stations);
         self.bytes.extend_from_slice(b",\"votes\":[");
         for (index, votes) in count.votes.iter().enumerate() {
             if index > 0 {
                 self.bytes.push(b',');
             }
-            self.number(*votes);
+            self.write_number(*votes);
         }
         self.bytes.extend_from_slice(b"]}");
         self
     }
 
-    fn number(&mut self, number: u64) {
+    fn write_number(&mut self, number: u64) {
         put_number(number, self.bytes);
     }
 
@@ -275,41 +277,43 @@ impl<'b> Text<'b> {
     }
 }
 
-/// A neighbour on the way up, and on which side it stands.
+/// A sibling on the path to the root.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Beside {
-    Left(Element),
-    Right(Element),
+pub(crate) enum Sibling {
+    Left(Node),
+    Right(Node),
 }
 
-/// The tree of a list, as RFC 6962 builds it, and the neighbours on the way up from the element `wanted`.
+/// Builds an RFC 6962 tree and returns its root and the siblings on the path from the node at index `target`. Returns
+/// `None` if `nodes` is empty.
 ///
-/// Neighbours are joined pair by pair, and an odd last one waits for the next level: this is the tree in which the left side holds
-/// the largest power of two. `None` where the list is empty.
-pub(crate) fn tree_of(
-    mut elements: Vec<Element>,
-    mut wanted: Option<usize>,
-) -> Result<Option<(Element, Vec<Beside>)>, NoSum> {
-    let mut way = Vec::new();
-    while elements.len() > 1 {
-        if let Some(place) = &mut wanted {
-            if *place % 2 == 1 {
-                way.push(Beside::Left(elements[*place - 1].clone()));
-            } else if let Some(right) = elements.get(*place + 1) {
-                way.push(Beside::Right(right.clone()));
+/// Nodes are paired level by level, and an odd last node is carried up. This is equivalent to splitting at the largest
+/// power of two.
+pub(crate) fn build_tree(
+    mut nodes: Vec<Node>,
+    mut target: Option<usize>,
+) -> Result<Option<(Node, Vec<Sibling>)>, SumError> {
+    let mut siblings = Vec::new();
+    while nodes.len() > 1 {
+        if let Some(index) = &mut target {
+            if *index % 2 == 1 {
+                siblings.push(Sibling::Left(nodes[*index - 1].clone()));
+            } else if let Some(right) = nodes.get(*index + 1) {
+                siblings.push(Sibling::Right(right.clone()));
             }
-            *place /= 2;
+            *index /= 2;
         }
-        let odd = if elements.len() % 2 == 1 { elements.pop() } else { None };
-        let joined = elements.par_chunks_exact(2).with_min_len(TOGETHER).map(|pair| Element::above(&pair[0], &pair[1]));
-        let mut joined = joined.collect::<Result<Vec<_>, _>>()?;
-        joined.extend(odd);
-        elements = joined;
+        let odd = if nodes.len() % 2 == 1 { nodes.pop() } else { None };
+        let parents =
+            nodes.par_chunks_exact(2).with_min_len(MIN_PARALLEL_LEN).map(|pair| Node::parent(&pair[0], &pair[1]));
+        let mut parents = parents.collect::<Result<Vec<_>, _>>()?;
+        parents.extend(odd);
+        nodes = parents;
     }
-    Ok(elements.pop().map(|root| (root, way)))
+    Ok(nodes.pop().map(|root| (root, siblings)))
 }
 
-/// The rows of one contest as the tree has them: by constituency in the contest's order, then by region.
+/// The rows of one contest, grouped by constituency in contest order and then by region.
 pub(crate) struct ContestTree<'a> {
     pub(crate) election: &'a Id,
     pub(crate) contest: &'a Contest,
@@ -318,11 +322,11 @@ pub(crate) struct ContestTree<'a> {
     leaves: usize,
 }
 
-/// The rows of a constituency by region, those of no region first.
+/// The rows of a constituency by region. Rows without a region come first.
 type Regions<'a> = BTreeMap<Option<&'a Id>, Vec<&'a StationCount>>;
 
 impl<'a> ContestTree<'a> {
-    /// The tree of a contest over the rows of `count`.
+    /// Groups the rows of `count` for building the contest's tree.
     pub(crate) fn new(
         election: &'a Id,
         contest: &'a Contest,
@@ -335,84 +339,86 @@ impl<'a> ContestTree<'a> {
             regions.entry(station.region.as_ref()).or_default().push(station);
         }
         let constituencies = contest.constituencies.iter();
-        let constituencies = constituencies.filter_map(|one| Some((&one.id, rows.remove(&one.id)?))).collect();
+        let constituencies = constituencies
+            .filter_map(|constituency| Some((&constituency.id, rows.remove(&constituency.id)?)))
+            .collect();
         let merged = merged.iter().filter(|row| row.contest == contest.id);
         let merged = merged.map(|row| ((&row.constituency, &row.row), row.stations.as_slice())).collect();
         Self { election, contest, constituencies, merged, leaves: count.stations.len() }
     }
 
-    /// Whether all constituencies have the same ballot paper, so that votes can be added up over them.
-    pub(crate) fn same_paper(&self) -> bool {
+    /// Returns `true` if all constituencies have the same ballot paper, so that their votes can be added up.
+    pub(crate) fn has_same_paper(&self) -> bool {
         self.contest.constituencies.windows(2).all(|pair| pair[0].options == pair[1].options)
     }
 
-    /// The stations of a row: those that are merged in it, or the one it is of.
-    pub(crate) fn stations_of(&self, row: &'a StationCount) -> &'a [Id] {
+    /// Returns the stations that a row covers: several if it is merged, otherwise one.
+    pub(crate) fn row_stations(&self, row: &'a StationCount) -> &'a [Id] {
         let merged = self.merged.get(&(&row.constituency, &row.station)).copied();
         merged.unwrap_or(std::slice::from_ref(&row.station))
     }
 
-    /// A row as a leaf.
+    /// Returns the leaf for a row.
     pub(crate) fn leaf(&self, row: &'a StationCount) -> Leaf<'a> {
         Leaf {
             contest: &self.contest.id,
             constituency: &row.constituency,
             region: row.region.as_ref(),
-            stations: self.stations_of(row),
+            stations: self.row_stations(row),
             count: &row.count,
         }
     }
 
-    /// The leaves of a region's tree.
-    pub(crate) fn leaves(&self, rows: &[&'a StationCount]) -> Vec<Element> {
-        let leaf = |row: &&StationCount| Element { hash: self.leaf(row).hash(), count: row.count.clone() };
-        rows.par_iter().with_min_len(TOGETHER).map(leaf).collect()
+    /// Hashes the rows of a region into leaf nodes.
+    pub(crate) fn leaves(&self, rows: &[&'a StationCount]) -> Vec<Node> {
+        let leaf = |row: &&StationCount| Node { hash: self.leaf(row).hash(), count: row.count.clone() };
+        rows.par_iter().with_min_len(MIN_PARALLEL_LEN).map(leaf).collect()
     }
 
-    /// The top of the tree over one or more rows: what [`tree_of`] makes of their leaves, without holding them all.
-    fn top(&self, rows: &[&'a StationCount], room: &mut Vec<u8>) -> Result<Element, NoSum> {
+    /// Computes the same root as [`build_tree`] without storing all the leaves. `rows` must not be empty.
+    fn subtree_root(&self, rows: &[&'a StationCount], buffer: &mut Vec<u8>) -> Result<Node, SumError> {
         if let [row] = rows {
-            return Ok(Element { hash: self.leaf(row).hash_in(room), count: row.count.clone() });
+            return Ok(Node { hash: self.leaf(row).hash_with_buffer(buffer), count: row.count.clone() });
         }
         let (left, right) = rows.split_at(rows.len().next_power_of_two() / 2);
-        let (left, right) = if right.len() > TOGETHER {
-            rayon::join(|| self.top(left, room), || self.top(right, &mut Vec::new()))
+        let (left, right) = if right.len() > MIN_PARALLEL_LEN {
+            rayon::join(|| self.subtree_root(left, buffer), || self.subtree_root(right, &mut Vec::new()))
         } else {
-            (self.top(left, room), self.top(right, room))
+            (self.subtree_root(left, buffer), self.subtree_root(right, buffer))
         };
-        left?.joined(&right?, room)
+        left?.into_parent(&right?, buffer)
     }
 
-    /// The parts of a constituency's regions.
-    pub(crate) fn regions(&self, constituency: &Id, regions: &Regions<'a>) -> Result<Vec<Element>, Error> {
+    /// Returns the part node of each region in a constituency.
+    pub(crate) fn region_nodes(&self, constituency: &Id, regions: &Regions<'a>) -> Result<Vec<Node>, Error> {
         let mut parts = Vec::new();
         for (region, rows) in regions {
             let level = Level::Region { constituency, region: *region };
-            let top = self.top(rows, &mut Vec::new()).map_err(|no_sum| self.error(no_sum))?;
+            let top = self.subtree_root(rows, &mut Vec::new()).map_err(|error| self.convert_error(error))?;
             parts.push(self.part(level, Some(top)));
         }
         Ok(parts)
     }
 
-    /// The part of a constituency, with all its votes.
-    pub(crate) fn constituency(&self, constituency: &Id, regions: &Regions<'a>) -> Result<Element, Error> {
-        let tree = self.tree(self.regions(constituency, regions)?, None)?.map(|(tree, _)| tree);
+    /// Returns the part node of a constituency, including its votes.
+    pub(crate) fn constituency_node(&self, constituency: &Id, regions: &Regions<'a>) -> Result<Node, Error> {
+        let tree = self.tree(self.region_nodes(constituency, regions)?, None)?.map(|(tree, _)| tree);
         Ok(self.part(Level::Constituency { constituency }, tree))
     }
 
-    /// The constituencies as the tree of the nation has them.
-    pub(crate) fn nation(&self) -> Result<Vec<Element>, Error> {
-        let same_paper = self.same_paper();
-        let of = |(id, regions): &(&Id, Regions<'a>)| {
-            let part = self.constituency(id, regions)?;
+    /// Returns the constituency nodes that form the national tree.
+    pub(crate) fn constituency_nodes(&self) -> Result<Vec<Node>, Error> {
+        let same_paper = self.has_same_paper();
+        let to_node = |(id, regions): &(&Id, Regions<'a>)| {
+            let part = self.constituency_node(id, regions)?;
             Ok(if same_paper { part } else { without_votes(part) })
         };
-        self.constituencies.iter().map(of).collect()
+        self.constituencies.iter().map(to_node).collect()
     }
 
-    /// The root.
+    /// Computes the root of the contest.
     pub(crate) fn root(&self) -> Result<Root, Error> {
-        let tree = self.tree(self.nation()?, None)?.map(|(tree, _)| tree);
+        let tree = self.tree(self.constituency_nodes()?, None)?.map(|(tree, _)| tree);
         let root = self.part(Level::Nation { election: self.election }, tree);
         Ok(Root {
             contest: self.contest.id.clone(),
@@ -422,45 +428,49 @@ impl<'a> ContestTree<'a> {
         })
     }
 
-    /// The tree of a list, with the way up from one of its elements.
-    pub(crate) fn tree(
-        &self,
-        elements: Vec<Element>,
-        wanted: Option<usize>,
-    ) -> Result<Option<(Element, Vec<Beside>)>, Error> {
-        tree_of(elements, wanted).map_err(|no_sum| self.error(no_sum))
+    /// Calls [`build_tree`] and adds the contest to any error.
+    pub(crate) fn tree(&self, nodes: Vec<Node>, target: Option<usize>) -> Result<Option<(Node, Vec<Sibling>)>, Error> {
+        build_tree(nodes, target).map_err(|error| self.convert_error(error))
     }
 
-    fn error(&self, no_sum: NoSum) -> Error {
-        match no_sum {
-            NoSum::Votes => Error::DoesNotFit { contest: self.contest.id.to_string(), constituency: String::new() },
-            NoSum::TooLarge => Error::NumberTooLarge {
+    fn convert_error(&self, error: SumError) -> Error {
+        match error {
+            SumError::OptionCountMismatch => {
+                Error::DoesNotFit { contest: self.contest.id.to_string(), constituency: String::new() }
+            }
+            SumError::TooLarge => Error::NumberTooLarge {
                 at: say!("a sum of contest `{}`", self.contest.id),
                 number: say!("more than {LARGEST}"),
             },
         }
     }
 
-    /// The part that closes a tree; of a tree without elements the hash is that of no bytes.
-    pub(crate) fn part(&self, level: Level, tree: Option<Element>) -> Element {
-        let tree = tree.unwrap_or_else(|| Element { hash: sha256(b""), count: self.nothing() });
+    /// Wraps the root of a subtree in a part node. An empty subtree has the hash of the empty string.
+    pub(crate) fn part(&self, level: Level, tree: Option<Node>) -> Node {
+        let tree = tree.unwrap_or_else(|| Node { hash: sha256(b""), count: self.empty_count() });
         let hash = Part { level, contest: &self.contest.id, sha256: &tree.hash, count: &tree.count }.hash();
-        Element { hash, count: tree.count }
+        Node { hash, count: tree.count }
     }
 
-    /// The count of a contest without stations.
-    fn nothing(&self) -> Count {
-        let options = self.contest.constituencies.first().filter(|_| self.same_paper());
+    /// Returns the count of a contest without stations.
+    fn empty_count(&self) -> Count {
+        let options = self.contest.constituencies.first().filter(|_| self.has_same_paper());
         Count::empty(options.map_or(0, |constituency| constituency.options.len()))
     }
 }
 
-/// A constituency as the nation's tree has it where the ballot papers differ: the hash commits to its votes, the sums leave them out.
-fn without_votes(part: Element) -> Element {
-    Element { count: Count { votes: Vec::new(), ..part.count }, ..part }
+/// Removes the votes from a constituency's count, for when ballot papers differ. The hash still commits to them.
+fn without_votes(part: Node) -> Node {
+    Node { count: Count { votes: Vec::new(), ..part.count }, ..part }
 }
 
-/// The roots of all contests. `counts` are in the order of the election's contests, each with its rows in the order of results.csv.
+/// Computes the root of each contest. `counts` must be in contest order, each with its rows in the order of
+/// `results.csv`.
+///
+/// # Errors
+///
+/// Returns [`Error::DoesNotFit`] if rows have different numbers of options, and [`Error::NumberTooLarge`] if a sum
+/// exceeds 2^53 - 1.
 pub fn roots(
     election: &Election,
     counts: &[impl std::borrow::Borrow<ContestCount>],
@@ -478,40 +488,40 @@ mod tests {
     use crate::canonical;
     use saylau_tally::count::Account;
 
-    fn element(votes: u64) -> Element {
-        Element { hash: sha256(votes.to_string().as_bytes()), count: Count::of_station(vec![votes], []) }
+    fn node_with_votes(votes: u64) -> Node {
+        Node { hash: sha256(votes.to_string().as_bytes()), count: Count::of_station(vec![votes], []) }
     }
 
-    /// The tree as RFC 6962, section 2.1, defines it, by splitting from above.
-    fn by_the_standard(elements: &[Element]) -> Element {
-        if let [only] = elements {
+    /// Builds the tree top-down, as defined in RFC 6962, section 2.1.
+    fn reference_root(nodes: &[Node]) -> Node {
+        if let [only] = nodes {
             return only.clone();
         }
-        let left = (elements.len().next_power_of_two()) / 2;
-        Element::above(&by_the_standard(&elements[..left]), &by_the_standard(&elements[left..])).unwrap()
+        let left = (nodes.len().next_power_of_two()) / 2;
+        Node::parent(&reference_root(&nodes[..left]), &reference_root(&nodes[left..])).unwrap()
     }
 
     #[test]
-    fn the_tree_is_the_one_of_the_standard_and_every_way_leads_up_to_its_root() {
-        for number in 1..40 {
-            let elements: Vec<Element> = (0..number).map(element).collect();
-            let root = by_the_standard(&elements);
-            for (wanted, start) in elements.iter().enumerate() {
-                let (tree, way) = tree_of(elements.clone(), Some(wanted)).unwrap().unwrap();
+    fn roots_and_paths_match_rfc_6962() {
+        for size in 1..40 {
+            let nodes: Vec<Node> = (0..size).map(node_with_votes).collect();
+            let root = reference_root(&nodes);
+            for (target, start) in nodes.iter().enumerate() {
+                let (tree, siblings) = build_tree(nodes.clone(), Some(target)).unwrap().unwrap();
                 assert_eq!(tree, root);
-                assert_eq!(tree.count.votes, [(0..number).sum::<u64>()]);
-                let up = way.iter().fold(start.clone(), |below, beside| match beside {
-                    Beside::Left(left) => Element::above(left, &below).unwrap(),
-                    Beside::Right(right) => Element::above(&below, right).unwrap(),
+                assert_eq!(tree.count.votes, [(0..size).sum::<u64>()]);
+                let recomputed = siblings.iter().fold(start.clone(), |child, sibling| match sibling {
+                    Sibling::Left(left) => Node::parent(left, &child).unwrap(),
+                    Sibling::Right(right) => Node::parent(&child, right).unwrap(),
                 });
-                assert_eq!(up, root, "{wanted} of {number}");
+                assert_eq!(recomputed, root, "{target} of {size}");
             }
         }
-        assert_eq!(tree_of(Vec::new(), None), Ok(None));
+        assert_eq!(build_tree(Vec::new(), None), Ok(None));
     }
 
     #[test]
-    fn what_is_hashed_is_the_canonical_form_behind_its_tag() {
+    fn hashes_tag_and_canonical_json() {
         let id = |text: &str| Id::new(text).unwrap();
         let figures = [(Account::OnList, 9), (Account::Invalid, 0), (Account::InBoxes, 7)];
         let count = Count::of_station(vec![3, 4], figures);
@@ -534,9 +544,9 @@ mod tests {
             "stations": stations, "count": count
         });
         assert_eq!(leaf.hash(), hashed(0, &object));
-        let (left, right) = (element(1), element(u64::from(u32::MAX)));
-        let side = |of: &Element| json!({"count": of.count, "sha256": hexadecimal(&of.hash)});
-        let node = Element::above(&left, &right).unwrap();
+        let (left, right) = (node_with_votes(1), node_with_votes(u64::from(u32::MAX)));
+        let side = |node: &Node| json!({"count": node.count, "sha256": hexadecimal(&node.hash)});
+        let node = Node::parent(&left, &right).unwrap();
         assert_eq!(node.hash, hashed(1, &json!({"left": side(&left), "right": side(&right)})));
         let sha256 = hexadecimal(&node.hash);
         let object = json!({"contest": contest, "count": count, "sha256": sha256});
@@ -563,12 +573,12 @@ mod tests {
     }
 
     #[test]
-    fn a_sum_that_no_record_holds_is_refused() {
-        let most = element(LARGEST);
-        assert_eq!(Element::above(&most, &element(1)), Err(NoSum::TooLarge));
-        assert!(Element::above(&most, &element(0)).is_ok());
-        assert_eq!(Element::above(&element(u64::MAX), &element(1)), Err(NoSum::TooLarge));
-        let other = Element { count: Count::empty(2), ..element(0) };
-        assert_eq!(Element::above(&other, &element(1)), Err(NoSum::Votes));
+    fn rejects_oversized_or_mismatched_sums() {
+        let largest = node_with_votes(LARGEST);
+        assert_eq!(Node::parent(&largest, &node_with_votes(1)), Err(SumError::TooLarge));
+        assert!(Node::parent(&largest, &node_with_votes(0)).is_ok());
+        assert_eq!(Node::parent(&node_with_votes(u64::MAX), &node_with_votes(1)), Err(SumError::TooLarge));
+        let other = Node { count: Count::empty(2), ..node_with_votes(0) };
+        assert_eq!(Node::parent(&other, &node_with_votes(1)), Err(SumError::OptionCountMismatch));
     }
 }

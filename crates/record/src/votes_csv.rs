@@ -1,6 +1,6 @@
-//! `votes.csv`: what is in the count for each member, where a vote is by name.
+//! `votes.csv`: the vote of each member in a roll-call vote.
 //!
-//! Its rows add up to the record's counts, so whoever was there can look for a name, and whoever was not can add again.
+//! The rows add up to the record's counts, so members can check their own vote and anyone can check the totals.
 
 use csv::{Terminator, WriterBuilder};
 
@@ -9,38 +9,46 @@ use saylau_parliament::votes::roll::{Body, BodyCount, Choice, Counted, CountedMe
 use crate::cell;
 use crate::error::Error;
 
-/// The first line of the file.
+/// The header row.
 pub const HEADER: [&str; 5] = ["body", "deputy", "vote", "file", "line"];
-/// What stands for the vote of a member without a row of their own.
+/// The `vote` value for a member who has no row in the input.
 const NO_ROW: &str = "no-row";
-/// What stands for a vote that cannot be known.
-const NOT_KNOWN: &str = "not-known";
+/// The `vote` value for a vote that cannot be determined.
+const UNKNOWN_VOTE: &str = "not-known";
 
-/// The bytes of `votes.csv`.
+/// Renders `votes.csv`.
+///
+/// # Errors
+///
+/// Returns [`Error::Document`] if the CSV writer fails.
 pub fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
-    let cannot_make = |error: &dyn std::fmt::Display| Error::Document { file: "votes.csv", reason: error.to_string() };
+    let csv_error = |error: &dyn std::fmt::Display| Error::Document { file: "votes.csv", reason: error.to_string() };
     let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
-    writer.write_record(HEADER).map_err(|error| cannot_make(&error))?;
+    writer.write_record(HEADER).map_err(|error| csv_error(&error))?;
     for CountedMember { body, member, counted, place } in members {
         let vote = match counted {
             Counted::Choice(choice) => choice.name(),
             Counted::NoRow => NO_ROW,
-            Counted::NotKnown => NOT_KNOWN,
+            Counted::NotKnown => UNKNOWN_VOTE,
         };
         let file = place.as_ref().map(|place| place.file.as_str()).unwrap_or_default();
         let line = place.as_ref().map(|place| place.line.to_string()).unwrap_or_default();
         let cells =
             [body.name().into(), cell::defuse(member.as_str()), vote.into(), cell::defuse(file), line.as_str().into()];
-        writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(|error| cannot_make(&error))?;
+        writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(|error| csv_error(&error))?;
     }
-    writer.into_inner().map_err(|error| cannot_make(&error))
+    writer.into_inner().map_err(|error| csv_error(&error))
 }
 
-/// The counts that the rows of a `votes.csv` add up to, in the order of the bodies. Members stand in their order, and none twice: who
-/// stood in the place of another would vote for both.
+/// Adds up the rows of `votes.csv` into one count per body, in file order.
 ///
-/// The rows do not say whether somebody whose vote is not known was present or has a seat, nor who is the Chairperson; that is
-/// taken from `recorded`.
+/// The rows do not identify the Chairperson, or show whether a member with an unknown vote was present or holds a seat.
+/// That information is taken from `recorded`.
+///
+/// # Errors
+///
+/// Returns an error if the CSV is malformed, a body or vote is unrecognised, or a member is out of order or repeated. A
+/// repeated member could otherwise vote in another's place.
 pub fn counts(bytes: &[u8], recorded: &[BodyCount]) -> Result<Vec<BodyCount>, String> {
     let mut counts: Vec<BodyCount> = Vec::new();
     let mut last = String::new();
@@ -49,51 +57,51 @@ pub fn counts(bytes: &[u8], recorded: &[BodyCount]) -> Result<Vec<BodyCount>, St
         let cell = |column: usize| cell::undo(row.get(column).unwrap_or_default());
         let body = Body::from_name(cell(0)).ok_or_else(|| format!("`{}` is not a body", cell(0)))?;
         if counts.last().is_none_or(|last| last.body != body) {
-            counts.push(nobody_yet(body, recorded));
+            counts.push(initial_count(body, recorded));
         } else if cell(1) <= last.as_str() {
-            return Err(format!("`{}` behind `{last}`, twice or out of order", cell(1)));
+            return Err(format!("`{}` after `{last}`, repeated or out of order", cell(1)));
         }
         cell(1).clone_into(&mut last);
         if let Some(count) = counts.last_mut() {
-            add(count, cell(2))?;
+            add_vote(count, cell(2))?;
         }
     }
     Ok(counts)
 }
 
-/// The count before the first row of a body.
-fn nobody_yet(body: Body, recorded: &[BodyCount]) -> BodyCount {
+/// Returns a body's count before any rows are added.
+fn initial_count(body: Body, recorded: &[BodyCount]) -> BodyCount {
     let recorded = recorded.iter().find(|count| count.body == body);
     let doubt = recorded.map(|count| count.doubt).unwrap_or_default();
     BodyCount {
-        // How many seats a body has, and who presides over it, no list of votes says.
+        // The rows do not include the number of seats or the Chairperson.
         seats: recorded.and_then(|count| count.seats),
         chairperson: recorded.and_then(|count| count.chairperson),
-        // Of those whose vote is not known, some are known to have been there.
+        // Some members with an unknown vote are known to have been present.
         present: Some(doubt.votes.saturating_sub(doubt.present)),
         doubt: Doubt { votes: 0, ..doubt },
         ..BodyCount::totals(body, 0, 0, 0, 0, 0)
     }
 }
 
-fn add(count: &mut BodyCount, vote: &str) -> Result<(), String> {
-    let one_more = |number: &mut Option<u64>| *number = number.map(|number| number.saturating_add(1));
+fn add_vote(count: &mut BodyCount, vote: &str) -> Result<(), String> {
+    let increment = |number: &mut Option<u64>| *number = number.map(|number| number.saturating_add(1));
     count.total += 1;
     let choice = match vote {
         NO_ROW => return Ok(()),
-        NOT_KNOWN => {
+        UNKNOWN_VOTE => {
             count.doubt.votes += 1;
             return Ok(());
         }
         vote => Choice::from_name(vote).ok_or_else(|| format!("`{vote}` is not a vote"))?,
     };
     if choice != Choice::Absent {
-        one_more(&mut count.present);
+        increment(&mut count.present);
     }
     match choice {
         Choice::For => count.votes_for += 1,
-        Choice::Against => one_more(&mut count.against),
-        Choice::Abstained => one_more(&mut count.abstained),
+        Choice::Against => increment(&mut count.against),
+        Choice::Abstained => increment(&mut count.abstained),
         Choice::DidNotVote | Choice::Absent => {}
     }
     Ok(())

@@ -1,7 +1,8 @@
-//! What Windows does otherwise with files.
+//! Workarounds for Windows file system behaviour.
 //!
-//! It cannot open a folder as a file, so it neither locks nor flushes one. And it does not move or replace what another program has open,
-//! as scanners for viruses and indexers have every new file for a moment. All of this compiles everywhere, and is tested everywhere.
+//! Windows cannot open a folder as a file, so folders cannot be locked or flushed. It also fails to move or replace a
+//! file that another program has open, and virus scanners and indexers briefly open every new file. This module is
+//! compiled and tested on all platforms.
 
 use std::fs::{self, File, OpenOptions};
 use std::path::Path;
@@ -10,51 +11,63 @@ use std::{io, thread};
 
 use crate::digest::sha256;
 
-/// The pauses before a move is tried again, in milliseconds.
-const PAUSES: [u64; 8] = [5, 10, 20, 50, 100, 200, 400, 800];
+/// The delays between retries, in milliseconds.
+const RETRY_DELAYS: [u64; 8] = [5, 10, 20, 50, 100, 200, 400, 800];
 
 /// `ERROR_ACCESS_DENIED`, `ERROR_SHARING_VIOLATION` and `ERROR_LOCK_VIOLATION`.
-const IN_USE: [i32; 3] = [5, 32, 33];
+const IN_USE_ERRORS: [i32; 3] = [5, 32, 33];
 
-/// Moves a file or a folder, once no other program has it open.
+/// Renames a file or folder. On Windows, retries while another program has it open.
+///
+/// # Errors
+///
+/// Returns an error if the rename fails or the file is still in use after about 1.6 seconds.
 pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
-    when_free(|| fs::rename(from, to))
+    retry_if_in_use(|| fs::rename(from, to))
 }
 
-/// Changes a name on the disk; on Windows it waits for programs that have the file open.
-pub(crate) fn when_free(mut change: impl FnMut() -> io::Result<()>) -> io::Result<()> {
-    if cfg!(windows) { again(&PAUSES, change) } else { change() }
+/// Runs a file operation. On Windows, retries while another program has the file open.
+pub(crate) fn retry_if_in_use(mut operation: impl FnMut() -> io::Result<()>) -> io::Result<()> {
+    if cfg!(windows) { retry(&RETRY_DELAYS, operation) } else { operation() }
 }
 
-fn again(pauses: &[u64], mut change: impl FnMut() -> io::Result<()>) -> io::Result<()> {
-    let mut pauses = pauses.iter();
+fn retry(delays: &[u64], mut operation: impl FnMut() -> io::Result<()>) -> io::Result<()> {
+    let mut delays = delays.iter();
     loop {
-        match (change(), pauses.next()) {
-            (Err(error), pause) if error.raw_os_error().is_some_and(|code| IN_USE.contains(&code)) => match pause {
-                Some(pause) => thread::sleep(Duration::from_millis(*pause)),
-                None => {
-                    return Err(io::Error::new(error.kind(), format!("{error}; close the program that has it open")));
+        match (operation(), delays.next()) {
+            (Err(error), delay) if error.raw_os_error().is_some_and(|code| IN_USE_ERRORS.contains(&code)) => {
+                match delay {
+                    Some(delay) => thread::sleep(Duration::from_millis(*delay)),
+                    None => {
+                        return Err(io::Error::new(
+                            error.kind(),
+                            format!("{error}; close the program that has it open"),
+                        ));
+                    }
                 }
-            },
-            (done, _) => return done,
+            }
+            (result, _) => return result,
         }
     }
 }
 
-/// The file that is locked for a folder. It lies among the temporary ones, for a folder with an open file in it cannot be moved, and it stays:
-/// taking it away would let two runs lock two files.
-pub(crate) fn lock_file_of(folder: &Path) -> io::Result<File> {
-    // The folder is away for a moment while another run replaces it; the one above it is not.
-    let whole = std::path::absolute(folder)?;
-    let above = whole.parent().and_then(|above| fs::canonicalize(above).ok());
-    let place = above.zip(whole.file_name()).map_or_else(|| whole.clone(), |(above, name)| above.join(name));
-    let name = format!("saylau-{}.lock", sha256(place.to_string_lossy().to_lowercase().as_bytes()));
+/// Opens the lock file for a folder.
+///
+/// The file is in the temporary directory, because a folder that contains an open file cannot be moved. It is never
+/// deleted, because two runs could then lock different files.
+pub(crate) fn open_lock_file(folder: &Path) -> io::Result<File> {
+    // Canonicalise the parent, because the folder itself is briefly absent while another run replaces it.
+    let absolute = std::path::absolute(folder)?;
+    let parent = absolute.parent().and_then(|parent| fs::canonicalize(parent).ok());
+    let canonical =
+        parent.zip(absolute.file_name()).map_or_else(|| absolute.clone(), |(parent, name)| parent.join(name));
+    let name = format!("saylau-{}.lock", sha256(canonical.to_string_lossy().to_lowercase().as_bytes()));
     OpenOptions::new().write(true).create(true).truncate(false).open(std::env::temp_dir().join(name))
 }
 
-/// Flushes the name of a file that was just moved, by way of the file. That needs the right to write it.
-pub(crate) fn sync_name(file: &Path) -> io::Result<()> {
-    when_free(|| OpenOptions::new().write(true).open(file)?.sync_all())
+/// Flushes the directory entry of a renamed file by syncing the file. Requires write permission.
+pub(crate) fn sync_file_entry(file: &Path) -> io::Result<()> {
+    retry_if_in_use(|| OpenOptions::new().write(true).open(file)?.sync_all())
 }
 
 #[cfg(test)]
@@ -64,33 +77,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_in_use_is_waited_for_and_no_other_error_is() {
-        let tried = |errors: &[i32]| {
+    fn retries_only_in_use_errors() {
+        let run = |errors: &[i32]| {
             let (mut errors, mut tries) = (errors.iter(), 0);
-            let done = again(&[0, 0], || {
+            let result = retry(&[0, 0], || {
                 tries += 1;
                 errors.next().map_or(Ok(()), |code| Err(io::Error::from_raw_os_error(*code)))
             });
-            (tries, done.err().map(|error| error.to_string().ends_with("close the program that has it open")))
+            (tries, result.err().map(|error| error.to_string().ends_with("close the program that has it open")))
         };
-        assert_eq!(tried(&[32, 5]), (3, None));
-        assert_eq!(tried(&[32, 32, 32]), (3, Some(true)));
-        assert_eq!(tried(&[2]), (1, Some(false)));
+        assert_eq!(run(&[32, 5]), (3, None));
+        assert_eq!(run(&[32, 32, 32]), (3, Some(true)));
+        assert_eq!(run(&[2]), (1, Some(false)));
     }
 
     #[test]
-    fn a_folder_has_one_lock_however_it_is_written_and_also_while_it_is_away() {
+    fn lock_is_independent_of_spelling_and_existence() {
         let parent = tempfile::tempdir().unwrap();
         let out = parent.path().join("result");
         fs::create_dir(&out).unwrap();
-        let held = lock_file_of(&out).unwrap();
-        held.try_lock().unwrap();
-        for same in ["RESULT", "result/../result"] {
-            let other = lock_file_of(&parent.path().join(same)).unwrap();
-            assert!(matches!(other.try_lock(), Err(TryLockError::WouldBlock)), "{same}");
+        let lock = open_lock_file(&out).unwrap();
+        lock.try_lock().unwrap();
+        for alias in ["RESULT", "result/../result"] {
+            let other = open_lock_file(&parent.path().join(alias)).unwrap();
+            assert!(matches!(other.try_lock(), Err(TryLockError::WouldBlock)), "{alias}");
         }
         fs::remove_dir(&out).unwrap();
-        assert!(matches!(lock_file_of(&out).unwrap().try_lock(), Err(TryLockError::WouldBlock)));
-        lock_file_of(&parent.path().join("other")).unwrap().try_lock().unwrap();
+        assert!(matches!(open_lock_file(&out).unwrap().try_lock(), Err(TryLockError::WouldBlock)));
+        open_lock_file(&parent.path().join("other")).unwrap().try_lock().unwrap();
     }
 }

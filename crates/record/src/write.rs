@@ -1,8 +1,8 @@
-//! Puts a result on the disk, all of it or none.
+//! Writes a result folder atomically.
 //!
-//! Everything goes into a new folder beside the target, is flushed to the disk, and only then takes the target's name. Whoever
-//! pulls the plug finds the old result, or none, but never half of one; on Linux a former result and the new one change places in one
-//! move.
+//! The files are written to a staging folder next to the target, flushed to disk and then renamed into place. A crash
+//! never leaves a partial result. On Linux, the old and new results are swapped atomically; elsewhere, there is a brief
+//! moment with neither.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -15,22 +15,22 @@ use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder,
 use crate::{digest, signatures};
 use saylau_tally::message::{Message, say};
 
-/// What was written.
+/// A summary of a written result.
 #[derive(Clone, Debug)]
 pub struct Written {
-    /// The folder of the result.
+    /// The result folder.
     pub folder: PathBuf,
     /// The SHA-256 digest of `record.json`.
     pub record_sha256: String,
-    /// The files with their lengths in bytes and their SHA-256 digests.
+    /// The name, size in bytes and SHA-256 digest of each file.
     pub files: Vec<(&'static str, u64, String)>,
 }
 
-/// Takes the bytes of a file piece by piece.
+/// A callback that receives the contents of a file in chunks.
 #[doc(hidden)]
 pub type Pieces<'p> = &'p mut dyn FnMut(&[u8]) -> Result<(), Error>;
 
-/// A file of a result that is made while it is written, for it may be too long to be held.
+/// A file that is generated while it is written, because it may be too large to keep in memory.
 #[doc(hidden)]
 pub struct Streamed<'s> {
     pub name: &'static str,
@@ -39,7 +39,7 @@ pub struct Streamed<'s> {
 }
 
 impl Streamed<'_> {
-    /// Writes the file into a folder, flushes it to the disk and gives its length.
+    /// Writes the file into `folder`, flushes it to disk and returns its size.
     fn write(&self, folder: &Path) -> Result<u64, Error> {
         let path = folder.join(self.name);
         let failed = |source| failed(&path, source);
@@ -54,45 +54,59 @@ impl Streamed<'_> {
 }
 
 impl Bundle {
-    /// Whether writing into `out` replaces a former result; an error where it would be refused.
+    /// Returns `true` if writing to `out` would replace an earlier result or an empty folder.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `out` has no final name component, cannot be read, is a signed result, or contains anything
+    /// other than a result of this kind.
     #[doc(hidden)]
     pub fn replaces(&self, out: &Path) -> Result<bool, Error> {
-        // Whoever stands in a folder that is replaced as a whole would find nothing there any more.
+        // Replacing a path such as `.` would leave the user's shell in a deleted folder.
         if out.file_name().is_none() {
             return Err(Error::NoName { path: out.to_owned() });
         }
-        is_former_result(out, self.form)
+        is_replaceable(out, self.form)
     }
 
-    /// Puts the files into the folder `out`, all of them or none.
+    /// Writes the files to the folder `out` atomically.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if `out` is not a replaceable result, another run writes it concurrently, or an I/O operation
+    /// fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
         self.write_with(out, None)
     }
 
-    /// The same with one more file, which the list of digests names already.
+    /// Like [`write`](Self::write), but adds a streamed file, which must already be in the list of digests.
+    ///
+    /// # Errors
+    ///
+    /// Returns the same errors as [`write`](Self::write), and any error from generating the streamed file.
     #[doc(hidden)]
     pub fn write_with(&self, out: &Path, streamed: Option<&Streamed>) -> Result<Written, Error> {
         let replaces = self.replaces(out)?;
         fs::create_dir_all(parent(out)).map_err(|source| failed(parent(out), source))?;
         let staging = Staging::of(out)?;
-        let fresh = staging.join("result");
-        fs::create_dir(&fresh).map_err(|source| failed(&fresh, source))?;
+        let staged = staging.join("result");
+        fs::create_dir(&staged).map_err(|source| failed(&staged, source))?;
         for (name, bytes) in &self.files {
-            let path = fresh.join(name);
+            let path = staged.join(name);
             write_file(&path, bytes).map_err(|source| failed(&path, source))?;
         }
         let mut files = Vec::new();
         if let Some(streamed) = streamed {
-            files.push((streamed.name, streamed.write(&fresh)?, streamed.sha256.to_owned()));
+            files.push((streamed.name, streamed.write(&staged)?, streamed.sha256.to_owned()));
         }
-        sync_folder(&fresh).map_err(|source| failed(&fresh, source))?;
-        let held = if replaces { hold(out).map_err(|source| overtaken(out, source))? } else { None };
-        // Meanwhile somebody may have signed it.
-        if replaces && !is_former_result(out, self.form)? {
+        sync_folder(&staged).map_err(|source| failed(&staged, source))?;
+        let lock = if replaces { hold(out).map_err(|source| overtaken(out, source))? } else { None };
+        // Check again under the lock, since the result may have been signed in the meantime.
+        if replaces && !is_replaceable(out, self.form)? {
             return Err(Error::Overtaken { path: out.to_owned() });
         }
-        put(&fresh, out, replaces)?;
-        drop(held);
+        put(&staged, out, replaces)?;
+        drop(lock);
         let length = |bytes: &[u8]| u64::try_from(bytes.len()).unwrap_or(u64::MAX);
         files.extend(self.files.iter().map(|(name, bytes)| (*name, length(bytes), digest::sha256(bytes))));
         if streamed.is_some() {
@@ -102,13 +116,14 @@ impl Bundle {
     }
 }
 
-/// Whether `out` is a former result of the same kind that may be replaced; an error where it is anything else that exists.
-fn is_former_result(out: &Path, form: &Form) -> Result<bool, Error> {
-    let refuse = |reason: Message| Err(Error::NotAResult { path: out.to_owned(), name: form.name.clone(), reason });
+/// Returns `true` if `out` is an empty folder or an unsigned result of the same kind, and `false` if it does not exist.
+/// Anything else is an error.
+fn is_replaceable(out: &Path, form: &Form) -> Result<bool, Error> {
+    let reject = |reason: Message| Err(Error::NotAResult { path: out.to_owned(), name: form.name.clone(), reason });
     match fs::symlink_metadata(out) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(false),
         Err(source) => return Err(Error::Read { path: out.to_owned(), source }),
-        Ok(metadata) if !metadata.is_dir() => return refuse(say!("it is not a folder")),
+        Ok(metadata) if !metadata.is_dir() => return reject(say!("it is not a folder")),
         Ok(_) => {}
     }
     let mut empty = true;
@@ -125,21 +140,21 @@ fn is_former_result(out: &Path, form: &Form) -> Result<bool, Error> {
             return Err(Error::Signed { path: out.to_owned(), sha256 });
         }
         if name.to_str().and_then(|name| form.file(name)).is_none() {
-            return refuse(say!("it holds `{}`", name.to_string_lossy()));
+            return reject(say!("it contains `{}`", name.to_string_lossy()));
         }
     }
     match result_file(&out.join(form.key_file)) {
-        Ok(bytes) if is_of_form(&bytes, form) => Ok(true),
-        Ok(_) => refuse(say!("its {} is of another program or of another kind", form.key_file)),
+        Ok(bytes) if has_format(&bytes, form) => Ok(true),
+        Ok(_) => reject(say!("its {} was written by another program or has a different format", form.key_file)),
         Err(Error::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound && empty => Ok(true),
         Err(Error::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => {
-            refuse(say!("it has no {}", form.key_file))
+            reject(say!("it has no {}", form.key_file))
         }
         Err(error) => Err(error),
     }
 }
 
-fn is_of_form(bytes: &[u8], form: &Form) -> bool {
+fn has_format(bytes: &[u8], form: &Form) -> bool {
     serde_json::from_slice::<serde_json::Value>(bytes)
         .is_ok_and(|value| value.get("format").and_then(serde_json::Value::as_str) == Some(form.format))
 }
@@ -149,19 +164,19 @@ mod tests {
     use tempfile::TempDir;
 
     use super::*;
-    use crate::staging::{exchange, flushed, replace};
+    use crate::staging::{exchange, replace, sync_or_roll_back};
 
-    /// A folder with a fresh result that holds the word `new`, and the target `out` with another that holds `old`.
-    fn fresh_and_old() -> (TempDir, Staging, PathBuf, PathBuf) {
+    /// Creates a staged result that contains `new` and a target folder that contains `old`.
+    fn setup() -> (TempDir, Staging, PathBuf, PathBuf) {
         let folder = tempfile::tempdir().unwrap();
         let out = folder.path().join("result");
         let staging = Staging::of(&out).unwrap();
-        let fresh = staging.join("result");
-        for (path, text) in [(&fresh, "new"), (&out, "old")] {
+        let staged = staging.join("result");
+        for (path, text) in [(&staged, "new"), (&out, "old")] {
             fs::create_dir(path).unwrap();
             fs::write(path.join("record.json"), text).unwrap();
         }
-        (folder, staging, fresh, out)
+        (folder, staging, staged, out)
     }
 
     fn names(folder: &TempDir) -> Vec<std::ffi::OsString> {
@@ -170,56 +185,56 @@ mod tests {
         names
     }
 
-    type Way = fn(&Path, &Path) -> Result<(), Error>;
+    type ReplaceFn = fn(&Path, &Path) -> Result<(), Error>;
 
-    /// Both ways of replacing a folder.
-    const WAYS: [Way; 2] = [|fresh, out| put(fresh, out, true), replace];
+    /// The atomic and the two-step method of replacing a folder.
+    const REPLACE_METHODS: [ReplaceFn; 2] = [|staged, out| put(staged, out, true), replace];
 
     #[test]
-    fn a_result_is_replaced_in_one_move_and_in_two_and_nothing_stays_beside_it() {
-        for put in WAYS {
-            let (folder, staging, fresh, out) = fresh_and_old();
+    fn replaces_result_without_leftovers() {
+        for put in REPLACE_METHODS {
+            let (folder, staging, staged, out) = setup();
             fs::create_dir(folder.path().join(".saylau-old-someone")).unwrap();
-            put(&fresh, &out).unwrap();
+            put(&staged, &out).unwrap();
             drop(staging);
             assert_eq!(fs::read_to_string(out.join("record.json")).unwrap(), "new");
-            assert_eq!(names(&folder), [".saylau-old-someone", "result"], "what others left is not touched");
+            assert_eq!(names(&folder), [".saylau-old-someone", "result"], "other runs' folders must be kept");
         }
     }
 
     #[test]
-    fn a_run_that_another_one_overtook_says_so_and_leaves_the_result_alone() {
-        let (folder, staging, fresh, out) = fresh_and_old();
-        // The target was not there when this run looked, and holds a result now.
-        let error = put(&fresh, &out, false).unwrap_err().to_string();
+    fn concurrent_write_is_detected() {
+        let (folder, staging, staged, out) = setup();
+        // The target did not exist when this run checked, but now contains a result.
+        let error = put(&staged, &out, false).unwrap_err().to_string();
         assert!(error.contains("another run wrote") && error.contains("at the same time"), "{error}");
         drop(staging);
         assert_eq!(fs::read_to_string(out.join("record.json")).unwrap(), "old");
         assert_eq!(names(&folder), ["result"]);
-        // The target was there, and another run that cannot swap folders has it moved away for a moment.
-        for put in WAYS {
-            let (_folder, _staging, fresh, out) = fresh_and_old();
+        // The target existed, but another run has moved it aside during a two-step replacement.
+        for put in REPLACE_METHODS {
+            let (_folder, _staging, staged, out) = setup();
             fs::remove_dir_all(&out).unwrap();
-            let error = put(&fresh, &out).unwrap_err().to_string();
+            let error = put(&staged, &out).unwrap_err().to_string();
             assert!(error.contains("at the same time"), "{error}");
         }
     }
 
     #[cfg(target_os = "linux")]
     #[test]
-    fn a_move_that_cannot_be_flushed_is_taken_back() {
-        let (_folder, _staging, fresh, out) = fresh_and_old();
-        put(&fresh, &out, true).unwrap();
+    fn failed_sync_rolls_back() {
+        let (_folder, _staging, staged, out) = setup();
+        put(&staged, &out, true).unwrap();
         let nowhere = out.join("no-folder/result");
-        assert!(flushed(&nowhere, || exchange(&fresh, &out)).is_err());
+        assert!(sync_or_roll_back(&nowhere, || exchange(&staged, &out)).is_err());
         assert_eq!(fs::read_to_string(out.join("record.json")).unwrap(), "old");
     }
 
     #[cfg(target_os = "linux")]
     #[test]
-    fn there_is_no_moment_without_a_result() {
+    fn target_always_exists_during_swap() {
         use std::sync::atomic::{AtomicBool, Ordering};
-        let (_folder, _staging, fresh, out) = fresh_and_old();
+        let (_folder, _staging, staged, out) = setup();
         let done = AtomicBool::new(false);
         let missing = std::thread::scope(|scope| {
             let reader = scope.spawn(|| {
@@ -230,7 +245,7 @@ mod tests {
                 missing
             });
             for _ in 0..2_000 {
-                put(&fresh, &out, true).unwrap();
+                put(&staged, &out, true).unwrap();
             }
             done.store(true, Ordering::Relaxed);
             reader.join().unwrap()

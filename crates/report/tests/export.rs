@@ -392,7 +392,7 @@ fn a_former_export_is_replaced_by_the_same_bytes_and_anything_else_is_left_alone
     fs::write(out.join("letter.txt"), "dear newsroom").unwrap();
     let error = export(&result, &out).unwrap_err();
     assert_eq!(error.code(), "result-not-a-result");
-    assert!(error.to_string().contains("not a former export (it holds `letter.txt`)"), "{error}");
+    assert!(error.to_string().contains("not an earlier export (it contains `letter.txt`)"), "{error}");
     assert_eq!(folder(&out).len(), 6);
     // Neither takes the place of the other.
     fs::remove_file(out.join("letter.txt")).unwrap();

@@ -250,11 +250,11 @@ fn a_record_that_contradicts_its_own_root_is_found_by_a_proof() {
 fn what_is_not_there_or_stands_several_times_is_said() {
     let made = Made::of(&majilis_2004());
     let error = made.prove(&wanted("lists", "AKM-9")).unwrap_err().to_string();
-    assert!(error.contains("no row of contest `lists`, station `AKM-9`"), "{error}");
+    assert!(error.contains("no row for contest `lists`, station `AKM-9`"), "{error}");
     let sample = constituencies();
     let all = Wanted { contest: Some(with_papers(&sample).contest.clone()), ..Wanted::default() };
     let error = Made::of(&sample).prove(&all).unwrap_err().to_string();
-    assert!(error.contains("name one with --contest and --constituency"), "{error}");
+    assert!(error.contains("select one with --contest and --constituency"), "{error}");
 }
 
 #[test]

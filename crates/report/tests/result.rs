@@ -231,7 +231,7 @@ fn a_folder_of_another_program_is_left_alone() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("record.json"), "{\"format\":\"diary\"}").unwrap();
     let error = write(folder.path(), &majilis_2004().certification()).unwrap_err().to_string();
-    assert!(error.contains("of another program"), "{error}");
+    assert!(error.contains("written by another program"), "{error}");
 }
 
 #[test]
@@ -551,7 +551,7 @@ fn a_number_no_record_can_hold_is_refused_before_anything_is_written() {
         error.starts_with("the sum of votes for `otan` in contest `lists`, constituency `nation`, is 90071992"),
         "{error}"
     );
-    assert!(error.contains("no number above 9007199254740991"), "{error}");
+    assert!(error.contains("largest number allowed in a result is 9007199254740991"), "{error}");
     assert!(!out.exists());
     let mut sample = majilis_2004();
     sample.counts[0].stations[3].count = Count::of_station(vec![0; 10], [(Account::Invalid, u64::MAX / 2)]);
