@@ -313,17 +313,17 @@ fn the_guards_of_the_command_hold_for_the_library() {
         (Election::stored(other()), "this is not a folder"),
         (of().voters(90), "100 ballots but only 90 voters"),
         (of().option("seats", 3), "does not use --seats"),
-        (of().option("seats", "many"), "--seats does not take “many”"),
-        (of().option("colour", "red"), "no option “colour”"),
+        (of().option("seats", "many"), "--seats does not accept “many”"),
+        (of().option("colour", "red"), "unknown option “colour”"),
         (of().option("batch", true), "--batch needs --rule instant-runoff"),
-        (of().option("accept", "ballot-repeated"), "only together with --reason"),
+        (of().option("accept", "ballot-repeated"), "can only be used with --reason"),
         (of().option("round", 2).second_round(other()), "--round 2"),
-        (of().option("profile", "uk-commons").option("column", "choice=1"), "--profile says"),
+        (of().option("profile", "uk-commons").option("column", "choice=1"), "--profile already defines"),
         (of().option("candidates", "Cargo.toml"), "Cargo.toml"),
         (of().candidates(Input::bytes("a.csv", "name\nAsh\n")), "two inputs are called a.csv"),
         (of().candidates(Input::path("a.csv")), "two inputs are called a.csv"),
-        (president().ballots(Input::bytes("../a.csv", TIE)), "is no name for an input"),
-        (Election::new(Kind::Custom, date(2005, 12, 4)).ballots(other()), "say what is elected"),
+        (president().ballots(Input::bytes("../a.csv", TIE)), "is not a valid input name"),
+        (Election::new(Kind::Custom, date(2005, 12, 4)).ballots(other()), "specify what is elected"),
         (
             Election::new(Kind::Referendum, date(2005, 12, 4))
                 .ballots(Input::bytes("a.csv", "ballot,choice\n1,yes\n2,no\n3,yes\n")),
@@ -342,7 +342,7 @@ fn every_option_of_the_command_about_the_election_is_one_of_the_library() {
     let options = command.find_subcommand("certify").unwrap().get_arguments().filter_map(|option| option.get_long());
     for option in options.filter(|option| !about_output.contains(option)) {
         let error = president().option(option, "1").certify().unwrap_err().to_string();
-        assert!(!error.contains("has no option"), "{error}");
+        assert!(!error.contains("unknown option"), "{error}");
     }
 }
 

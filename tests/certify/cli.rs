@@ -450,7 +450,7 @@ fn an_example_is_written_once_and_the_commands_that_name_it_work() {
         assert_eq!(run.code, Some(0), "{next}: {}", run.stderr);
         let again = typed(example);
         assert_eq!(again.code, Some(2), "{}", again.stdout);
-        assert!(again.stderr.contains("exists already, and nothing is overwritten"), "{}", again.stderr);
+        assert!(again.stderr.contains("already exists and will not be overwritten"), "{}", again.stderr);
     }
 }
 

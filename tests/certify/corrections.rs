@@ -182,7 +182,7 @@ fn a_correction_does_not_tell_what_a_merged_row_hides() {
     let certify = [Path::new("certify"), &election, Path::new("--out"), &out, Path::new("--merge-small")];
     let run = saylau(certify);
     assert_eq!(run.code, Some(2), "{}", run.stderr);
-    assert!(run.stderr.contains("line 2 of the corrections tells them: nothing was written"), "{}", run.stderr);
+    assert!(run.stderr.contains("line 2 of the corrections reveals them, so nothing was written"), "{}", run.stderr);
     assert!(!out.exists());
     assert_eq!(saylau(&certify[..4]).code, Some(0));
 }

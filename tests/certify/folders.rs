@@ -60,8 +60,11 @@ fn a_folder_in_which_somebody_has_worked_stays_and_the_advice_works() {
 fn a_folder_with_an_input_or_with_the_proof_of_another_result_stays() {
     let desk = Desk::new();
     desk.save("b.csv", ballots(5, 3)).said(&format!("certify b.csv {CLUB} --out o"));
-    assert!(desk.ends(2, &format!("certify o-election/b.csv {PRESIDENT} --out o")).contains("lies in o-election"));
-    assert!(desk.ends(2, &format!("certify b.csv {PRESIDENT} --out o-result")).contains("proves the result in o "));
+    assert!(desk.ends(2, &format!("certify o-election/b.csv {PRESIDENT} --out o")).contains("is inside o-election"));
+    assert!(
+        desk.ends(2, &format!("certify b.csv {PRESIDENT} --out o-result"))
+            .contains("is needed to verify the result in o ")
+    );
     desk.said("verify o --inputs o-election");
 }
 

@@ -158,11 +158,11 @@ fn options_that_the_rule_would_ignore_are_refused() {
     let place = Place::of_runoff(|toml| toml);
     for (options, said) in [
         ("--rule stv --seats 2", "add --method scotland or --method portland"),
-        ("--rule stv --method scotland", "say how many seats there are"),
+        ("--rule stv --method scotland", "specify the number of seats"),
         ("--rule stv --method portland --seats 2 --batch", "--rule stv does not use --batch"),
         ("--rule instant-runoff --seats 2", "instant runoff fills one seat"),
         ("--rule plurality --seats 1 --until-two", "--until-two needs --rule instant-runoff"),
-        ("--rule party-list --seats 3 --method scotland", "this method belongs to --rule stv"),
+        ("--rule party-list --seats 3 --method scotland", "this method requires --rule stv"),
         ("--rule plurality --seats 1 --format rctab", "--format rctab needs"),
     ] {
         place.refuses(&format!("tally @ballots.csv --date 2024-06-09 {options}"), 2, said);

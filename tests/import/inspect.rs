@@ -292,7 +292,7 @@ fn nothing_that_exists_is_overwritten() {
     let toml = fs::read_to_string(folder.join("election.toml")).unwrap();
     let refused = again();
     assert_eq!(refused.code, Some(2));
-    assert!(refused.stderr.contains("exists already"), "{}", refused.stderr);
+    assert!(refused.stderr.contains("already exists"), "{}", refused.stderr);
     assert_eq!(fs::read_to_string(folder.join("election.toml")).unwrap(), toml);
     // Another file of the same name stays, and nothing is left behind.
     fs::remove_file(folder.join("election.toml")).unwrap();

@@ -408,7 +408,7 @@ fn no_result_names_a_voter_and_the_folder_that_does_is_said_to_be_private() {
         fs::set_permissions(given.0.path().join("b.csv"), fs::Permissions::from_mode(0o600)).unwrap();
         || fs::metadata(given.0.path().join("o-election/b.csv")).unwrap().permissions().mode() & 0o777
     };
-    given.ends(0, &["b.csv", PRESIDENT], &["Ash is elected", "not for publishing"]);
+    given.ends(0, &["b.csv", PRESIDENT], &["Ash is elected", "do not publish it"]);
     for file in ["record.json", "results.csv", "findings.csv", "report.html"] {
         assert!(!given.read(&format!("o/{file}")).contains("@club"), "{file}");
     }

@@ -319,7 +319,7 @@ fn a_mistake_in_an_option_names_the_option() {
     let listed = Election::of(&LISTS, ballots).and("--candidates=c.csv", "name,registered\nAsh,0\nElm,1\n");
     for (election, options, text) in [
         (runoff(table), &["--second-date=1998-12-01"][..], "--second-date 1998-12-01 is before --date 1999-01-10"),
-        (runoff("station,Ash,Elm\n1,10,2\n2,7,1\n"), &["--second-date=1999-01-24"], "leave out --second-round"),
+        (runoff("station,Ash,Elm\n1,10,2\n2,7,1\n"), &["--second-date=1999-01-24"], "remove --second-round"),
         (Election::of(&SHARES, table), &["--threshold=120"], "`--threshold 120`: a share cannot be more"),
         (Election::of(&MAJORITY, ballots), &["--threshold=half"], "`--threshold half`: "),
         (Election::of(&[LISTS[0], "--date=2027-01-10"], ballots), &[], "set --kind kurultai-list, or"),

@@ -81,7 +81,7 @@ fn a_small_station_that_comes_late_is_not_told_by_its_neighbours_published_befor
     let rows = "001,90,1,50,39\n002,2,0,1,1\n003,90,1,39,50\n";
     let run = merged(&village(&scratch, "late", "", rows), &night);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
-    assert!(run.stderr.contains("how station `002` voted") && run.stderr.contains("came after"), "{}", run.stderr);
+    assert!(run.stderr.contains("how station `002` voted") && run.stderr.contains("arrived after"), "{}", run.stderr);
     // In another folder nothing is replaced, and whoever has both results is told.
     let digest = saylau_record::digest::sha256(&fs::read(night.join("record.json")).unwrap());
     let late = village(&scratch, "late", "", rows);

@@ -1,4 +1,4 @@
-//! An election that is counted and decided, before anybody knows whether it has a result.
+//! Counts an election and applies the law, before checking whether the result can be certified.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -10,237 +10,277 @@ use saylau_record::certification::Certification;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::default_out::{is_free_for_draft, is_free_for_folder, name_of_sum};
-use crate::drafted_folder::{DraftedFolder, Stamps, place_beside, result_of};
+use crate::default_out::{aggregate_folder_name, check_out_for_draft, check_out_for_folder};
+use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
-use crate::history::{History, is_amended};
+use crate::history::{History, is_amendable};
 use crate::paths::{result_beside, without_endings};
-use crate::planned::Given;
-use crate::replaced::Succession;
-use crate::{Decided, Election, Error, Planned, Reading, guards, replaced};
+use crate::planned::ResolvedElection;
+use crate::succession::Succession;
+use crate::{Decided, Election, Error, Planned, Reading, guards, succession};
 
-/// An election with its count, and what the law makes of it.
+/// An election that has been counted and decided, but not yet certified.
 pub struct Counted {
     /// The count and the outcomes.
     pub decided: Arc<Decided>,
-    /// How the files were read; nothing is said of those that a folder had already.
+    /// How the input files were interpreted. Files that were already in the election folder are not described.
     pub reading: Reading,
     pub(crate) origin: Origin,
     pub(crate) is_provisional: bool,
     pub(crate) merges_small: bool,
 }
 
-/// What an election was made of.
+/// The source of an election's definition and input files.
 pub(crate) enum Origin {
-    /// Its folder, as it is.
+    /// An existing election folder, used unchanged.
     Stored(InputPath),
-    /// Its folder on disk, and what is added to it. The stamps are from before the count.
-    Continued(PathBuf, Planned, Stamps),
-    /// Files, after the first of which its result is called. It has no folder on disk yet.
+    /// An existing election folder on disk, with additions. The stamps were taken before the count.
+    Amended(PathBuf, Planned, Stamps),
+    /// An election that has no folder on disk yet. The path is that of the first input, which the result is named
+    /// after.
     Drafted(PathBuf, Planned, Stamps),
 }
 
 impl Election {
     /// Counts the votes and applies the law.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, an input cannot be read or is ambiguous, or the law cannot be applied
+    /// to the count.
     #[doc(hidden)]
     pub fn count(&self) -> Result<Counted, Error> {
-        self.count_given(&self.given()?)
+        self.count_resolved(&self.resolve()?)
     }
 
-    /// The same for a result that will be written to `out`, or else beside the first file. Long files are copied for the
-    /// election's folder while they are counted.
+    /// Like [`count`](Self::count), for a result that will be written to `out`, or next to the first input if `out` is
+    /// `None`. Large files are copied for the election folder while they are being counted.
+    ///
+    /// # Errors
+    ///
+    /// Returns the same errors as [`count`](Self::count).
     #[doc(hidden)]
     pub fn count_to_write(&self, out: Option<&Path>) -> Result<Counted, Error> {
-        let given = self.given()?;
-        let beside = out.or(given.files.first().map(|first| &**first)).filter(|_| matches!(given.folder(), Ok(None)));
-        let Some(beside) = beside else { return self.count_given(&given) };
-        let folder = beside.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("."));
-        self.count_given(&self.given_in(given.store.clone().copying_to(folder.to_owned()))?)
+        let resolved = self.resolve()?;
+        let anchor = out
+            .or(resolved.files.first().map(|first| &**first))
+            .filter(|_| matches!(resolved.election_folder(), Ok(None)));
+        let Some(anchor) = anchor else { return self.count_resolved(&resolved) };
+        let folder = anchor.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("."));
+        self.count_resolved(&self.resolve_in(resolved.store.clone().copying_to(folder.to_owned()))?)
     }
 
-    fn count_given(&self, given: &Given) -> Result<Counted, Error> {
-        let (decided, reading, origin) = match given.folder()? {
-            Some(folder) if given.is_said() => given.of_continued(folder)?,
-            Some(folder) => given.of_stored(folder)?,
-            None => given.of_files()?,
+    fn count_resolved(&self, resolved: &ResolvedElection) -> Result<Counted, Error> {
+        let (decided, reading, origin) = match resolved.election_folder()? {
+            Some(folder) if resolved.has_options() => resolved.decide_amended(folder)?,
+            Some(folder) => resolved.decide_stored(folder)?,
+            None => resolved.decide_drafted()?,
         };
         let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small);
         let counted = Counted { decided: Arc::new(decided), reading, origin, is_provisional, merges_small };
-        if merges_small && counted.decided.loaded.min_ballots.iter().all(|bound| *bound == 0) {
-            let unbound = say!(
-                "--merge-small needs the bound: write [secrecy] with min_ballots = 10, or another number, into election.toml"
+        if merges_small && counted.decided.loaded.min_ballots.iter().all(|min_ballots| *min_ballots == 0) {
+            let message = say!(
+                "--merge-small needs a minimum number of ballots: add min_ballots = 10, or another number, under [secrecy] in election.toml"
             );
-            return Err(counted.refused(Error::from(unbound).needing_toml(true)).with_reading(counted.reading));
+            return Err(counted.adapt_error(Error::from(message).with_needs_toml(true)).with_reading(counted.reading));
         }
         Ok(counted)
     }
 
-    pub(crate) fn reading(&self) -> Result<Reading, Error> {
-        let given = self.given()?;
-        if given.folder()?.is_some() {
+    pub(crate) fn read_inputs(&self) -> Result<Reading, Error> {
+        let resolved = self.resolve()?;
+        if resolved.election_folder()?.is_some() {
             return self.count().map(|counted| counted.reading);
         }
-        let decides = guards::has_rule_and_day(&self.settings.choices).is_ok();
-        let mut plan = given.plan(if decides { Purpose::Outcome } else { Purpose::Sums }, Digests::Unseen)?.plan;
+        let can_decide = guards::has_rule_and_day(&self.settings.choices).is_ok();
+        let mut plan = resolved.plan(if can_decide { Purpose::Outcome } else { Purpose::Sums }, Digests::Unseen)?.plan;
         let reading = Reading::of(&plan);
-        plan.take_count().map_err(|error| Error::from(error).of_a_draft())?;
+        plan.take_count().map_err(|error| Error::from(error).for_unsaved_draft())?;
         Ok(reading)
     }
 }
 
-impl Given<'_> {
-    /// The election's folder, where that is what is given. One path that is no file, and of which nothing is said, has to be one.
-    fn folder(&self) -> Result<Option<&InputPath>, Error> {
+impl ResolvedElection<'_> {
+    /// Returns the election folder, or `None` if the inputs are plain files. A single path that is not a file is
+    /// assumed to be an election folder if no options are set.
+    fn election_folder(&self) -> Result<Option<&InputPath>, Error> {
         match (self.files.iter().find(|path| path.join(TOML).exists()), &self.files[..]) {
-            (Some(folder), _) if !guards::adds_to_a_folder(self) => {
+            (Some(folder), _) if !guards::can_amend_folder(self) => {
                 let folder = folder.display();
-                Err(say!("{folder} is an election's folder, and its election.toml says what is elected and how its files are read; certify it by itself, or name the files in it").into())
+                Err(say!("{folder} is an election folder, so its election.toml defines what is elected and how the files are read; certify the folder without other files or options, or pass the files in it instead").into())
             }
-            (None, [only]) if self.settings.is_stored || !(self.is_said() || only.is_file()) => Ok(Some(only)),
+            (None, [only]) if self.settings.is_stored || !(self.has_options() || only.is_file()) => Ok(Some(only)),
             (stored, _) => Ok(stored),
         }
     }
 
-    fn of_stored(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
+    fn decide_stored(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
         let decided = Decided::of_folder(folder, self.edition, &self.options())?;
-        // Somebody may have added lines to the folder's own table of corrections.
-        if !self.settings.is_provisional && replaced::in_folder(folder, &decided.loaded, false)?.is_some() {
-            return self.of_continued(folder);
+        // The user may have added rows to the folder's corrections table.
+        if !self.settings.is_provisional && succession::find_for_folder(folder, &decided.loaded, false)?.is_some() {
+            return self.decide_amended(folder);
         }
-        let reading = Reading::of_stored(&decided.loaded);
+        let reading = Reading::from_loaded(&decided.loaded);
         Ok((decided, reading, Origin::Stored(folder.clone())))
     }
 
-    /// Takes the count of a plan, in which the result is named that `replaced` finds for it.
+    /// Takes the count out of `planned`. If `find_succession` finds earlier results, first updates the plan to refer to
+    /// them.
     fn take_count(
         &self,
         planned: &mut Planned,
-        replaced: impl FnOnce(&Loaded) -> Result<Option<Succession>, Error>,
+        find_succession: impl FnOnce(&Loaded) -> Result<Option<Succession>, Error>,
     ) -> Result<Loaded, Error> {
         let loaded = planned.plan.take_count()?;
-        replaced(&loaded)?.map_or(Ok(loaded), |succession| self.following(planned, &succession))
+        find_succession(&loaded)?.map_or(Ok(loaded), |succession| self.apply_succession(planned, &succession))
     }
 
-    fn of_continued(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
-        let before = Stamps::of_inputs(self);
-        let mut planned = self.continued(folder)?;
+    fn decide_amended(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
+        let stamps = Stamps::from_inputs(self);
+        let mut planned = self.plan_amendment(folder)?;
         guards::has_every_day(&planned.plan)?;
         let reading = Reading::of(&planned.plan);
-        let loaded = self.take_count(&mut planned, |loaded| replaced::in_folder(folder, loaded, true));
-        let origin = if folder.is_on_disk() { Origin::Continued } else { Origin::Drafted };
+        let loaded = self.take_count(&mut planned, |loaded| succession::find_for_folder(folder, loaded, true));
+        let origin = if folder.is_on_disk() { Origin::Amended } else { Origin::Drafted };
         match loaded.and_then(|loaded| Decided::of_loaded(folder, loaded, self.edition)) {
-            Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), planned, before))),
+            Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), planned, stamps))),
             Err(error) => Err(error.with_reading(reading)),
         }
     }
 
-    fn of_files(&self) -> Result<(Decided, Reading, Origin), Error> {
+    fn decide_drafted(&self) -> Result<(Decided, Reading, Origin), Error> {
         let has_results = self.has_results();
-        if !self.settings.elects() && !has_results {
+        if !self.settings.has_kind_or_rule() && !has_results {
             return Err(say!(
-                "say what is elected and when, as in --kind president --date 1999-01-10, or name a --rule; an election.toml is certified by naming its folder"
+                "specify what is elected and when, as in --kind president --date 1999-01-10, or choose a --rule; to certify an election.toml, pass its folder"
             )
             .into());
         }
         if !has_results {
             guards::has_rule_and_day(&self.settings.choices)?;
         }
-        let before = Stamps::of_inputs(self);
+        let stamps = Stamps::from_inputs(self);
         let mut planned = self.plan(Purpose::Result, Digests::Wanted)?;
         guards::has_every_day(&planned.plan)?;
-        guards::has_voters_for_its_quorum(self, &planned.plan)?;
+        guards::require_voters_for_quorum(self, &planned.plan)?;
         guards::is_complete(&planned.plan.draft)?;
         let reading = Reading::of(&planned.plan);
-        let loaded = self.take_count(&mut planned, |loaded| Ok(replaced::beside_files(&self.files[0], loaded)));
-        // There is no folder yet that an error could point into.
+        let loaded = self.take_count(&mut planned, |loaded| Ok(succession::find_for_files(&self.files[0], loaded)));
+        // The election folder does not exist yet, so errors must not refer to it.
         match loaded.and_then(|loaded| Decided::of_loaded(Path::new(""), loaded, self.edition)) {
-            Ok(decided) => Ok((decided, reading, Origin::Drafted(self.files[0].to_path_buf(), planned, before))),
-            Err(error) => Err(error.of_a_draft().with_reading(reading)),
+            Ok(decided) => Ok((decided, reading, Origin::Drafted(self.files[0].to_path_buf(), planned, stamps))),
+            Err(error) => Err(error.for_unsaved_draft().with_reading(reading)),
         }
     }
 }
 
 impl Counted {
-    /// What a result would be made of.
+    /// Returns the data from which the result's documents are generated.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the edition of the law cannot be serialised for the record.
     pub fn certification(&self) -> Result<Certification<'_>, Error> {
         Ok(Certification { merge_small: self.merges_small, ..self.decided.certification(self.is_provisional)? })
     }
 
-    /// Whether findings or open questions stand against its result.
+    /// Returns `true` if blocking findings or open questions prevent certification. Always `false` for a provisional
+    /// result.
+    ///
+    /// # Errors
+    ///
+    /// Returns the same errors as [`certification`](Self::certification).
     pub fn is_undecided(&self) -> Result<bool, Error> {
         Ok(!self.is_provisional && !self.certification()?.can_be_certified())
     }
 
-    /// The plan of an election that has no folder yet.
+    /// Returns the plan if the election has no folder on disk yet.
     pub fn drafted(&self) -> Option<&Planned> {
         if let Origin::Drafted(_, planned, _) = &self.origin { Some(planned) } else { None }
     }
 
-    /// Where its folder is, or will be beside the result in `out`.
+    /// Returns the path of the election folder. For a drafted election, this is where it will be created, next to
+    /// `out`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the election is drafted and `out` has no file name.
     pub fn folder(&self, out: &Path) -> Result<PathBuf, Error> {
         match &self.origin {
             Origin::Stored(folder) => Ok(folder.to_path_buf()),
-            Origin::Continued(folder, ..) => Ok(folder.clone()),
-            Origin::Drafted(..) => place_beside(out),
+            Origin::Amended(folder, ..) => Ok(folder.clone()),
+            Origin::Drafted(..) => election_folder_path(out),
         }
     }
 
-    /// Where the result goes if nobody names a folder. It replaces only an earlier one of the same election.
+    /// Returns the default output folder for the result.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if that folder already contains the result of a different election, or if no name can be
+    /// derived for it.
     pub fn default_out(&self) -> Result<PathBuf, Error> {
         let election = self.decided.election();
         if let Origin::Drafted(first, planned, _) = &self.origin {
             if planned.plan.has_lower_commissions() {
-                let out = first.with_file_name(name_of_sum(election));
-                return is_free_for_folder(&out, election).map(|()| out);
+                let out = first.with_file_name(aggregate_folder_name(election));
+                return check_out_for_folder(&out, election).map(|()| out);
             }
             let out = result_beside(&without_endings(first));
-            return is_free_for_draft(&out, election, &planned.plan.draft, first).map(|()| out);
+            return check_out_for_draft(&out, election, &planned.plan.draft, first).map(|()| out);
         }
-        let out = result_of(&self.folder(Path::new(""))?);
-        is_free_for_folder(&out, election).map(|()| out)
+        let out = default_result_path(&self.folder(Path::new(""))?);
+        check_out_for_folder(&out, election).map(|()| out)
     }
 
-    /// Writes the folder of a drafted election that gets no result in `out`, so that a person can go on in it. Gives the folder.
+    /// Writes the folder of a drafted election that could not be certified, so that the user can edit it and try again.
+    /// `out` is where the result would have been written. Returns the path of the election folder.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the folder cannot be written, if it would overwrite other files or manual edits, or if an
+    /// input changed during the count.
     pub fn keep_undecided(&self, out: &Path) -> Result<PathBuf, Error> {
         match &self.origin {
-            Origin::Drafted(_, planned, before) => DraftedFolder::new(planned, self, before, out)?.keep_undecided(),
+            Origin::Drafted(_, planned, stamps) => DraftedFolder::new(planned, self, stamps, out)?.commit_undecided(),
             _ => self.folder(out),
         }
     }
 
-    /// The folder that it was read from, on disk or not.
-    pub(crate) fn stored(&self) -> Option<InputPath> {
+    /// Returns the election folder that was read, on disk or in memory, if any.
+    pub(crate) fn stored_folder(&self) -> Option<InputPath> {
         match &self.origin {
             Origin::Stored(folder) => Some(folder.clone()),
-            Origin::Continued(path, planned, _) | Origin::Drafted(path, planned, _) => {
+            Origin::Amended(path, planned, _) | Origin::Drafted(path, planned, _) => {
                 Some(planned.store.at(path)).filter(|path| path.join(TOML).is_file())
             }
         }
     }
 
-    /// The names of the files that adding to an election may replace.
-    pub(crate) fn amended(&self) -> impl Iterator<Item = &str> {
-        self.decided.loaded.sources.iter().filter(|source| is_amended(source)).map(|source| source.path.as_str())
+    /// Returns the names of the files that amending the election may overwrite.
+    pub(crate) fn amendable_files(&self) -> impl Iterator<Item = &str> {
+        self.decided.loaded.sources.iter().filter(|source| is_amendable(source)).map(|source| source.path.as_str())
     }
 
-    /// A history with the state in which the folder was found, and the one that was counted.
-    pub(crate) fn history_after(&self, mut history: History) -> Result<History, Error> {
+    /// Adds the folder's original state and the counted state to `history`.
+    pub(crate) fn extend_history(&self, mut history: History) -> Result<History, Error> {
         let loaded = &self.decided.loaded;
         match &self.origin {
             Origin::Stored(folder) => history.add_counted(loaded, |name| Some(folder.join(name))),
-            Origin::Continued(_, planned, _) | Origin::Drafted(_, planned, _) => {
-                if let Some(folder) = self.stored() {
-                    history.keep(&folder, self.amended())?;
+            Origin::Amended(_, planned, _) | Origin::Drafted(_, planned, _) => {
+                if let Some(folder) = self.stored_folder() {
+                    history.snapshot(&folder, self.amendable_files())?;
                 }
                 let files = planned.files();
-                history.add_counted(loaded, |name| Some(files.iter().find(|(_, own)| own == name)?.0.clone()));
+                history
+                    .add_counted(loaded, |name| Some(files.iter().find(|(_, file_name)| file_name == name)?.0.clone()));
             }
         }
         Ok(history)
     }
 
-    /// An error that sends nobody to an `election.toml` that is not there.
-    pub(crate) fn refused(&self, error: Error) -> Error {
-        if self.drafted().is_some() { error.of_a_draft() } else { error }
+    /// Adapts `error` so that it does not refer to an `election.toml` that has not been written.
+    pub(crate) fn adapt_error(&self, error: Error) -> Error {
+        if self.drafted().is_some() { error.for_unsaved_draft() } else { error }
     }
 }

@@ -1,4 +1,4 @@
-//! An election read and decided: what `certify` writes and `verify` compares with.
+//! Applies the law to a loaded election. `certify` writes the outcome, and `verify` compares a result with it.
 
 use std::ops::Deref;
 use std::path::Path;
@@ -16,7 +16,7 @@ use saylau_words::render_law_error;
 
 use crate::Error;
 
-/// A decided election whose errors are worded for the user.
+/// A wrapper around [`saylau_ingest::Decided`] that returns user-facing errors.
 pub struct Decided(saylau_ingest::Decided);
 
 impl Deref for Decided {
@@ -34,61 +34,81 @@ impl AsRef<[ContestCount]> for Decided {
 }
 
 impl Decided {
-    /// Reads the folder and decides every contest by the edition named, else by the one in force on the day of the election.
+    /// Loads an election folder and decides every contest under `edition`. If `edition` is `None`, uses the edition
+    /// that the folder specifies or the one in force on election day.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the folder cannot be loaded, or if [`of_loaded`](Self::of_loaded) fails.
     pub fn of_folder(folder: &InputPath, edition: Option<&'static Edition>, options: &Options) -> Result<Self, Error> {
         let loaded = load_folder(folder, options).map_err(|error| error.in_folder(folder))?;
         Self::of_loaded(folder, loaded, edition)
     }
 
-    /// The same for an election that is read already; errors point into the folder.
+    /// Like [`of_folder`](Self::of_folder), for an election that is already loaded. `folder` is only used to report
+    /// errors.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if no edition of the law applies, the previous result is invalid, a sum overflows, or the law
+    /// cannot be applied to the count.
     pub fn of_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
-        let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition(&loaded.election))?;
+        let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition_error(&loaded.election))?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
-            let wrong = |reason: Message| Error::from(say!("{}: {reason}", folder.join(path).display()));
-            Previous::of(bytes, &loaded.election).map_err(wrong)
+            let invalid = |reason: Message| Error::from(say!("{}: {reason}", folder.join(path).display()));
+            Previous::of(bytes, &loaded.election).map_err(invalid)
         });
         let previous = previous.transpose()?;
         match saylau_ingest::Decided::new(loaded, edition, previous)? {
             (decided, None) => Ok(Self(decided)),
-            (decided, Some(error)) => Err(law_error(&error, folder).after(Self(decided), folder)),
+            (decided, Some(error)) => Err(law_error(&error, folder).with_undecidable(Self(decided), folder)),
         }
     }
 
-    /// The certification, or the provisional result.
+    /// Returns the data from which a certified or provisional result is generated.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the edition of the law cannot be serialised for the record.
     pub fn certification(&self, provisional: bool) -> Result<Certification<'_>, Error> {
         Ok(self.0.certification(provisional)?)
     }
 }
 
-/// Words an error of the law. Without a `folder` there are only files and options, and the user does not know the names
-/// of the contests.
+/// Converts a [`law::Error`] into a user-facing error. If `folder` is empty, the user passed only files and options and
+/// does not know the contest IDs.
 fn law_error(error: &law::Error, folder: &Path) -> Error {
     let has_folder = !folder.as_os_str().is_empty();
     match error {
         law::Error::SecondRoundNotCalled { constituency, .. } if !has_folder && *constituency == Id::nation() => {
-            say!("the first round leads to no runoff; leave out --second-round and --second-date").into()
+            say!("the first round does not lead to a runoff; remove --second-round and --second-date").into()
         }
         law::Error::SecondRoundNotCalled { constituency, .. } if !has_folder => {
-            say!("the first round leads to no runoff in “{constituency}”; take its rows out of the second round").into()
+            say!("the first round does not lead to a runoff in “{constituency}”; remove that constituency's rows from the second round").into()
         }
         _ => {
-            let place = if has_folder { folder.join("election.toml").display().to_string() } else { String::new() };
-            let message = Message::in_each_language(|language| render_law_error(error, &place, language));
-            Error::from(message).needing_toml(error.is_in_definition())
+            let location = if has_folder { folder.join("election.toml").display().to_string() } else { String::new() };
+            let message = Message::in_each_language(|language| render_law_error(error, &location, language));
+            Error::from(message).with_needs_toml(error.is_in_definition())
         }
     }
 }
 
-fn no_edition(election: &Election) -> Error {
+fn no_edition_error(election: &Election) -> Error {
     let first = Edition::all().first().map_or("", Edition::name);
     let date = election.date;
-    say!("Saylau has no law that was in force on {date}; name one with --law, such as --law {first}").into()
+    say!("no known edition of the law was in force on {date}; choose one with --law, such as --law {first}").into()
 }
 
-/// The edition a person names, or an error that lists those there are.
+/// Looks up an edition of the law by name.
+///
+/// # Errors
+///
+/// Returns an error listing the known editions if `name` matches none of them.
 pub fn edition_named(name: &str) -> Result<&'static Edition, Error> {
     Edition::named(name).ok_or_else(|| {
         let known: Vec<&str> = Edition::all().iter().map(Edition::name).collect();
-        say!("Saylau has no law called `{name}`; name one of {}, or a date such as 2004-09-19", known.join(", ")).into()
+        say!("unknown edition of the law `{name}`; use one of {}, or a date such as 2004-09-19", known.join(", "))
+            .into()
     })
 }

@@ -1,4 +1,4 @@
-//! A result whose folder nobody named replaces only an earlier one of the same election.
+//! Ensures that the default output folder is only overwritten by a result of the same election.
 
 use std::collections::HashSet;
 use std::mem::discriminant;
@@ -11,45 +11,48 @@ use saylau_tally::message::say;
 use saylau_tally::text::Language;
 
 use crate::Error;
-use crate::drafted_folder::place_beside;
+use crate::drafted_folder::election_folder_path;
 
-/// Refuses where `out` has the result of an election of another day or with none of these contests.
-pub(crate) fn is_free_for_folder(out: &Path, election: &Election) -> Result<(), Error> {
-    is_free(out, |former| is_the_same(&former.election, election))
+/// Returns an error if `out` contains the result of an election with a different date or no contest in common.
+pub(crate) fn check_out_for_folder(out: &Path, election: &Election) -> Result<(), Error> {
+    check_replaceable(out, |existing| is_same_election(&existing.election, election))
 }
 
-/// The same for a draft, which must also be of the same kinds and have the file that `out` is called after.
-pub(crate) fn is_free_for_draft(out: &Path, election: &Election, draft: &Draft, first: &Path) -> Result<(), Error> {
+/// Like [`check_out_for_folder`], for a drafted election. An existing result must also have the same kinds of contest
+/// and include `first`, the input that `out` is named after.
+pub(crate) fn check_out_for_draft(out: &Path, election: &Election, draft: &Draft, first: &Path) -> Result<(), Error> {
     let kinds = |election: &Election| -> HashSet<_> {
         let first_rounds = election.contests.iter().filter(|contest| !matches!(contest.round, Round::Second { .. }));
         first_rounds.map(|contest| discriminant(&contest.kind)).collect()
     };
     let names = || draft.files.iter().filter(|(from, _)| from.starts_with(first)).map(|(_, name)| name);
-    let folder = place_beside(out)?;
-    // Where a copy of the figures is counted, the result names only that, and the folder has the file.
+    let folder = election_folder_path(out)?;
+    // If a generated copy of the figures is counted, the result lists only that copy. The original file is in the
+    // election folder.
     let copy = draft.copy.iter().map(|(name, _)| name).filter(|_| !folder.exists());
     let counted: HashSet<_> = names().chain(copy).map(|name| Path::new(name).file_name()).collect();
-    is_free(out, |former| {
-        is_the_same(&former.election, election)
-            && kinds(&former.election) == kinds(election)
-            && (former.sources.iter().any(|source| counted.contains(&Path::new(&source.path).file_name()))
+    check_replaceable(out, |existing| {
+        is_same_election(&existing.election, election)
+            && kinds(&existing.election) == kinds(election)
+            && (existing.sources.iter().any(|source| counted.contains(&Path::new(&source.path).file_name()))
                 || names().any(|name| folder.join(name).exists()))
     })
 }
 
-/// The folder for the sum of several results, which cannot be called after any of them.
-pub(crate) fn name_of_sum(election: &Election) -> String {
+/// Returns the folder name for a result that aggregates other results, and so cannot be named after any one input.
+pub(crate) fn aggregate_folder_name(election: &Election) -> String {
     let part = election.part.as_ref().map_or("total", |part| part.get(Language::English));
-    format!("{}-result", part.replace(|sign: char| !sign.is_alphanumeric(), "-"))
+    format!("{}-result", part.replace(|c: char| !c.is_alphanumeric(), "-"))
 }
 
-fn is_the_same(one: &Election, other: &Election) -> bool {
-    one.date == other.date && one.contests.iter().any(|contest| other.contest(&contest.id).is_some())
+fn is_same_election(a: &Election, b: &Election) -> bool {
+    a.date == b.date && a.contests.iter().any(|contest| b.contest(&contest.id).is_some())
 }
 
-fn is_free(out: &Path, is_ours: impl Fn(&Record) -> bool) -> Result<(), Error> {
-    // What is no result is refused by whoever writes one.
-    let Some(former) = record_at(out).ok().filter(|former| !is_ours(former)) else { return Ok(()) };
-    let (out, date) = (out.display(), former.election.date);
-    Err(say!("{out} has the result of another election, held on {date}; name a folder for this one with --out").into())
+fn check_replaceable(out: &Path, can_replace: impl Fn(&Record) -> bool) -> Result<(), Error> {
+    // If `out` contains something other than a result, the writer rejects it later.
+    let Some(existing) = record_at(out).ok().filter(|existing| !can_replace(existing)) else { return Ok(()) };
+    let (out, date) = (out.display(), existing.election.date);
+    Err(say!("{out} contains the result of another election, held on {date}; choose a folder for this one with --out")
+        .into())
 }

@@ -1,14 +1,14 @@
-//! The election's folder that `certify` drafts beside a result.
+//! The election folder that `certify` generates next to a result.
 //!
-//! It is made out of sight, and takes its place only when nothing can refuse any more. A hidden file in it
-//! lists what was written. So a later run knows whether anybody has worked in it, and replaces it only where nobody has.
+//! The folder is built in a staging directory and moved into place only after all checks have passed. A hidden manifest
+//! lists the files that were written, so that a later run can detect manual edits. An edited folder is never replaced.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use crate::planned::{Given, Planned};
+use crate::planned::{Planned, ResolvedElection};
 use saylau_ingest::Loaded;
 use saylau_record::digest;
 use saylau_record::left_behind::is_left_behind;
@@ -18,35 +18,36 @@ use saylau_report::shell_word;
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::election_folder::{Copies, NewParents, TOML, fill, link_or_copy};
+use crate::election_folder::{Copies, NewParents, TOML, link_or_copy, populate_dir};
 use crate::history::{Digests, HISTORY, History};
 use crate::paths::{cannot, nameless, result_beside};
-use crate::replaced::results_near;
-use crate::{Counted, Error, continued_folder};
+use crate::succession::results_near;
+use crate::{Counted, Error, folder_update};
 
-/// The hidden file: the name of the result in a comment, then the digests as `sha256sum` lists them.
-const LIST: &str = ".saylau-draft";
+/// The name of the manifest. The file contains the result's name as a comment, followed by the digests in `sha256sum`
+/// format.
+const MANIFEST: &str = ".saylau-draft";
 
-/// The length of files and the time of their last change, by their paths.
+/// The size and modification time of a set of files, keyed by path.
 #[derive(PartialEq, Eq)]
 pub(crate) struct Stamps(BTreeMap<PathBuf, (u64, Option<SystemTime>)>);
 
 impl Stamps {
-    /// Of all files that an election may be drafted from.
-    pub(crate) fn of_inputs(Given { files, hints, decisions, .. }: &Given) -> Self {
+    /// Records the stamps of all the election's input files on disk.
+    pub(crate) fn from_inputs(ResolvedElection { files, hints, decisions, .. }: &ResolvedElection) -> Self {
         let all = files.iter().chain(&hints.second_round).chain(&decisions.corrections).cloned().chain(hints.tables());
-        Self::of(&all.filter(InputPath::is_on_disk).map(|path| path.to_path_buf()).collect::<Vec<_>>())
+        Self::from_paths(&all.filter(InputPath::is_on_disk).map(|path| path.to_path_buf()).collect::<Vec<_>>())
     }
 
-    /// The first file that is not as it was.
+    /// Returns the first file that has changed since it was stamped.
     pub(crate) fn first_changed(&self) -> Option<&Path> {
-        self.0.iter().find(|(file, was)| stamp(file) != Some(**was)).map(|(file, _)| file.as_path())
+        self.0.iter().find(|(file, recorded)| stamp(file) != Some(**recorded)).map(|(file, _)| file.as_path())
     }
 
-    /// Of these files, and of those in these folders.
-    fn of<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Self {
+    /// Records the stamps of `paths`, descending into directories.
+    fn from_paths<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Self {
         let files =
-            paths.into_iter().flat_map(|path| if path.is_dir() { files_below(path) } else { vec![path.clone()] });
+            paths.into_iter().flat_map(|path| if path.is_dir() { list_files(path) } else { vec![path.clone()] });
         Self(files.filter_map(|file| Some((file.clone(), stamp(&file)?))).collect())
     }
 }
@@ -55,190 +56,196 @@ fn stamp(file: &Path) -> Option<(u64, Option<SystemTime>)> {
     file.metadata().ok().map(|metadata| (metadata.len(), metadata.modified().ok()))
 }
 
-/// All that is no folder below a folder; a folder that cannot be read counts as that too.
-fn files_below(folder: &Path) -> Vec<PathBuf> {
+/// Recursively lists the files in `folder`. An unreadable directory is listed as if it were a file.
+fn list_files(folder: &Path) -> Vec<PathBuf> {
     let Ok(entries) = fs::read_dir(folder) else { return vec![folder.to_owned()] };
-    let below = |entry: fs::DirEntry| {
-        if entry.file_type().is_ok_and(|kind| kind.is_dir()) { files_below(&entry.path()) } else { vec![entry.path()] }
+    let expand = |entry: fs::DirEntry| {
+        if entry.file_type().is_ok_and(|kind| kind.is_dir()) { list_files(&entry.path()) } else { vec![entry.path()] }
     };
-    // Runs change the history and clear away what a killed one left, and that is nobody's work.
-    let is_own = |name: &str| name == HISTORY || name.starts_with(staging::PREFIX);
+    // Saylau itself updates the history and removes stale staging directories, so neither counts as a manual edit.
+    let is_internal = |name: &str| name == HISTORY || name.starts_with(staging::PREFIX);
     entries
         .flatten()
-        .filter(|entry| !is_left_behind(entry) && !is_own(&entry.file_name().to_string_lossy()))
-        .flat_map(below)
+        .filter(|entry| !is_left_behind(entry) && !is_internal(&entry.file_name().to_string_lossy()))
+        .flat_map(expand)
         .collect()
 }
 
-/// What stands where the folder is to be.
-enum There {
-    Nothing,
-    /// Just what would be written.
-    TheSame,
-    /// Another draft, as it was written.
-    Untouched(Digests, Stamps),
+/// The current state of the path to which the election folder will be moved.
+enum Destination {
+    Absent,
+    /// A folder identical to the one that would be written.
+    Identical,
+    /// A different draft that has not been edited since it was written.
+    Unedited(Digests, Stamps),
 }
 
-/// The folder of a drafted election, before it has its place. Dropped, it leaves nothing.
+/// A drafted election folder that has not been moved into place yet. Dropping it removes everything that it created.
 pub(crate) struct DraftedFolder {
-    place: PathBuf,
+    dir: PathBuf,
     out: PathBuf,
-    there: There,
+    existing: Destination,
     digests: Digests,
     originals: Vec<PathBuf>,
     history: History,
-    /// The digests of files of the former draft that are kept only while a result needs them.
-    lent: Vec<String>,
+    /// The digests of files from the previous draft, which are kept only as long as a result needs them.
+    carried_over: Vec<String>,
     staging: Option<Staging>,
-    /// Last, for they are empty only when the staging is gone.
+    /// Must be the last field: the directories are empty only after `staging` is dropped.
     _parents: NewParents,
 }
 
 impl DraftedFolder {
-    /// Copies the files of a plan for the result in `out`. `before` is how they were before they were counted.
-    pub(crate) fn new(planned: &Planned, counted: &Counted, before: &Stamps, out: &Path) -> Result<Self, Error> {
-        let (place, inputs, toml) = (place_beside(out)?, planned.inputs(), &planned.plan.draft.toml);
-        let digests = digests_of(&inputs, toml, &counted.decided.loaded)?;
+    /// Stages the election folder for the result in `out`. Returns an error if an input no longer matches `stamps`,
+    /// which were taken before the count.
+    pub(crate) fn new(planned: &Planned, counted: &Counted, stamps: &Stamps, out: &Path) -> Result<Self, Error> {
+        let (dir, inputs, toml) = (election_folder_path(out)?, planned.inputs(), &planned.plan.draft.toml);
+        let digests = draft_digests(&inputs, toml, &counted.decided.loaded)?;
         let on_disk = inputs.iter().filter(|(from, _)| from.is_on_disk());
         let originals: Vec<PathBuf> = on_disk.map(|(from, _)| from.to_path_buf()).collect();
-        let there = look(&place, &digests, &originals, out)?;
-        let parents = NewParents::of(&place)?;
-        let (history, lent) = Default::default();
+        let existing = inspect_destination(&dir, &digests, &originals, out)?;
+        let parents = NewParents::create(&dir)?;
+        let (history, carried_over) = Default::default();
         let mut folder = Self {
-            place,
+            dir,
             out: out.to_owned(),
-            there,
+            existing,
             digests,
             originals,
             history,
-            lent,
+            carried_over,
             staging: None,
             _parents: parents,
         };
-        if matches!(folder.there, There::TheSame) {
-            // The result may need their room.
+        if matches!(folder.existing, Destination::Identical) {
+            // Delete the copies made during the count, because the result may need the disk space.
             drop(planned.store.take_copies());
             return Ok(folder);
         }
-        let fresh = folder.staging.insert(Staging::of(&folder.place)?).join("folder");
-        let result = out.file_name().unwrap_or_default().to_string_lossy().replace('\n', " ");
-        folder.history = History::of(&counted.stored().unwrap_or_else(|| InputPath::on_disk(&folder.place)))?;
-        if let There::Untouched(former, _) = &folder.there
-            && !former.get(TOML).is_some_and(|toml| folder.history.knows(TOML, toml))
+        let staged = folder.staging.insert(Staging::of(&folder.dir)?).join("folder");
+        let result_name = out.file_name().unwrap_or_default().to_string_lossy().replace('\n', " ");
+        folder.history = History::load(&counted.stored_folder().unwrap_or_else(|| InputPath::on_disk(&folder.dir)))?;
+        if let Destination::Unedited(previous, _) = &folder.existing
+            && !previous.get(TOML).is_some_and(|toml| folder.history.contains(TOML, toml))
         {
-            folder.history.add(former.clone());
+            folder.history.add(previous.clone());
         }
-        folder.history = counted.history_after(folder.history)?;
-        fill(
-            &fresh,
-            &Copies::of(planned, [inputs, folder.history.files()].concat()),
-            &[(TOML, toml), (LIST, &format!("# {result}\n{}", listed(&folder.digests)))],
+        folder.history = counted.extend_history(folder.history)?;
+        populate_dir(
+            &staged,
+            &Copies::with_early_copies(planned, [inputs, folder.history.files()].concat()),
+            &[(TOML, toml), (MANIFEST, &format!("# {result_name}\n{}", format_digests(&folder.digests)))],
         )?;
-        folder.lend_former(&fresh)?;
-        let is_changed = |file: &&PathBuf| before.0.get(*file).is_some_and(|was| stamp(file) != Some(*was));
+        folder.carry_over_previous(&staged)?;
+        let is_changed = |file: &&PathBuf| stamps.0.get(*file).is_some_and(|recorded| stamp(file) != Some(*recorded));
         if let Some(file) = folder.originals.iter().find(is_changed) {
-            return Err(changed(file));
+            return Err(input_changed_error(file));
         }
         Ok(folder)
     }
 
-    /// Puts what the former draft has otherwise into the history of the `fresh` one, which then proves both results.
-    fn lend_former(&mut self, fresh: &Path) -> Result<(), Error> {
-        let There::Untouched(former, _) = &self.there else { return Ok(()) };
-        for (name, digest) in former.iter().filter(|(name, digest)| self.digests.get(*name) != Some(digest)) {
-            let (from, to) = (self.place.join(name), fresh.join(HISTORY).join(digest));
+    /// Saves the files of the previous draft that differ into the history of `staged`, so that both results can be
+    /// verified against the new folder.
+    fn carry_over_previous(&mut self, staged: &Path) -> Result<(), Error> {
+        let Destination::Unedited(previous, _) = &self.existing else { return Ok(()) };
+        for (name, digest) in previous.iter().filter(|(name, digest)| self.digests.get(*name) != Some(digest)) {
+            let (from, to) = (self.dir.join(name), staged.join(HISTORY).join(digest));
             if !to.exists() {
                 link_or_copy(&from, &to).map_err(|error| cannot(&say!("copy"), &from, &error))?;
-                self.lent.push(digest.clone());
+                self.carried_over.push(digest.clone());
             }
         }
-        staging::sync_folder(&fresh.join(HISTORY)).map_err(|error| cannot(&say!("write"), fresh, &error))
+        staging::sync_folder(&staged.join(HISTORY)).map_err(|error| cannot(&say!("write"), staged, &error))
     }
 
-    /// Deletes the lent files that no result beside the folder needs any more.
-    fn drop_lent(&self) {
-        if self.lent.is_empty() {
+    /// Deletes the carried-over files that no nearby result needs any longer.
+    fn prune_carried_over(&self) {
+        if self.carried_over.is_empty() {
             return;
         }
-        let results = results_near(&InputPath::on_disk(&self.place));
-        let needed: BTreeSet<_> = results.iter().flat_map(|one| &one.record.sources).map(|one| &one.sha256).collect();
-        for digest in self.lent.iter().filter(|digest| !needed.contains(digest)) {
-            let _ = fs::remove_file(self.place.join(HISTORY).join(digest));
+        let results = results_near(&InputPath::on_disk(&self.dir));
+        let needed: BTreeSet<_> =
+            results.iter().flat_map(|result| &result.record.sources).map(|source| &source.sha256).collect();
+        for digest in self.carried_over.iter().filter(|digest| !needed.contains(digest)) {
+            let _ = fs::remove_file(self.dir.join(HISTORY).join(digest));
         }
     }
 
-    /// Keeps the folder, and has `write` write the result with this `record`.
-    pub(crate) fn keep_result<T>(
+    /// Moves the folder into place, calls `write` to write the result, and adds `record` to the history.
+    pub(crate) fn commit_result<T>(
         mut self,
         counted: &Counted,
         record: &Record,
         write: impl FnOnce() -> Result<T, Error>,
     ) -> Result<T, Error> {
-        if matches!(self.there, There::TheSame) {
-            return continued_folder::keep_with(&self.place, counted, record, write);
+        if matches!(self.existing, Destination::Identical) {
+            return folder_update::update_with_result(&self.dir, counted, record, write);
         }
         let history = std::mem::take(&mut self.history);
-        self.keep_with(|| write().inspect(|_| continued_folder::note_result(&self.place, history, record)))
+        self.commit_with(|| write().inspect(|_| folder_update::record_result(&self.dir, history, record)))
     }
 
-    /// Gives the folder its place together with the result, which `write` writes: where that refuses, all stays as it was.
-    fn keep_with<T>(&self, write: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
-        let (Some(staging), place) = (&self.staging, &self.place) else { return write() };
-        let fresh = staging.join("folder");
-        // On Unix a lock moves with its folder, so the new one needs its own.
-        let _held =
-            cfg!(unix).then(|| staging::hold(&fresh)).transpose().map_err(|error| staging::failed(place, error))?;
-        match &self.there {
-            There::TheSame => write(),
-            There::Nothing => {
-                staging::put(&fresh, place, false)?;
-                write().inspect_err(|_| drop(fs::rename(place, &fresh)))
+    /// Moves the folder into place and calls `write`. Restores the previous state if `write` fails.
+    fn commit_with<T>(&self, write: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
+        let (Some(staging), dir) = (&self.staging, &self.dir) else { return write() };
+        let staged = staging.join("folder");
+        // On Unix, a lock follows its directory across a rename, so the new directory must be locked too.
+        let _lock =
+            cfg!(unix).then(|| staging::hold(&staged)).transpose().map_err(|error| staging::failed(dir, error))?;
+        match &self.existing {
+            Destination::Identical => write(),
+            Destination::Absent => {
+                staging::put(&staged, dir, false)?;
+                write().inspect_err(|_| drop(fs::rename(dir, &staged)))
             }
-            There::Untouched(digests, stamps) => {
-                // Results named `town` and `town-result` have the same folder beside them.
-                let name = name_of(&self.out)?;
-                let mut results = [format!("{name}-result"), name].map(|name| place.with_file_name(name)).into_iter();
-                if let Some(other) = results.find(|other| *other != self.out && is_made_of(other, digests)) {
-                    let (place, other) = (place.display(), other.display());
+            Destination::Unedited(digests, stamps) => {
+                // Results named `town` and `town-result` both map to `town-election`.
+                let name = base_name(&self.out)?;
+                let mut results = [format!("{name}-result"), name].map(|name| dir.with_file_name(name)).into_iter();
+                if let Some(other) = results.find(|other| *other != self.out && has_matching_sources(other, digests)) {
+                    let (dir, other) = (dir.display(), other.display());
                     return Err(say!(
-                        "{place} proves the result in {other} and is not replaced; name another folder with --out"
+                        "{dir} is needed to verify the result in {other} and will not be replaced; choose another folder with --out"
                     )
                     .into());
                 }
-                let _held = staging::hold(place).map_err(|error| staging::overtaken(place, error))?;
-                if Stamps::of([place]) != *stamps {
-                    return Err(worked_in(place, &self.out));
+                let _lock = staging::hold(dir).map_err(|error| staging::overtaken(dir, error))?;
+                if Stamps::from_paths([dir]) != *stamps {
+                    return Err(edited_folder_error(dir, &self.out));
                 }
-                staging::put(&fresh, place, true)?;
-                let written = write().inspect_err(|_| drop(staging::put(&fresh, place, true)))?;
-                self.drop_lent();
-                Ok(written)
+                staging::put(&staged, dir, true)?;
+                let output = write().inspect_err(|_| drop(staging::put(&staged, dir, true)))?;
+                self.prune_carried_over();
+                Ok(output)
             }
         }
     }
 
-    /// Keeps the folder of an election that has no result, and gives its place: another one where the folder there proves a result that stays.
-    pub(crate) fn keep_undecided(mut self) -> Result<PathBuf, Error> {
-        if matches!(&self.there, There::Untouched(digests, _) if is_made_of(&self.out, digests)) {
-            // The history stays with the result.
+    /// Moves the folder of an uncertified election into place and returns its path. Uses `NAME-undecided` instead if
+    /// the existing folder is needed to verify the result in `out`.
+    pub(crate) fn commit_undecided(mut self) -> Result<PathBuf, Error> {
+        if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&self.out, digests)) {
+            // The history stays in the folder that belongs to the existing result.
             if let Some(history) = self.staging.as_ref().map(|staging| staging.join("folder").join(HISTORY)) {
                 fs::remove_dir_all(&history).map_err(|error| cannot(&say!("write"), &history, &error))?;
             }
-            self.place.set_file_name(format!("{}-undecided", name_of(&self.out)?));
-            self.there = look(&self.place, &self.digests, &self.originals, &self.out)?;
-            if matches!(&self.there, There::Untouched(digests, _) if is_made_of(&result_beside(&self.place), digests)) {
-                return Err(worked_in(&self.place, &self.out));
+            self.dir.set_file_name(format!("{}-undecided", base_name(&self.out)?));
+            self.existing = inspect_destination(&self.dir, &self.digests, &self.originals, &self.out)?;
+            if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&result_beside(&self.dir), digests))
+            {
+                return Err(edited_folder_error(&self.dir, &self.out));
             }
         }
-        let place = self.place.clone();
-        self.keep_with(|| Ok(place))
+        let dir = self.dir.clone();
+        self.commit_with(|| Ok(dir))
     }
 }
 
-/// Where the result of the election in a folder goes: `NAME-result` for a `NAME-election` that was drafted for it, else beside it.
-pub(crate) fn result_of(folder: &Path) -> PathBuf {
-    let list = fs::read_to_string(folder.join(LIST)).unwrap_or_default();
-    let drafted_for = list.lines().next().and_then(|line| line.strip_prefix("# ")?.strip_suffix("-result"));
+/// Returns the default result path for an election folder. A `NAME-election` folder that was drafted for `NAME-result`
+/// maps back to that path; for any other folder, see [`result_beside`].
+pub(crate) fn default_result_path(folder: &Path) -> PathBuf {
+    let manifest = fs::read_to_string(folder.join(MANIFEST)).unwrap_or_default();
+    let drafted_for = manifest.lines().next().and_then(|line| line.strip_prefix("# ")?.strip_suffix("-result"));
     let name = folder.file_name().and_then(|name| name.to_str()?.strip_suffix("-election"));
     match name.filter(|_| name == drafted_for) {
         Some(name) => folder.with_file_name(format!("{name}-result")),
@@ -246,19 +253,19 @@ pub(crate) fn result_of(folder: &Path) -> PathBuf {
     }
 }
 
-/// Where the election of a result is drafted.
-pub(crate) fn place_beside(out: &Path) -> Result<PathBuf, Error> {
-    Ok(out.with_file_name(format!("{}-election", name_of(out)?)))
+/// Returns the path of the election folder that is drafted for the result in `out`.
+pub(crate) fn election_folder_path(out: &Path) -> Result<PathBuf, Error> {
+    Ok(out.with_file_name(format!("{}-election", base_name(out)?)))
 }
 
-/// What a result and its election are called after.
-fn name_of(out: &Path) -> Result<String, Error> {
+/// Returns the base name shared by a result and its election folder.
+fn base_name(out: &Path) -> Result<String, Error> {
     let name = out.file_name().ok_or_else(nameless)?.to_string_lossy();
     Ok(name.strip_suffix("-result").unwrap_or(&name).to_owned())
 }
 
-/// The digests of the folder of a draft. The count has taken those of the files that it read.
-fn digests_of(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) -> Result<Digests, Error> {
+/// Returns the digests of a draft's files, reusing those computed during the count.
+fn draft_digests(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) -> Result<Digests, Error> {
     let sources = loaded.sources.iter().filter(|source| !source.sha256.is_empty());
     let counted: BTreeMap<_, _> = sources.map(|source| (&source.path, &source.sha256)).collect();
     let files = inputs.iter().map(|(from, name)| {
@@ -268,9 +275,9 @@ fn digests_of(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) -> Re
     files.chain([Ok((TOML.to_owned(), digest::sha256(toml.as_bytes())))]).collect()
 }
 
-/// The digests of what is in a folder; nothing where it holds anything but files that can be read.
-fn digests_in(folder: &Path) -> Option<Digests> {
-    let files = files_below(folder).into_iter().filter(|file| *file != folder.join(LIST));
+/// Returns the digests of the files in `folder`, or `None` if any entry is not a readable regular file.
+fn folder_digests(folder: &Path) -> Option<Digests> {
+    let files = list_files(folder).into_iter().filter(|file| *file != folder.join(MANIFEST));
     let entry = |file: PathBuf| {
         file.symlink_metadata().ok().filter(fs::Metadata::is_file)?;
         let name = file.strip_prefix(folder).ok()?.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
@@ -279,50 +286,56 @@ fn digests_in(folder: &Path) -> Option<Digests> {
     files.map(entry).collect()
 }
 
-fn listed(digests: &Digests) -> String {
+fn format_digests(digests: &Digests) -> String {
     String::from_utf8_lossy(&digest::list(digests.iter().map(|(name, digest)| (&**name, &**digest)))).into_owned()
 }
 
-/// What stands at the place of a folder with these digests; an error where it differs and must stay.
-fn look(place: &PathBuf, wanted: &Digests, originals: &[PathBuf], out: &Path) -> Result<There, Error> {
-    let Ok(metadata) = place.symlink_metadata() else { return Ok(There::Nothing) };
-    if !place.join("election.toml").is_file() {
-        return Err(crate::paths::exists(place));
+/// Compares the contents of `dir` with the `expected` digests. Returns an error if they differ and must not be
+/// replaced.
+fn inspect_destination(
+    dir: &PathBuf,
+    expected: &Digests,
+    originals: &[PathBuf],
+    out: &Path,
+) -> Result<Destination, Error> {
+    let Ok(metadata) = dir.symlink_metadata() else { return Ok(Destination::Absent) };
+    if !dir.join("election.toml").is_file() {
+        return Err(crate::paths::exists(dir));
     }
-    let stamps = Stamps::of([place]);
-    let Some(found) = digests_in(place) else { return Err(worked_in(place, out)) };
-    if found == *wanted {
-        return Ok(There::TheSame);
+    let stamps = Stamps::from_paths([dir]);
+    let Some(found) = folder_digests(dir) else { return Err(edited_folder_error(dir, out)) };
+    if found == *expected {
+        return Ok(Destination::Identical);
     }
-    let list = fs::read_to_string(place.join(LIST)).unwrap_or_default();
-    if !metadata.is_dir() || list.split_once('\n').is_none_or(|(_, written)| written != listed(&found)) {
-        return Err(worked_in(place, out));
+    let manifest = fs::read_to_string(dir.join(MANIFEST)).unwrap_or_default();
+    if !metadata.is_dir() || manifest.split_once('\n').is_none_or(|(_, written)| written != format_digests(&found)) {
+        return Err(edited_folder_error(dir, out));
     }
-    let root = fs::canonicalize(place).map_err(|error| cannot(&say!("read"), place, &error))?;
+    let root = fs::canonicalize(dir).map_err(|error| cannot(&say!("read"), dir, &error))?;
     if let Some(file) = originals.iter().find(|file| fs::canonicalize(file).is_ok_and(|file| file.starts_with(&root))) {
-        let (file, place) = (file.display(), place.display());
-        return Err(say!("{file} lies in {place}, which would be replaced; name another folder with --out").into());
+        let (file, dir) = (file.display(), dir.display());
+        return Err(say!("{file} is inside {dir}, which would be replaced; choose another folder with --out").into());
     }
-    Ok(There::Untouched(found, stamps))
+    Ok(Destination::Unedited(found, stamps))
 }
 
-/// Whether there is a result that was made of the files with these digests, as far as it tells them.
-fn is_made_of(result: &Path, digests: &Digests) -> bool {
+/// Returns `true` if `result` contains a result whose published source digests all match `digests`.
+fn has_matching_sources(result: &Path, digests: &Digests) -> bool {
     record_at(result).is_ok_and(|record| {
-        let mut told = record.sources.iter().filter(|source| !source.sha256.is_empty());
-        told.all(|source| digests.get(&source.path) == Some(&source.sha256))
+        let mut published = record.sources.iter().filter(|source| !source.sha256.is_empty());
+        published.all(|source| digests.get(&source.path) == Some(&source.sha256))
     })
 }
 
-fn worked_in(folder: &Path, out: &Path) -> Error {
+fn edited_folder_error(folder: &Path, out: &Path) -> Error {
     let command = format!("saylau certify {} --out {}", shell_word(folder), shell_word(out));
     let folder = folder.display();
-    say!("{folder} may hold somebody's work and is not replaced; go on with it by `{command}`, or name another folder with --out")
+    say!("{folder} may contain manual edits and will not be replaced; continue from it with `{command}`, or choose another folder with --out")
         .into()
 }
 
-pub(crate) fn changed(file: &Path) -> Error {
-    say!("{} changed while it was counted; run the command again when nothing writes to it any more", file.display())
+pub(crate) fn input_changed_error(file: &Path) -> Error {
+    say!("{} changed while it was being counted; run the command again once nothing is writing to it", file.display())
         .into()
 }
 
@@ -334,16 +347,16 @@ mod tests {
     use crate::{Election, Input};
 
     #[test]
-    fn an_original_that_changes_between_count_and_copy_is_refused_and_nothing_is_left() {
-        let scratch = tempfile::tempdir().unwrap();
-        let (file, ballots) = (scratch.path().join("b.csv"), "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,A,Ash\n");
+    fn rejects_input_changed_after_count() {
+        let dir = tempfile::tempdir().unwrap();
+        let (file, ballots) = (dir.path().join("b.csv"), "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,A,Ash\n");
         fs::write(&file, ballots).unwrap();
         let election = Election::new(DraftKind::President, jiff::civil::date(2005, 12, 4));
         let result = election.ballots(Input::path(&file)).certify().unwrap();
         fs::write(&file, format!("{ballots}4,A,Elm\n")).unwrap();
 
-        let refused = result.write_to(scratch.path().join("a/out")).unwrap_err().to_string();
-        assert!(refused.contains("changed while it was counted"), "{refused}");
-        assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 1);
+        let error = result.write_to(dir.path().join("a/out")).unwrap_err().to_string();
+        assert!(error.contains("changed while it was being counted"), "{error}");
+        assert_eq!(fs::read_dir(dir.path()).unwrap().count(), 1);
     }
 }

@@ -1,4 +1,4 @@
-//! Counts an election's folder as it was when a result was made of it.
+//! Recounts an election folder in the state that it had when a given result was produced.
 
 use saylau_ingest::{Loaded, Options, grouped};
 use saylau_record::record::Record;
@@ -9,35 +9,37 @@ use saylau_tally::message::say;
 
 use crate::Error;
 use crate::election_folder::TOML;
-use crate::history::{Digests, History, digests_of};
+use crate::history::{Digests, History, digests_by_path};
 use crate::paths::cannot;
 
-/// The files of a result, in a folder that has gone on since.
+/// The input files of a result, reconstructed from an election folder that has been amended since.
 pub(crate) struct EarlierState {
     files: Vec<(InputPath, String)>,
-    /// The files that were replaced or added since.
+    /// The names of the files that were replaced or added after the result was produced.
     pub changed: Vec<String>,
 }
 
 impl EarlierState {
-    /// Nothing where the folder has not gone on, and where a file has changed that the history knows nothing of: a
-    /// hidden copy must not vouch for a file that somebody has altered.
-    pub(crate) fn of(record: &Record, path: &InputPath) -> Result<Option<Self>, Error> {
-        let (history, folder) = (History::of(path)?, Folder::at(path)?);
+    /// Reconstructs the state from which `record` was produced.
+    ///
+    /// Returns `None` if the folder has not been amended, or if a file has a change that the history does not record. A
+    /// copy in the history must not hide tampering with the visible file.
+    pub(crate) fn find(record: &Record, path: &InputPath) -> Result<Option<Self>, Error> {
+        let (history, folder) = (History::load(path)?, Folder::at(path)?);
         let Some(latest) = history.states.last() else { return Ok(None) };
-        let wanted = wanted(record, &history);
-        let added = latest.files.keys().filter(|name| !wanted.contains_key(*name) && folder.input(name).is_ok());
+        let expected = source_digests(record, &history);
+        let added = latest.files.keys().filter(|name| !expected.contains_key(*name) && folder.input(name).is_ok());
         let mut state = Self { files: Vec::new(), changed: added.cloned().collect() };
-        for (name, digest) in wanted {
-            let (now, copy) = (folder.input(&name).ok(), history.copies.get(&digest));
-            let digest_now = now.as_ref().filter(|_| copy.is_some()).and_then(|now| now.sha256().ok());
-            let is_replaced = match digest_now {
-                Some(now) => now != digest && history.knows(&name, &now),
+        for (name, digest) in expected {
+            let (current, copy) = (folder.input(&name).ok(), history.copies.get(&digest));
+            let current_digest = current.as_ref().filter(|_| copy.is_some()).and_then(|current| current.sha256().ok());
+            let is_replaced = match current_digest {
+                Some(current) => current != digest && history.contains(&name, &current),
                 None => copy.is_some() && !latest.files.contains_key(&name),
             };
-            let Some(file) = copy.filter(|_| is_replaced).cloned().or(now) else { return Ok(None) };
+            let Some(file) = copy.filter(|_| is_replaced).cloned().or(current) else { return Ok(None) };
             state.changed.extend(is_replaced.then(|| name.clone()));
-            state.files.splice(..0, beside_record(&name, &folder));
+            state.files.splice(..0, companion_files(&name, &folder));
             state.files.push((file, name));
         }
         state.changed.sort();
@@ -55,20 +57,26 @@ impl EarlierState {
     }
 }
 
-/// The digests of a record's files. Those that it withholds come from the history.
-fn wanted(record: &Record, history: &History) -> Digests {
-    let (digest, states) = (record.sha256().ok(), || history.states.iter().filter(|state| state.fits(record)));
-    let own = states().find(|state| state.result.as_ref().map(|made| &made.record) == digest.as_ref());
-    let mut wanted = digests_of(&record.sources);
-    for (name, digest) in wanted.iter_mut().filter(|(_, digest)| digest.is_empty()) {
-        *digest =
-            own.into_iter().chain(states().rev()).find_map(|state| state.files.get(name)).cloned().unwrap_or_default();
+/// Returns the digests of the source files of `record`, taking any that the record withholds from the history.
+fn source_digests(record: &Record, history: &History) -> Digests {
+    let (digest, states) =
+        (record.sha256().ok(), || history.states.iter().filter(|state| state.matches_record(record)));
+    let exact_state = states().find(|state| state.result.as_ref().map(|summary| &summary.record) == digest.as_ref());
+    let mut digests = digests_by_path(&record.sources);
+    for (name, digest) in digests.iter_mut().filter(|(_, digest)| digest.is_empty()) {
+        *digest = exact_state
+            .into_iter()
+            .chain(states().rev())
+            .find_map(|state| state.files.get(name))
+            .cloned()
+            .unwrap_or_default();
     }
-    wanted
+    digests
 }
 
-/// What is read of a result of the level below, and need not be among the sources.
-fn beside_record(name: &str, folder: &Folder) -> Vec<(InputPath, String)> {
+/// If `name` is the record of a lower commission's result, returns the other files of that result that are read but may
+/// not be listed as sources.
+fn companion_files(name: &str, folder: &Folder) -> Vec<(InputPath, String)> {
     let Some(result) = name.strip_suffix("/record.json") else { return Vec::new() };
     let names =
         ["results.csv", signatures::FOLDER].into_iter().flat_map(|part| folder.matching(&format!("{result}/{part}")));

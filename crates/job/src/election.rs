@@ -1,4 +1,4 @@
-//! An election as a caller describes it: what is elected, when, and from which files.
+//! The [`Election`] builder.
 
 use std::fmt;
 use std::sync::Arc;
@@ -11,20 +11,23 @@ use saylau_tally::message::Message;
 use crate::settings::Settings;
 use crate::{Answer, ElectionResult, Error, Input, Reading};
 
-/// An election to be certified. Its methods stand for the options of `saylau certify`, and nothing is read before [`certify`](Self::certify) or [`read`](Self::read).
+/// A builder that describes an election: what is elected, when, and from which files.
+///
+/// The methods correspond to the options of `saylau certify`. No input is read until you call
+/// [`certify`](Self::certify) or [`read`](Self::read).
 #[derive(Clone, Default)]
 #[must_use]
 pub struct Election {
     pub(crate) settings: Settings,
-    pub(crate) inputs: Vec<(Holds, Input)>,
+    pub(crate) inputs: Vec<(InputKind, Input)>,
     pub(crate) progress: Option<Arc<dyn Fn(u64) + Send + Sync>>,
-    /// What is wrong with the first option that could not be taken.
-    pub(crate) wrong: Option<Message>,
+    /// The error for the first invalid option, reported when the election is read or certified.
+    pub(crate) first_error: Option<Message>,
 }
 
-/// What an input holds.
+/// The purpose of an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Holds {
+pub(crate) enum InputKind {
     Votes,
     SecondRound,
     Voters,
@@ -34,109 +37,117 @@ pub(crate) enum Holds {
     Commission,
     LowerCommissions,
     Lists,
-    /// What another input or an option names.
+    /// A file that another input or an option refers to.
     Attachment,
 }
 
 impl Election {
-    /// An election under the law in force on the day of voting. For a rule of your own, take `Kind::Custom` and add a [`rule`](Self::rule).
+    /// Creates an election governed by the law in force on `date`, the day of voting. To use a custom rule instead,
+    /// pass `Kind::Custom` and call [`rule`](Self::rule).
     pub fn new(kind: DraftKind, date: Date) -> Self {
         let mut election = Self::default();
         (election.settings.choices.kind, election.settings.choices.date) = (kind, Some(date));
         election
     }
 
-    /// The election in a folder with an `election.toml`. A runoff, decisions, corrections and the commission may be added to it.
+    /// Creates an election from a folder that contains an `election.toml`. You can still add a runoff, decisions,
+    /// corrections and the commission.
     pub fn stored(folder: Input) -> Self {
         let mut election = Self::default();
         election.settings.is_stored = true;
         election.ballots(folder)
     }
 
-    /// Adds a file or a folder with the votes, as ballots, as totals or as the signed result of a lower commission.
+    /// Adds a file or folder of votes: individual ballots, totals, or the signed result of a lower commission.
     pub fn ballots(self, input: Input) -> Self {
-        self.add(Holds::Votes, input)
+        self.add(InputKind::Votes, input)
     }
 
-    /// Adds a file or a folder with the votes of the runoff.
+    /// Adds a file or folder of votes for the runoff.
     pub fn second_round(self, input: Input) -> Self {
-        self.add(Holds::SecondRound, input)
+        self.add(InputKind::SecondRound, input)
     }
 
-    /// Says on which day the runoff was held.
+    /// Sets the date of the runoff.
     pub fn second_date(mut self, date: Date) -> Self {
         self.settings.hints.second_date = Some(date);
         self
     }
 
-    /// Says how many may vote.
+    /// Sets the number of eligible voters, replacing any [`voter_table`](Self::voter_table).
     pub fn voters(mut self, number: u64) -> Self {
-        self.inputs.retain(|(holds, _)| *holds != Holds::Voters);
+        self.inputs.retain(|(kind, _)| *kind != InputKind::Voters);
         self.settings.hints.voters = Some(Voters::Number(number));
         self
     }
 
-    /// Gives the voters of each station, constituency or region, or a roll with a row for each voter.
+    /// Sets the table of eligible voters: either their number in each station, constituency or region, or an electoral
+    /// roll with one row per voter.
     pub fn voter_table(self, input: Input) -> Self {
-        self.replace(Holds::Voters, input)
+        self.replace(InputKind::Voters, input)
     }
 
-    /// Gives the ballot paper: a table with a name in each row.
+    /// Sets the ballot paper from a table with one name per row.
     pub fn candidates(self, input: Input) -> Self {
-        self.replace(Holds::Candidates, input)
+        self.replace(InputKind::Candidates, input)
     }
 
-    /// Gives a table of control figures by place, round and contest. For one of the whole election, use
-    /// [`control_figure`](Self::control_figure).
+    /// Adds a table of control figures by place, round and contest. For a single figure that covers the whole election,
+    /// use [`control_figure`](Self::control_figure).
     pub fn control_figures(self, input: Input) -> Self {
-        self.add(Holds::Controls, input)
+        self.add(InputKind::Controls, input)
     }
 
-    /// Gives a table of corrected figures.
+    /// Sets the table of corrected figures.
     pub fn corrections(self, input: Input) -> Self {
-        self.replace(Holds::Corrections, input)
+        self.replace(InputKind::Corrections, input)
     }
 
-    /// Gives the table of the commission's members, with their roles and public keys.
+    /// Sets the table of commission members, with their roles and public keys.
     pub fn commission(self, input: Input) -> Self {
-        self.replace(Holds::Commission, input)
+        self.replace(InputKind::Commission, input)
     }
 
-    /// Certifies only a part of the election, such as a district. The result has its figures, and elects nobody.
+    /// Certifies only one part of the election, such as a district. The result contains that part's figures but does
+    /// not elect anyone.
     pub fn part(self, name: &str) -> Self {
         self.option("part", name)
     }
 
-    /// Adds a table of the lower commissions as they were published: part, name, role and key. Their signed results are
-    /// then the [votes](Self::ballots), a folder each.
+    /// Adds the published table of lower commissions, with the columns part, name, role and key. Pass each commission's
+    /// signed result folder to [`ballots`](Self::ballots).
     pub fn lower_commissions(self, input: Input) -> Self {
-        self.add(Holds::LowerCommissions, input)
+        self.add(InputKind::LowerCommissions, input)
     }
 
-    /// Gives the candidates of the party lists: party, position, name, and `chosen` where the party chooses.
+    /// Sets the table of party-list candidates, with the columns party, position and name, plus `chosen` if the party
+    /// selects its deputies.
     pub fn lists(self, input: Input) -> Self {
-        self.replace(Holds::Lists, input)
+        self.replace(InputKind::Lists, input)
     }
 
-    /// Adds a file that is named elsewhere: a public key in the table of the commission, or the value of an [option](Self::option).
+    /// Adds a file that is referred to by name, either as a public key in the commission table or as the value of an
+    /// [option](Self::option).
     pub fn attach(self, input: Input) -> Self {
-        self.add(Holds::Attachment, input)
+        self.add(InputKind::Attachment, input)
     }
 
-    /// Sets an option of `saylau certify` by its name without the dashes: `option("skip", "status=cancelled")`, `option("lot", "Fir")`.
+    /// Sets a `saylau certify` option by name, without the leading dashes. For example,
+    /// `option("skip", "status=cancelled")` or `option("lot", "Fir")`.
     ///
-    /// An option that the command takes several times adds up; any other keeps its last value. One that names a file means an [attached](Self::attach) one.
-    /// A wrong name or value is an error of [`certify`](Self::certify). The options about printing and writing are not taken.
+    /// Repeatable options accumulate; for all others, the last value wins. A file name refers to an
+    /// [attached](Self::attach) input. Options that control printing and writing are not supported. An invalid name or
+    /// value is reported by [`certify`](Self::certify).
     pub fn option(mut self, name: &str, value: impl fmt::Display) -> Self {
-        let taken = self.settings.set(name, &value.to_string());
-        self.wrong = self.wrong.or(taken.err());
+        let result = self.settings.set(name, &value.to_string());
+        self.first_error = self.first_error.or(result.err());
         self
     }
 
-    /// Settles a question by one of its answers.
+    /// Applies an answer to a [`Question`](crate::Question).
     pub fn answer(mut self, answer: &Answer) -> Self {
-        self.wrong = self.wrong.or_else(|| answer.lacks_value());
-        // An answer that names the law or a rule takes the place of the other.
+        self.first_error = self.first_error.or_else(|| answer.placeholder_error());
+        // `kind` and `rule` are mutually exclusive, so setting one clears the other.
         for (name, value) in answer.options() {
             match name {
                 "kind" => self.settings.choices.rule = None,
@@ -148,21 +159,30 @@ impl Election {
         self
     }
 
-    /// Has `progress` called, from any thread, with the number of bytes read since the last call.
+    /// Sets a progress callback. It receives the number of bytes read since the previous call, and may be called from
+    /// any thread.
     pub fn progress(mut self, progress: impl Fn(u64) + Send + Sync + 'static) -> Self {
         self.progress = Some(Arc::new(progress));
         self
     }
 
-    /// Reads the files and says how, without deciding anything.
-    pub fn read(&self) -> Result<Reading, Error> {
-        self.reading()
-    }
-
-    /// Counts the votes and applies the law. Nothing is written.
+    /// Reads the input files and returns how they were interpreted, without certifying a result.
     ///
     /// # Errors
-    /// Where an input cannot be read or leaves a question open, and where the result [cannot be certified](Error::is_undecided) and the option `provisional` is not set.
+    ///
+    /// Returns an error if an option is invalid, or if an input cannot be read or is ambiguous. For a
+    /// [stored](Self::stored) election, also returns an error if the law cannot be applied to the count.
+    pub fn read(&self) -> Result<Reading, Error> {
+        self.read_inputs()
+    }
+
+    /// Counts the votes, applies the law and returns the result. Does not write any files.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, an input cannot be read or is ambiguous, or the law cannot be applied
+    /// to the count. Also returns an error if the result [cannot be certified](Error::is_undecided), unless the
+    /// `provisional` option is set.
     pub fn certify(&self) -> Result<ElectionResult, Error> {
         self.count()?.into_result()
     }
@@ -173,14 +193,14 @@ impl Election {
         self
     }
 
-    fn add(mut self, holds: Holds, input: Input) -> Self {
-        self.inputs.push((holds, input));
+    fn add(mut self, kind: InputKind, input: Input) -> Self {
+        self.inputs.push((kind, input));
         self
     }
 
-    fn replace(mut self, holds: Holds, input: Input) -> Self {
-        self.inputs.retain(|(other, _)| *other != holds);
-        self.add(holds, input)
+    fn replace(mut self, kind: InputKind, input: Input) -> Self {
+        self.inputs.retain(|(other, _)| *other != kind);
+        self.add(kind, input)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Writes the folder of a drafted election: whole or not at all, and over nothing that is there.
+//! Writes the folder of a drafted election. The write is all-or-nothing and never overwrites existing files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
@@ -19,170 +19,181 @@ use crate::{Error, Planned};
 
 pub(crate) const TOML: &str = "election.toml";
 
-/// The files that are copied into a folder, each with its name there.
+/// The files to copy into a folder, each with its destination name.
 pub(crate) struct Copies {
     files: Vec<(InputPath, String)>,
-    /// The permissions of those that have no file of their own on the disk.
+    /// The permissions for files that have no original on disk.
     mode: u32,
-    /// The copies that the count has made already.
+    /// The copies that were already made during the count.
     early: BTreeMap<PathBuf, Arc<EarlyCopy>>,
 }
 
 impl Copies {
-    /// What is made in memory from the inputs of a `planned` election is as private as each of them.
+    /// Creates a list of copies. Files generated in memory get only the permissions shared by all the on-disk inputs of
+    /// `planned`.
     pub(crate) fn new(files: Vec<(InputPath, String)>, planned: Option<&Planned>) -> Self {
-        let most = if planned.is_some_and(|planned| planned.plan.names_voters) { 0o600 } else { 0o666 };
+        let max_mode = if planned.is_some_and(|planned| planned.plan.names_voters) { 0o600 } else { 0o666 };
         let inputs = planned.map(Planned::inputs).unwrap_or_default();
         let originals = inputs.iter().filter(|(path, _)| path.is_on_disk());
         let modes = originals.filter_map(|(path, _)| fs::metadata(&**path).ok()).map(|original| mode(&original));
-        Self { files, mode: modes.fold(most, |all, own| all & own), early: BTreeMap::new() }
+        Self { files, mode: modes.fold(max_mode, |shared, file_mode| shared & file_mode), early: BTreeMap::new() }
     }
 
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         self.files.iter().map(|(_, name)| name.as_str())
     }
 
-    pub(crate) fn of(planned: &Planned, files: Vec<(InputPath, String)>) -> Self {
+    pub(crate) fn with_early_copies(planned: &Planned, files: Vec<(InputPath, String)>) -> Self {
         Self { early: planned.store.take_copies(), ..Self::new(files, Some(planned)) }
     }
 }
 
-/// Writes a folder that has only these texts, each under its name.
+/// Writes a folder from `(name, contents)` pairs and returns the paths of the files.
+///
+/// # Errors
+///
+/// Returns an error if a file already exists or cannot be written.
 pub fn put(out: &Path, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
-    put_copies(out, &Copies::new(Vec::new(), None), texts)
+    write_folder(out, &Copies::new(Vec::new(), None), texts)
 }
 
-/// Writes the folder, and gives the files that were written, `election.toml` first.
+/// Writes the election folder for `planned` to `out`. Returns the paths of the files written, starting with
+/// `election.toml`.
+///
+/// # Errors
+///
+/// Returns an error if an input cannot be read, or if a file cannot be written or would be overwritten.
 pub fn write(planned: &mut Planned, out: &Path) -> Result<Vec<PathBuf>, Error> {
-    let copied = to_copy(out, planned)?;
-    put_copies(out, &Copies::of(planned, copied), &[(TOML, &planned.plan.draft.toml)])
+    let files = files_to_copy(out, planned)?;
+    write_folder(out, &Copies::with_early_copies(planned, files), &[(TOML, &planned.plan.draft.toml)])
 }
 
-/// The files to be copied and their names; those that lie in the folder already are named by the place they have.
-fn to_copy(out: &Path, planned: &mut Planned) -> Result<Vec<(InputPath, String)>, Error> {
+/// Returns the files to copy, with their destination names. Inputs that are already inside `out` are not copied; the
+/// draft is updated to refer to them in place.
+fn files_to_copy(out: &Path, planned: &mut Planned) -> Result<Vec<(InputPath, String)>, Error> {
     let root = fs::canonicalize(out).ok();
-    let mut copied = Vec::new();
+    let mut files = Vec::new();
     for (from, name) in planned.inputs() {
-        let inside = root.as_ref().filter(|_| from.is_on_disk()).and_then(|root| {
-            let full = from.canonicalize().ok()?;
-            Some(full.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
+        let relative = root.as_ref().filter(|_| from.is_on_disk()).and_then(|root| {
+            let absolute = from.canonicalize().ok()?;
+            Some(absolute.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
         });
-        if let Some(inside) = inside {
-            planned.plan.draft.rename(&name, &inside);
+        if let Some(relative) = relative {
+            planned.plan.draft.rename(&name, &relative);
             continue;
         }
         let to = out.join(&name);
-        // A run that was interrupted may have left copies.
-        if are_the_same(&from, &to) {
+        // An interrupted run may have left an identical copy.
+        if has_same_contents(&from, &to) {
             continue;
         }
         if to.symlink_metadata().is_ok() {
             return Err(exists(&to));
         }
-        copied.push((from, name));
+        files.push((from, name));
     }
-    Ok(copied)
+    Ok(files)
 }
 
-/// Whether two files hold the same bytes.
-pub(crate) fn are_the_same(one: &InputPath, other: &Path) -> bool {
-    let same = || -> io::Result<bool> {
-        if one.length() != Some(other.metadata()?.len()) {
+/// Returns `true` if `b` is a regular file with the same contents as `a`.
+pub(crate) fn has_same_contents(a: &InputPath, b: &Path) -> bool {
+    let compare = || -> io::Result<bool> {
+        if a.length() != Some(b.metadata()?.len()) {
             return Ok(false);
         }
-        let (one, other) = (one.open()?, File::open(other)?);
-        let (mut one, mut other) = (BufReader::with_capacity(1 << 16, one), BufReader::with_capacity(1 << 16, other));
+        let (a, b) = (a.open()?, File::open(b)?);
+        let (mut a, mut b) = (BufReader::with_capacity(1 << 16, a), BufReader::with_capacity(1 << 16, b));
         loop {
-            let (ours, theirs) = (one.fill_buf()?, other.fill_buf()?);
-            let length = ours.len().min(theirs.len());
-            if length == 0 || ours[..length] != theirs[..length] {
-                return Ok(ours.is_empty() && theirs.is_empty());
+            let (chunk_a, chunk_b) = (a.fill_buf()?, b.fill_buf()?);
+            let length = chunk_a.len().min(chunk_b.len());
+            if length == 0 || chunk_a[..length] != chunk_b[..length] {
+                return Ok(chunk_a.is_empty() && chunk_b.is_empty());
             }
-            one.consume(length);
-            other.consume(length);
+            a.consume(length);
+            b.consume(length);
         }
     };
-    other.symlink_metadata().is_ok_and(|there| there.is_file()) && same().unwrap_or(false)
+    b.symlink_metadata().is_ok_and(|metadata| metadata.is_file()) && compare().unwrap_or(false)
 }
 
-/// Makes the files beside their places and puts them there: a new folder as a whole, and into one that is there `election.toml` last, so
-/// that whoever finds it finds everything it names.
-fn put_copies(out: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
+/// Stages the files and moves them into `out`. A new folder is moved in one step. In an existing folder,
+/// `election.toml` is moved last, so that it never refers to a missing file.
+fn write_folder(out: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
     let (toml, is_new) = (out.join(TOML), !out.exists());
-    let _parents = NewParents::of(out)?;
+    let _parents = NewParents::create(out)?;
     let staging = Staging::of(if is_new { out } else { &toml })?;
-    let fresh = staging.join("folder");
-    fill(&fresh, copied, texts)?;
-    let names = copied.names().chain(texts.iter().map(|(name, _)| *name));
+    let staged = staging.join("folder");
+    populate_dir(&staged, copies, texts)?;
+    let names = copies.names().chain(texts.iter().map(|(name, _)| *name));
     let others: Vec<&str> = names.filter(|name| *name != TOML).collect();
     if is_new {
         staging.put("folder", out)?;
     } else {
-        let mut placed = Placed::default();
-        others.iter().chain([&TOML]).try_for_each(|name| placed.put(&fresh.join(name), &out.join(name)))?;
+        let mut placed = PlacedFiles::default();
+        others.iter().chain([&TOML]).try_for_each(|name| placed.put(&staged.join(name), &out.join(name)))?;
         placed.sync(out)?;
         placed.files.clear();
     }
-    // With it, the folder keeps its states wherever its results go. It is whole without it.
+    // If this directory exists, the history is recorded wherever results are written. It is optional, so ignore errors.
     let _ = fs::create_dir(out.join(HISTORY));
     Ok(iter::once(toml).chain(others.iter().map(|name| out.join(name))).collect())
 }
 
-/// Makes a new folder with copies of files and with texts, each under its name, and flushes it to the disk.
-pub(crate) fn fill(fresh: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
-    fs::create_dir(fresh).map_err(|error| cannot(&say!("make"), fresh, &error))?;
-    // A file under two names must not become one file with two links.
-    let mut early = copied.early.clone();
-    for (from, name) in &copied.files {
-        let (unread, to) = (|error| cannot(&say!("read"), from, &error), &fresh.join(name));
+/// Creates the directory `dir`, writes `copies` and `texts` into it, and syncs it to disk.
+pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
+    fs::create_dir(dir).map_err(|error| cannot(&say!("create"), dir, &error))?;
+    // Use each early copy only once, so that a file copied under two names does not end up hard-linked.
+    let mut early = copies.early.clone();
+    for (from, name) in &copies.files {
+        let (read_error, to) = (|error| cannot(&say!("read"), from, &error), &dir.join(name));
         if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk()) {
             let kept = fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to));
             if kept.map_err(|error| cannot(&say!("copy"), from, &error))? {
                 continue;
             }
         }
-        let done = if from.is_on_disk() {
-            let file = File::open(&**from).map_err(unread)?;
+        let result = if from.is_on_disk() {
+            let file = File::open(&**from).map_err(read_error)?;
             file.metadata().and_then(|original| copy(file, mode(&original), to))
         } else {
-            copy(from.open().map_err(unread)?, copied.mode, to)
+            copy(from.open().map_err(read_error)?, copies.mode, to)
         };
-        done.map_err(|error| cannot(&say!("copy"), from, &error))?;
+        result.map_err(|error| cannot(&say!("copy"), from, &error))?;
     }
     for (name, text) in texts {
-        write_file(&fresh.join(name), text.as_bytes())
-            .map_err(|error| cannot(&say!("write"), name.as_ref(), &error))?;
+        write_file(&dir.join(name), text.as_bytes()).map_err(|error| cannot(&say!("write"), name.as_ref(), &error))?;
     }
-    sync_folder(fresh).map_err(|error| cannot(&say!("write"), fresh, &error))
+    sync_folder(dir).map_err(|error| cannot(&say!("write"), dir, &error))
 }
 
-#[cfg_attr(not(unix), expect(unused_variables, reason = "there are no modes"))]
+#[cfg_attr(not(unix), expect(unused_variables, reason = "file modes are Unix-only"))]
 fn copy(mut from: impl Read, mode: u32, to: &Path) -> io::Result<()> {
     fs::create_dir_all(parent(to))?;
     let mut options = File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, mode);
     let mut file = options.write(true).create_new(true).open(to)?;
-    // Linux clones the file where the disk can. A hard link would be as cheap everywhere, but changes with the original.
+    // On Linux, this clones the file if the file system supports it. A hard link would be cheap on every platform, but
+    // would change along with the original.
     io::copy(&mut from, &mut file)?;
     file.sync_all()
 }
 
-/// Gives a second name to a file that is about to lose its own. Not every disk has links.
+/// Hard-links `from` to `to`, or copies it if linking fails. Only for files that are about to be replaced.
 pub(crate) fn link_or_copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(parent(to))?;
     fs::hard_link(from, to).or_else(|_| copy(File::open(from)?, mode(&from.metadata()?), to))
 }
 
-/// The folders that were made for something to lie in. Those that are still empty when this is dropped are taken away again.
+/// A guard for newly created parent directories. Dropping it removes those that are still empty.
 pub(crate) struct NewParents(Vec<PathBuf>);
 
 impl NewParents {
-    pub(crate) fn of(path: &Path) -> Result<Self, Error> {
-        let above = parent(path);
-        let missing = above.ancestors().take_while(|folder| folder.symlink_metadata().is_err());
+    pub(crate) fn create(path: &Path) -> Result<Self, Error> {
+        let dir = parent(path);
+        let missing = dir.ancestors().take_while(|folder| folder.symlink_metadata().is_err());
         let new = Self(missing.map(Path::to_owned).collect());
-        fs::create_dir_all(above).map_err(|error| cannot(&say!("make"), above, &error))?;
+        fs::create_dir_all(dir).map_err(|error| cannot(&say!("create"), dir, &error))?;
         Ok(new)
     }
 }
@@ -195,20 +206,20 @@ impl Drop for NewParents {
     }
 }
 
-/// The files that were put in their places, to be taken away where the rest fails.
+/// A guard for files that have been moved into place. Dropping it removes them, to roll back a failed write.
 #[derive(Default)]
-struct Placed {
+struct PlacedFiles {
     files: Vec<PathBuf>,
     parents: Vec<NewParents>,
 }
 
-impl Placed {
-    fn put(&mut self, fresh: &Path, to: &Path) -> Result<(), Error> {
-        // In front, so that inner folders go before those they lie in.
-        self.parents.insert(0, NewParents::of(to)?);
-        let placed = TempPath::try_from_path(fresh).and_then(|fresh| Ok(fresh.persist_noclobber(to)?));
-        // Somebody may have made the file a moment ago; it is theirs.
-        placed.map_err(|error| match error.kind() {
+impl PlacedFiles {
+    fn put(&mut self, staged: &Path, to: &Path) -> Result<(), Error> {
+        // Insert at the front, so that child directories are removed before their parents.
+        self.parents.insert(0, NewParents::create(to)?);
+        let result = TempPath::try_from_path(staged).and_then(|staged| Ok(staged.persist_noclobber(to)?));
+        // Another process may have just created the file. Do not overwrite it.
+        result.map_err(|error| match error.kind() {
             io::ErrorKind::AlreadyExists => exists(to),
             _ => cannot(&say!("write"), to, &error),
         })?;
@@ -216,17 +227,17 @@ impl Placed {
         Ok(())
     }
 
-    /// Flushes the new names to the disk, in each folder from that of a file up to `root`.
+    /// Syncs each directory that contains a placed file, and its ancestors up to `root`.
     fn sync(&self, root: &Path) -> Result<(), Error> {
-        let above = self.files.iter().flat_map(|file| file.ancestors().skip(1));
-        let folders: BTreeSet<&Path> = above.filter(|folder| folder.starts_with(root)).collect();
+        let ancestors = self.files.iter().flat_map(|file| file.ancestors().skip(1));
+        let folders: BTreeSet<&Path> = ancestors.filter(|folder| folder.starts_with(root)).collect();
         folders
             .iter()
             .try_for_each(|folder| sync_folder(folder).map_err(|error| cannot(&say!("write"), folder, &error)))
     }
 }
 
-impl Drop for Placed {
+impl Drop for PlacedFiles {
     fn drop(&mut self) {
         for file in self.files.drain(..) {
             let _ = fs::remove_file(file);

@@ -1,4 +1,4 @@
-//! Why there is no result.
+//! The error type of this crate.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -13,19 +13,21 @@ use saylau_tally::text::Language;
 use crate::election_folder::TOML;
 use crate::{Decided, Finding, Question, Reading};
 
-/// Why an election has no result, or why that was not written. `Display` gives it in English.
+/// An error that occurred while counting, certifying, writing or verifying an election.
+///
+/// `Display` formats the error in English. Use [`text`](Self::text) for other languages.
 pub struct Error(Box<Inner>);
 
 struct Inner {
     message: Message,
     cause: Box<dyn std::error::Error + Send + Sync>,
     is_undecided: bool,
-    /// Whether it takes an edit of `election.toml` to settle it.
+    /// Whether fixing the error requires editing `election.toml`.
     needs_toml: bool,
     questions: Vec<Question>,
     findings: Vec<Finding>,
     reading: Option<Reading>,
-    /// An election that the law could not be applied to, and its folder.
+    /// The election to which the law could not be applied, and its folder.
     undecidable: Option<(Decided, PathBuf)>,
 }
 
@@ -33,17 +35,18 @@ struct Inner {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ErrorKind {
-    /// An option is missing, wrong, or does not fit the files.
+    /// An option is missing, invalid, or inconsistent with the files.
     Usage,
     /// An input is missing or cannot be read.
     Input,
     /// The files can be read in several ways. Answer the [questions](Error::questions).
     Question,
-    /// Everything was counted, but a blocking [finding](Error::findings), a missing station or a tie prevents the result.
+    /// Everything was counted, but a blocking [finding](Error::findings), a missing station or a tie prevents the
+    /// result.
     Undecided,
     /// The law cannot be applied to the count.
     Law,
-    /// A result cannot be read, made or written.
+    /// A result cannot be read, generated or written.
     Result,
 }
 
@@ -66,7 +69,7 @@ impl Error {
         }
     }
 
-    /// What is wrong and what to do, with the file and the line where there is one.
+    /// Returns the error message in `language`, including any advice and, if known, the file and line.
     pub fn text(&self, language: Language) -> String {
         match self.cause().downcast_ref::<InputError>() {
             Some(error) => error.render_in(false, language),
@@ -74,40 +77,43 @@ impl Error {
         }
     }
 
-    /// Whether all was read and counted, and findings or an open question stand against the result. The command ends with exit code 3 then, and else with 2.
+    /// Returns `true` if the count completed, but blocking findings or an open question prevent certification. The
+    /// `saylau` command exits with code 3 for such an error, and with code 2 for any other.
     pub fn is_undecided(&self) -> bool {
         self.0.is_undecided
     }
 
-    /// What a person is asked. Once these are answered, others may follow.
+    /// Returns the questions that the user must answer. Answering them may raise new ones.
     pub fn questions(&self) -> &[Question] {
         &self.0.questions
     }
 
-    /// The findings of the count, where it came that far.
+    /// Returns the findings of the count, or an empty slice if the error occurred earlier.
     pub fn findings(&self) -> &[Finding] {
         &self.0.findings
     }
 
-    /// How the files were read, where it came that far.
+    /// Returns how the input files were interpreted, or `None` if the error occurred earlier.
     pub fn reading(&self) -> Option<&Reading> {
         self.0.reading.as_ref()
     }
 
-    /// What went wrong, without the line that it is about.
+    /// Returns the error message without the source line.
     #[doc(hidden)]
     pub fn message(&self) -> &Message {
         &self.0.message
     }
 
-    /// The error that it was made of.
+    /// Returns the underlying error.
     #[doc(hidden)]
     pub fn cause(&self) -> &(dyn std::error::Error + Send + Sync + 'static) {
         self.0.cause.as_ref()
     }
 
-    /// The election that the law could not be applied to, and its folder. Its findings may be the cause: a row set aside can leave a first round
-    /// without the outcome that the second rests on.
+    /// Returns the election to which the law could not be applied, and its folder.
+    ///
+    /// Its findings may explain the error. For example, excluding a row can change the first-round outcome that a
+    /// runoff depends on.
     #[doc(hidden)]
     pub fn undecidable(&self) -> Option<(&Decided, &Path)> {
         self.0.undecidable.as_ref().map(|(decided, folder)| (decided, folder.as_path()))
@@ -119,23 +125,24 @@ impl Error {
         let mut error = Self::from(Message::in_each_language(|language| refusal.text(language)));
         error.0.is_undecided = true;
         error.0.questions = Question::of_refusal(certification);
-        error.0.findings = Finding::all(findings, acceptances, election);
+        error.0.findings = Finding::collect_sorted(findings, acceptances, election);
         error
     }
 
-    /// Attaches the question that settles it.
-    pub(crate) fn asking(mut self, question: Question) -> Self {
+    /// Attaches the question whose answer resolves the error.
+    pub(crate) fn with_question(mut self, question: Question) -> Self {
         self.0.questions = vec![question];
         self
     }
 
-    pub(crate) fn after(mut self, decided: Decided, folder: &Path) -> Self {
-        self.0.findings = Finding::all(&decided.loaded.findings, &decided.loaded.acceptances, decided.election());
+    pub(crate) fn with_undecidable(mut self, decided: Decided, folder: &Path) -> Self {
+        self.0.findings =
+            Finding::collect_sorted(&decided.loaded.findings, &decided.loaded.acceptances, decided.election());
         self.0.undecidable = Some((decided, folder.to_owned()));
         self
     }
 
-    pub(crate) fn needing_toml(mut self, needs_toml: bool) -> Self {
+    pub(crate) fn with_needs_toml(mut self, needs_toml: bool) -> Self {
         self.0.needs_toml = needs_toml;
         self
     }
@@ -145,26 +152,29 @@ impl Error {
         self
     }
 
-    /// The same, only where it points at a line of the draft.
-    pub(crate) fn without_its_draft(self) -> Self {
+    /// Applies [`for_unsaved_draft`](Self::for_unsaved_draft) only if the error points into the drafted
+    /// `election.toml`.
+    pub(crate) fn hide_draft_location(self) -> Self {
         let is_in_draft = self.cause().downcast_ref::<InputError>().is_some_and(|error| error.file() == TOML);
-        if is_in_draft { self.of_a_draft() } else { self }
+        if is_in_draft { self.for_unsaved_draft() } else { self }
     }
 
-    /// The same error of an election that was drafted and not kept, so that nobody is sent to an `election.toml` that is not there.
-    pub(crate) fn of_a_draft(mut self) -> Self {
+    /// Adapts an error that requires editing `election.toml` to a draft that was never saved: removes the location in
+    /// that file and suggests `saylau init`. Returns other errors unchanged.
+    pub(crate) fn for_unsaved_draft(mut self) -> Self {
         if !self.0.needs_toml {
             return self;
         }
-        let advice = say!("`saylau init` writes an election.toml for the same files, to edit and to certify");
-        let advised = |text: &dyn Fn(Language) -> Option<String>| {
+        let advice =
+            say!("run `saylau init` on the same files to create an election.toml that you can edit and certify");
+        let with_advice = |text: &dyn Fn(Language) -> Option<String>| {
             Message::in_each_language(|language| {
                 text(language).into_iter().chain([advice.get(language).to_owned()]).collect::<Vec<_>>().join("; ")
             })
         };
         self.0.cause = match self.0.cause.downcast::<InputError>() {
             Ok(error) => {
-                let help = advised(&|language| error.help_in(language).map(str::to_owned));
+                let help = with_advice(&|language| error.help_in(language).map(str::to_owned));
                 let message = Message::in_each_language(|language| error.message_in(language).to_owned());
                 let error = if error.file() == TOML { InputError::new(error.kind(), "", message) } else { *error };
                 self.0.message = error.to_message();
@@ -173,7 +183,7 @@ impl Error {
             Err(other) => other,
         };
         let message = &self.0.message;
-        self.0.message = advised(&|language| Some(message.get(language).to_owned()));
+        self.0.message = with_advice(&|language| Some(message.get(language).to_owned()));
         self
     }
 }
@@ -182,7 +192,7 @@ impl Error {
 impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error {
     fn from(error: E) -> Self {
         let (message, cause): (_, Box<dyn std::error::Error + Send + Sync>) = (error.to_message(), Box::new(error));
-        let questions = cause.downcast_ref::<DraftError>().map(Question::of_files).unwrap_or_default();
+        let questions = cause.downcast_ref::<DraftError>().map(Question::from_draft_error).unwrap_or_default();
         let needs_toml = cause.downcast_ref::<InputError>().is_some_and(|error| {
             error.file() == TOML
                 || matches!(error.kind(), InputErrorKind::ColumnMissing | InputErrorKind::ColumnRepeated)
@@ -207,7 +217,7 @@ impl fmt::Display for Error {
     }
 }
 
-/// A `main` that returns the error prints this.
+/// Formats like `Display`, because this is what is printed when `main` returns the error.
 impl fmt::Debug for Error {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
         fmt::Display::fmt(self, formatter)
@@ -216,7 +226,7 @@ impl fmt::Debug for Error {
 
 impl std::error::Error for Error {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        // A plain message is the error itself.
+        // A plain message has no underlying error.
         (!self.cause().is::<Message>()).then_some(self.cause())
     }
 }

@@ -1,4 +1,4 @@
-//! What was assumed, left over or found doubtful, to be worded in any language.
+//! Localisable findings about an election's inputs.
 
 use std::slice;
 use std::sync::Arc;
@@ -9,83 +9,88 @@ use saylau_tally::finding::{self, Acceptance, Severity};
 use saylau_tally::message::Message;
 use saylau_tally::text::Language;
 
-/// An assumption, a loose end, or a doubt about the figures.
+/// An observation about the inputs: an assumption that was made, unused data (a *loose end*), or a suspicious figure.
 #[derive(Clone, Debug)]
-pub struct Finding(About);
+pub struct Finding(Repr);
 
 #[derive(Clone, Debug)]
-enum About {
+enum Repr {
     Count {
         finding: finding::Finding,
         election: Arc<Election>,
         is_accepted: bool,
     },
-    /// Something in the files that is not used, and does not matter to the outcome.
+    /// Unused data in the input files that does not affect the outcome.
     LooseEnd(Message),
 }
 
 impl Finding {
-    pub(crate) fn all(findings: &[finding::Finding], acceptances: &[Acceptance], election: &Election) -> Vec<Self> {
+    pub(crate) fn collect_sorted(
+        findings: &[finding::Finding],
+        acceptances: &[Acceptance],
+        election: &Election,
+    ) -> Vec<Self> {
         let shared = Arc::new(election.clone());
-        let of = |finding: &finding::Finding| {
+        let convert = |finding: &finding::Finding| {
             let is_accepted = acceptances.iter().any(|acceptance| acceptance.covers(finding));
-            Self(About::Count { finding: finding.clone(), election: Arc::clone(&shared), is_accepted })
+            Self(Repr::Count { finding: finding.clone(), election: Arc::clone(&shared), is_accepted })
         };
-        let mut all: Vec<Self> = findings.iter().map(of).collect();
+        let mut all: Vec<Self> = findings.iter().map(convert).collect();
         all.sort_by_key(|finding| std::cmp::Reverse(finding.of_count().map(|finding| finding.severity)));
         all
     }
 
     pub(crate) fn loose_end(line: Message) -> Self {
-        Self(About::LooseEnd(line))
+        Self(Repr::LooseEnd(line))
     }
 
-    /// Its station and its figures, unless it is a loose end.
+    /// Returns the underlying finding, with its station and figures, or `None` for a loose end.
     #[doc(hidden)]
     pub fn of_count(&self) -> Option<&finding::Finding> {
-        if let About::Count { finding, .. } = &self.0 { Some(finding) } else { None }
+        if let Repr::Count { finding, .. } = &self.0 { Some(finding) } else { None }
     }
 
-    /// Its code, as the reference of findings lists it; `loose-end` for a part of the files that is not used.
+    /// Returns the code under which the findings reference lists this finding, or `loose-end` for unused data.
     pub fn code(&self) -> &str {
         self.of_count().map_or("loose-end", |finding| &finding.code)
     }
 
-    /// Returns the code of the check that raised a warning about the reading of files, such as `near-names`.
+    /// Returns the code of the check that raised this finding, such as `near-names`, if it is a warning about how the
+    /// files were read.
     pub fn check(&self) -> Option<&str> {
         self.of_count()?.check()
     }
 
-    /// Whether it stands against a certified result, and the commission has not accepted it.
+    /// Returns `true` if the finding prevents certification and the commission has not accepted it.
     pub fn is_blocking(&self) -> bool {
-        matches!(&self.0, About::Count { finding, is_accepted: false, .. } if finding.severity == Severity::Blocking)
+        matches!(&self.0, Repr::Count { finding, is_accepted: false, .. } if finding.severity == Severity::Blocking)
     }
 
-    /// Whether a reader of the result has to be told of it. Anything else is a note.
+    /// Returns `true` if the finding must be shown to readers of the result, and `false` if it is only a note.
     pub fn is_warning(&self) -> bool {
         self.of_count().is_some_and(|finding| finding.severity != Severity::Note)
     }
 
-    /// The file, by its name in the election's folder, and the line.
+    /// Returns the file name, relative to the election folder, and the line number that the finding refers to, if any.
     pub fn place(&self) -> Option<(&str, u64)> {
         self.of_count()?.place.as_ref().map(|place| (place.file.as_str(), place.line))
     }
 
-    /// What was found.
+    /// Returns a description of the finding in `language`.
     pub fn text(&self, language: Language) -> String {
         match &self.0 {
-            About::LooseEnd(line) => line.get(language).to_owned(),
-            About::Count { .. } => self.worded(language).map(|worded| worded.message).unwrap_or_default(),
+            Repr::LooseEnd(line) => line.get(language).to_owned(),
+            Repr::Count { .. } => self.localise(language).map(|localised| localised.message).unwrap_or_default(),
         }
     }
 
-    /// What to do about it; empty where nothing is to be done.
+    /// Returns advice on resolving the finding, or an empty string if no action is needed.
     pub fn help(&self, language: Language) -> String {
-        self.worded(language).map(|worded| worded.help).unwrap_or_default()
+        self.localise(language).map(|localised| localised.help).unwrap_or_default()
     }
 
-    fn worded(&self, language: Language) -> Option<FindingMessage<'_>> {
-        let About::Count { finding, election, .. } = &self.0 else { return None };
+    fn localise(&self, language: Language) -> Option<FindingMessage<'_>> {
+        let Repr::Count { finding, election, .. } = &self.0 else { return None };
         finding_messages(slice::from_ref(finding), &[], Some(election), language).pop()
     }
 }

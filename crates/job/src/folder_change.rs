@@ -1,4 +1,4 @@
-//! Moves files into a folder one by one, and takes them back unless the whole change is kept.
+//! Moves files into a folder one at a time, with rollback.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,10 +7,10 @@ use saylau_record::staging::{Staging, parent, rename, sync_folder};
 use saylau_tally::message::say;
 
 use crate::Error;
-use crate::election_folder::{Copies, NewParents, fill, link_or_copy};
+use crate::election_folder::{Copies, NewParents, link_or_copy, populate_dir};
 use crate::paths::cannot;
 
-/// A change that is undone when this is dropped. Undoing needs no room on the disk.
+/// A change to a folder that is rolled back on drop unless committed. Rolling back needs no free disk space.
 pub(crate) struct FolderChange {
     moves: Vec<Move>,
     _staging: Staging,
@@ -18,37 +18,37 @@ pub(crate) struct FolderChange {
 
 struct Move {
     to: PathBuf,
-    /// Where the file is that stood there.
-    former: Option<PathBuf>,
+    /// The backup of the file that was replaced, if any.
+    backup: Option<PathBuf>,
     _parents: NewParents,
 }
 
 impl FolderChange {
-    /// Makes all copies in `staging`, and unless `check` objects then, gives them their names in `place`, in their order.
-    pub(crate) fn make(
+    /// Writes `copies` into `staging`, runs `check`, and then moves the files into `dir` in order.
+    pub(crate) fn apply(
         staging: Staging,
-        place: &Path,
+        dir: &Path,
         copies: &Copies,
         check: impl FnOnce() -> Result<(), Error>,
     ) -> Result<Self, Error> {
-        let (fresh, old) = (staging.join("new"), staging.join("old"));
-        fill(&fresh, copies, &[])?;
+        let (staged, backups) = (staging.join("new"), staging.join("old"));
+        populate_dir(&staged, copies, &[])?;
         check()?;
         let mut change = Self { moves: Vec::new(), _staging: staging };
         for name in copies.names() {
-            let to = place.join(name);
-            let failed = |error| cannot(&say!("write"), &to, &error);
-            let (former, parents) = (to.exists().then(|| old.join(name)), NewParents::of(&to)?);
-            former.iter().try_for_each(|former| link_or_copy(&to, former)).map_err(failed)?;
-            rename(&fresh.join(name), &to).map_err(failed)?;
-            change.moves.push(Move { to: to.clone(), former, _parents: parents });
-            // After a power cut no file may be there without those before it.
-            sync_folder(parent(&to)).map_err(failed)?;
+            let to = dir.join(name);
+            let write_error = |error| cannot(&say!("write"), &to, &error);
+            let (backup, parents) = (to.exists().then(|| backups.join(name)), NewParents::create(&to)?);
+            backup.iter().try_for_each(|backup| link_or_copy(&to, backup)).map_err(write_error)?;
+            rename(&staged.join(name), &to).map_err(write_error)?;
+            change.moves.push(Move { to: to.clone(), backup, _parents: parents });
+            // Sync after each move, so that after a power failure no file exists without the files moved before it.
+            sync_folder(parent(&to)).map_err(write_error)?;
         }
         Ok(change)
     }
 
-    pub(crate) fn keep(mut self) {
+    pub(crate) fn commit(mut self) {
         self.moves.clear();
     }
 }
@@ -56,10 +56,10 @@ impl FolderChange {
 impl Drop for FolderChange {
     fn drop(&mut self) {
         while let Some(last) = self.moves.pop() {
-            let undone =
-                last.former.as_ref().map_or_else(|| fs::remove_file(&last.to), |former| rename(former, &last.to));
-            // A file that stays may need those before it.
-            if undone.is_err() {
+            let result =
+                last.backup.as_ref().map_or_else(|| fs::remove_file(&last.to), |backup| rename(backup, &last.to));
+            // Stop here: the file that could not be rolled back may depend on the files moved before it.
+            if result.is_err() {
                 return;
             }
         }

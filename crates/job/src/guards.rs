@@ -1,4 +1,5 @@
-//! What is refused before anything is decided. An option that would be ignored is among it, for whoever gave it believes that it holds.
+//! Validation that runs before an election is decided. Options that would have no effect are rejected, because the user
+//! expects them to apply.
 
 use saylau_ingest::Loaded;
 use saylau_inspect::{Draft, DraftChoices, DraftKind, DraftRule, Hints, Open, Plan};
@@ -7,70 +8,80 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::message::{Message, say};
 use saylau_words::Phrases;
 
-use crate::planned::Given;
+use crate::planned::ResolvedElection;
 use crate::{Error, Question};
 
-/// One ballot in so many may be there twice by mistake.
-const MOST_REPEATED: u64 = 10;
+/// Duplicates are assumed to be accidental if they affect at most one ballot in this many.
+const BALLOTS_PER_DUPLICATE: u64 = 10;
 
-/// Refuses options that contradict each other, and one that says nothing without another.
-pub(crate) fn fit_together(given: &Given) -> Result<(), Error> {
-    let Given { settings, hints, decisions, .. } = given;
-    let has_second = !hints.second_round.is_empty() || hints.second_date.is_some();
-    let is_decided = [&decisions.lots, &decisions.rulings, &decisions.accepted].iter().any(|names| !names.is_empty());
-    let lacking = [
+/// Returns an error if options conflict, or if an option is set without another that it requires.
+pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Result<(), Error> {
+    let ResolvedElection { settings, hints, decisions, .. } = resolved;
+    let has_second_round = !hints.second_round.is_empty() || hints.second_date.is_some();
+    let has_decisions =
+        [&decisions.lots, &decisions.rulings, &decisions.accepted].iter().any(|names| !names.is_empty());
+    let requirements = [
         ("--accept", "--reason", !decisions.accepted.is_empty() && decisions.reason.is_none()),
         ("--reason", "--accept", decisions.accepted.is_empty() && decisions.reason.is_some()),
-        ("--decided-on", "--lot, --ruling, --accept", decisions.day.is_some() && !is_decided),
-        ("--decided-by", "--lot, --ruling, --accept", decisions.author.is_some() && !is_decided),
-        ("--commission-name", "--commission", settings.commission_name.is_some() && given.members.is_none()),
+        ("--decided-on", "--lot, --ruling, --accept", decisions.day.is_some() && !has_decisions),
+        ("--decided-by", "--lot, --ruling, --accept", decisions.author.is_some() && !has_decisions),
+        ("--commission-name", "--commission", settings.commission_name.is_some() && resolved.members.is_none()),
     ];
-    if let Some((option, other, _)) = lacking.into_iter().find(|(.., lacks)| *lacks) {
-        return Err(say!("{option} is used only together with {other}").into());
+    if let Some((option, other, _)) = requirements.into_iter().find(|(.., is_missing)| *is_missing) {
+        return Err(say!("{option} can only be used with {other}").into());
     }
     match settings.quorum.as_deref() {
         Some(_) if settings.choices.rule.is_none() => {
-            return Err(
-                say!("the law sets its own quorum; leave out --quorum, or name a --rule instead of a --kind").into()
-            );
+            return Err(say!("the law sets its own quorum; remove --quorum, or use --rule instead of --kind").into());
         }
         Some(share) if share.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !share.ends_with('%') => {
             return Err(say!(
-                "--quorum takes a percentage or a fraction: write 50 or 1/2 for half, or {share}% if that is meant"
+                "--quorum takes a percentage or a fraction: write 50 or 1/2 for half, or {share}% if that is what you meant"
             )
             .into());
         }
         _ => {}
     }
-    if hints.is_runoff && has_second {
-        return Err(say!("--round 2 is for a runoff without its first round; leave it out").into());
+    if hints.is_runoff && has_second_round {
+        return Err(say!("--round 2 is only for a runoff counted without its first round; remove it").into());
     }
-    if settings.profile.is_some() && given.tells_columns() {
-        return Err(
-            say!("--profile says how the files are read; leave it out, or the other options about the files").into()
-        );
+    if settings.profile.is_some() && resolved.describes_columns() {
+        return Err(say!(
+            "--profile already defines how the files are read; remove either --profile or the other file options"
+        )
+        .into());
     }
     Ok(())
 }
 
-/// Whether all that is said can be added to an election that has its folder. How files are read can only be said of those of a runoff.
-pub(crate) fn adds_to_a_folder(given @ Given { settings, hints, files, levels, .. }: &Given) -> bool {
+/// Returns `true` if all the inputs and options can be applied to an existing election folder. Options about reading
+/// files are only allowed if files are being added, such as those of a runoff.
+pub(crate) fn can_amend_folder(
+    resolved @ ResolvedElection { settings, hints, files, levels, .. }: &ResolvedElection,
+) -> bool {
     let Hints { invalid, same, keep, second_date, .. } = hints;
-    let reads = settings.tells_of_files()
+    let has_read_options = settings.has_file_options()
         || !(invalid.is_empty() && same.is_empty() && keep.is_none() && second_date.is_none())
         || settings.profile.is_some();
-    (files.len() == 1 || given.adds_results())
+    (files.len() == 1 || resolved.adds_results())
         && levels.lower_commissions.is_empty()
-        && settings.choices == settings.of_files()
+        && settings.choices == settings.file_choices()
         && !hints.is_runoff
-        && !(reads && hints.second_round.is_empty() && files.len() == 1)
+        && !(has_read_options && hints.second_round.is_empty() && files.len() == 1)
 }
 
-/// What a person has to say before anybody can be elected.
+/// Checks that the options needed to decide an election are set.
+///
+/// # Errors
+///
+/// Returns an error if neither a kind nor a rule is set, or if the date is missing.
 pub fn has_rule_and_day(choices: &DraftChoices) -> Result<(), Error> {
     if choices.kind == DraftKind::Custom && choices.rule.is_none() {
-        return Err(say!("to say who is elected, add the rule: --rule plurality if the most votes win, --rule majority if it takes more than half; \
-                        others are party-list, question, instant-runoff and stv").into());
+        return Err(say!(
+            "a rule is needed to decide who is elected: add --rule plurality if the most votes win, or --rule majority \
+             if more than half are required; the other rules are party-list, question, instant-runoff and stv"
+        )
+        .into());
     }
     if choices.date.is_none() {
         return Err(say!("add the day of voting, such as --date 2024-06-09").into());
@@ -78,13 +89,13 @@ pub fn has_rule_and_day(choices: &DraftChoices) -> Result<(), Error> {
     Ok(())
 }
 
-/// Refuses an option that the law or the rule does not use.
-pub(crate) fn uses_every_option(choices: &DraftChoices, named: Option<&Edition>) -> Result<(), Error> {
-    let (share, base) = (("--threshold", choices.bar.is_some()), ("--base", choices.base.is_some()));
+/// Returns an error if an option is set that the chosen law or rule does not use.
+pub(crate) fn reject_unused_options(choices: &DraftChoices, named_edition: Option<&Edition>) -> Result<(), Error> {
+    let (threshold, base) = (("--threshold", choices.bar.is_some()), ("--base", choices.base.is_some()));
     let (method, seats) =
         (("--method", choices.method.is_some()), ("--seats", choices.seats.is_some_and(|seats| seats != 1)));
-    // The law fixes all seats but those that the lists of a maslikhat share, and a person may repeat what it says.
-    let has_these_seats = |kind| match (kind, named.or_else(|| choices.date.and_then(Edition::on))) {
+    // The law fixes the number of seats, except for maslikhat lists. `--seats` may still repeat the statutory number.
+    let accepts_seats = |kind| match (kind, named_edition.or_else(|| choices.date.and_then(Edition::on))) {
         (DraftKind::Maslikhat, edition) => edition.is_none_or(|edition| edition.maslikhat_lists().is_some()),
         (DraftKind::Majilis | DraftKind::MajilisList | DraftKind::KurultaiList, edition) => {
             edition.is_none_or(|edition| choices.seats == Some(edition.list_seats().value))
@@ -96,38 +107,44 @@ pub(crate) fn uses_every_option(choices: &DraftChoices, named: Option<&Edition>)
             (&[seats, method], format!("--rule {}", rule.name()))
         }
         (DraftKind::Custom, Some(rule @ DraftRule::Plurality)) => {
-            (&[share, base, method], format!("--rule {}", rule.name()))
+            (&[threshold, base, method], format!("--rule {}", rule.name()))
         }
         (DraftKind::Custom, _) => return Ok(()),
         (kind, Some(_)) => (&[("--rule", true)], format!("--kind {}", kind.name())),
-        (kind, _) if has_these_seats(kind) => (&[share, base, method], format!("--kind {}", kind.name())),
-        (kind, _) => (&[share, base, method, seats], format!("--kind {}", kind.name())),
+        (kind, _) if accepts_seats(kind) => (&[threshold, base, method], format!("--kind {}", kind.name())),
+        (kind, _) => (&[threshold, base, method, seats], format!("--kind {}", kind.name())),
     };
-    match unused.iter().find(|(_, is_given)| *is_given) {
-        Some((option, _)) => Err(say!("{by} does not use {option}; leave it out, or name a rule that does").into()),
+    match unused.iter().find(|(_, is_set)| *is_set) {
+        Some((option, _)) => {
+            Err(say!("{by} does not use {option}; remove the option, or choose a rule that uses it").into())
+        }
         None => Ok(()),
     }
 }
 
-/// Refuses options that the rule would ignore, and a single transferable vote without its method.
+/// Validates the options for ranked ballots.
+///
+/// # Errors
+///
+/// Returns an error if an option does not apply to the chosen rule, or if `--rule stv` has no method.
 pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
-    let of_stv = matches!(choices.method.as_deref(), Some("scotland" | "portland"));
+    let has_stv_method = matches!(choices.method.as_deref(), Some("scotland" | "portland"));
     let Some(rule) = choices.rule.filter(|rule| rule.is_ranked()) else {
         return match choices.ranked.first() {
-            _ if of_stv => Err(say!("this method belongs to --rule stv").into()),
+            _ if has_stv_method => Err(say!("this method requires --rule stv").into()),
             Some((key, _)) => Err(say!("--{} needs --rule instant-runoff or --rule stv", key.replace('_', "-")).into()),
             None => Ok(()),
         };
     };
     let is_stv = rule == DraftRule::Stv;
-    if is_stv && !of_stv {
-        return Err(say!("add --method scotland or --method portland: they move surpluses differently, and can elect different people").into());
+    if is_stv && !has_stv_method {
+        return Err(say!("add --method scotland or --method portland: they transfer surpluses differently and can elect different candidates").into());
     }
     if !is_stv && choices.seats.is_some_and(|seats| seats != 1) {
         return Err(say!("instant runoff fills one seat; for several, use --rule stv").into());
     }
-    let has = |wanted: &str| choices.ranked.iter().any(|(key, _)| *key == wanted);
-    let strange = [
+    let has = |name: &str| choices.ranked.iter().any(|(key, _)| *key == name);
+    let unused = [
         ("kind", choices.kind != DraftKind::Custom),
         ("threshold", choices.bar.is_some()),
         ("base", choices.base.is_some()),
@@ -136,30 +153,38 @@ pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
         ("batch", is_stv && has("batch")),
         ("until-two", is_stv && has("until_two")),
     ];
-    match strange.into_iter().find(|(_, given)| *given) {
+    match unused.into_iter().find(|(_, is_set)| *is_set) {
         Some((option, _)) => {
             let (by, option) = (format!("--rule {}", rule.name()), format!("--{option}"));
-            Err(say!("{by} does not use {option}; leave it out, or name a rule that does").into())
+            Err(say!("{by} does not use {option}; remove the option, or choose a rule that uses it").into())
         }
         None => Ok(()),
     }
 }
 
-/// A result that is kept has to say on which day each round was held.
+/// Checks that every round has a date, as a stored result requires.
+///
+/// # Errors
+///
+/// Returns an error if there is a second round without a date.
 pub fn has_every_day(plan: &Plan) -> Result<(), Error> {
     if plan.lacks_second_date {
         let error = Error::from(say!("add the day of the second round, such as --second-date 1999-01-24"));
-        let question = Question::stated(say!("Say on which day the second round was held"), "second-date", "DAY");
-        // The message is the advice.
-        return Err(error.asking(Question { advice: None, ..question }));
+        let question = Question::for_option(say!("Specify the date of the second round"), "second-date", "DAY");
+        // Omit the advice, which would repeat the error message.
+        return Err(error.with_question(Question { advice: None, ..question }));
     }
     Ok(())
 }
 
-/// Refuses a draft in which a person has to fill something in.
+/// Checks that a draft has no values left for the user to fill in.
+///
+/// # Errors
+///
+/// Returns an error that lists the missing values.
 pub fn is_complete(draft: &Draft) -> Result<(), Error> {
     if draft.open == [Open::Seats] {
-        return Err(say!("say how many seats there are, such as --seats 1").into());
+        return Err(say!("specify the number of seats, such as --seats 1").into());
     }
     if !draft.open.is_empty() {
         let open = Message::in_each_language(|language| {
@@ -175,30 +200,42 @@ pub fn is_complete(draft: &Draft) -> Result<(), Error> {
     Ok(())
 }
 
-/// Files that number their ballots anew, or hold the same ones, would lose all but the first: whoever knows which it is has to say it.
+/// Checks for widespread duplicate ballot numbers.
+///
+/// These occur if each file restarts its numbering, or if several files contain the same ballots. Only one ballot per
+/// number would be counted, so the user must state which case applies.
+///
+/// # Errors
+///
+/// Returns an error if there is more than one duplicate and duplicates exceed a tenth of the rows.
 pub fn ask_about_numbers(loaded: &Loaded) -> Result<(), Error> {
     let repeated = loaded.findings.iter().filter(|finding| finding.code == "ballot-repeated").count();
     let rows: u64 = loaded.sources.iter().map(|source| source.rows_read).sum();
     let mut ballots = loaded.mappings.iter().filter_map(|mapping| mapping.columns.get(&Meaning::Ballot)?.first());
     let column = ballots.find_map(|column| column.header.clone().or_else(|| Some(column.position?.to_string())));
     match column {
-        Some(column) if repeated > 1 && u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(MOST_REPEATED) > rows => Err(say!(
-            "{repeated} of {rows} ballots have the number of another one and would not count; if each file numbers its own ballots, add --column \"none={column}\"; if files hold the same ballots, leave one out"
+        Some(column) if repeated > 1 && u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(BALLOTS_PER_DUPLICATE) > rows => Err(say!(
+            "{repeated} of {rows} ballots have a duplicate number and would not be counted; if each file numbers its own ballots, add --column \"none={column}\"; if files contain the same ballots, leave one out"
         )
         .into()),
         _ => Ok(()),
     }
 }
 
-/// Ballots cannot show a quorum.
-pub(crate) fn has_voters_for_its_quorum(given: &Given, plan: &Plan) -> Result<(), Error> {
-    let has_quorum = given.settings.quorum.is_some() || given.settings.choices.kind.has_quorum();
+/// Returns an error if there is a quorum but the number of eligible voters is unknown. Ballots alone do not provide it.
+pub(crate) fn require_voters_for_quorum(resolved: &ResolvedElection, plan: &Plan) -> Result<(), Error> {
+    let has_quorum = resolved.settings.quorum.is_some() || resolved.settings.choices.kind.has_quorum();
     let mut constituencies =
         plan.count.iter().flat_map(|loaded| &loaded.election.contests).flat_map(|contest| &contest.constituencies);
-    let has_voters = given.hints.voters.is_some() || constituencies.any(|one| one.entitled.is_some());
-    if has_quorum && given.levels.part.is_none() && plan.are_ballots() && !has_voters && !given.settings.is_provisional
+    let has_voters =
+        resolved.hints.voters.is_some() || constituencies.any(|constituency| constituency.entitled.is_some());
+    if has_quorum
+        && resolved.levels.part.is_none()
+        && plan.are_ballots()
+        && !has_voters
+        && !resolved.settings.is_provisional
     {
-        return Err(say!("the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters").into());
+        return Err(say!("the quorum depends on the number of eligible voters; add --voters with that number, or with a table of voters by region").into());
     }
     Ok(())
 }

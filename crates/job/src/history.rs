@@ -1,8 +1,8 @@
-//! The states that an election's folder has been in, and the results that were made of them.
+//! The history of an election folder: its successive states and the results produced from them.
 //!
-//! A hidden folder holds the list of the states, and copies of their small files, each named by its digest. Ballots and
-//! large files stay where they are, for nothing that is added to an election changes them. The history proves nothing
-//! by itself: whatever is taken from it is counted again and compared with the result.
+//! A hidden directory contains the list of states and copies of their small files, each named by its digest. Ballots
+//! and large files are not copied, because amending an election never changes them. The history is not trusted: files
+//! taken from it are recounted and compared with the result.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -23,59 +23,62 @@ use crate::Error;
 use crate::election_folder::TOML;
 use crate::paths::cannot;
 
-/// The folder of the history, in that of the election. It is hidden, so no pattern of `election.toml` finds it.
+/// The name of the history directory inside an election folder. It is hidden, so file patterns in `election.toml` never
+/// match it.
 pub const HISTORY: &str = ".saylau-history";
 pub(crate) const STATES: &str = "states.json";
 
-/// Tables of totals are copied if they are no more than so many, each of up to so many bytes.
-const MOST_TABLES: usize = 100;
-const MOST_BYTES: u64 = 4 << 20;
+/// Tables of totals are copied only if the election has at most this many source files.
+const MAX_COPIED_TABLES: usize = 100;
+/// Tables of totals are copied only if they are at most this many bytes long.
+const MAX_COPIED_BYTES: u64 = 4 << 20;
 
-/// The digests of files, by their names in the folder.
+/// File digests, keyed by path relative to the election folder.
 pub(crate) type Digests = BTreeMap<String, String>;
 
-pub(crate) fn digests_of(sources: &[Source]) -> Digests {
+pub(crate) fn digests_by_path(sources: &[Source]) -> Digests {
     sources.iter().map(|source| (source.path.clone(), source.sha256.clone())).collect()
 }
 
-/// One state of the folder. Before and after a change, it may list only some files.
+/// One state of the election folder. A state recorded just before or after a change may list only some of the files.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct State {
     pub files: Digests,
-    /// The last final result that was made of it.
+    /// The latest non-provisional result produced from this state.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub result: Option<Made>,
+    pub result: Option<ResultSummary>,
 }
 
 impl State {
-    /// Whether a record may have been made of it. One with merged stations withholds most digests.
-    pub(crate) fn fits(&self, record: &Record) -> bool {
-        let mut told = record.sources.iter().filter(|source| !source.sha256.is_empty());
+    /// Returns `true` if `record` could have been produced from this state. Withheld digests are ignored; a record with
+    /// merged stations withholds most of them.
+    pub(crate) fn matches_record(&self, record: &Record) -> bool {
+        let mut published = record.sources.iter().filter(|source| !source.sha256.is_empty());
         self.files.contains_key(TOML)
-            && told.all(|source| self.files.get(&source.path).is_none_or(|own| *own == source.sha256))
+            && published.all(|source| self.files.get(&source.path).is_none_or(|digest| *digest == source.sha256))
     }
 }
 
-/// What a later result has to know of an earlier one, which may be anywhere by then.
+/// The details of a result that later results need, stored here because the result itself may be moved or deleted.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Made {
+pub(crate) struct ResultSummary {
     pub record: String,
     pub replaces: Option<String>,
     pub corrections: usize,
-    /// Its outcomes. Histories of earlier releases lack them.
+    /// The outcomes, or `None` in histories written by earlier releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outcomes: Option<Vec<ChangedOutcome>>,
-    /// The [digests](count_digests) of its sums.
+    /// The [digests](count_digests) of the result's sums.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub counts: Vec<String>,
-    /// Whether it was signed when it was written.
+    /// Whether the result was signed at the time it was written.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub signed: bool,
 }
 
-impl Made {
-    /// Nothing for a result that no commission can sign.
-    pub(crate) fn of(record: &Record) -> Option<Self> {
+impl ResultSummary {
+    /// Summarises `record`. Returns `None` for a provisional or what-if result, which cannot be signed.
+    pub(crate) fn from_record(record: &Record) -> Option<Self> {
         if record.provisional || (record.is_what_if() && record.named_edition() != Some(&record.edition.name)) {
             return None;
         }
@@ -90,7 +93,7 @@ impl Made {
     }
 }
 
-/// A digest of the sums of each constituency of a contest.
+/// Returns a digest of each constituency's sums in a contest.
 pub(crate) fn count_digests(sums: &ContestSums) -> impl Iterator<Item = String> {
     let counts = sums.constituencies.iter().map(|(id, count)| (&sums.contest, id, &count.votes, &count.accounts));
     counts.map(|count| sha256(&serde_json::to_vec(&count).unwrap_or_default()))
@@ -98,15 +101,15 @@ pub(crate) fn count_digests(sums: &ContestSums) -> impl Iterator<Item = String> 
 
 #[derive(Default)]
 pub(crate) struct History {
-    /// The latest is the last.
+    /// The states, oldest first.
     pub states: Vec<State>,
-    /// Where the bytes with each digest are.
+    /// The location of each saved file, keyed by digest.
     pub copies: BTreeMap<String, InputPath>,
 }
 
 impl History {
-    /// The history of a folder; an empty one where it has none.
-    pub(crate) fn of(folder: &InputPath) -> Result<Self, Error> {
+    /// Loads the history of `folder`. Returns an empty history if there is none.
+    pub(crate) fn load(folder: &InputPath) -> Result<Self, Error> {
         let (folder, mut history) = (folder.join(HISTORY), Self::default());
         let entries = if folder.is_dir() { folder.read_dir() } else { Ok(Vec::new()) };
         for (name, entry) in entries.map_err(|error| cannot(&say!("read"), &folder, &error))? {
@@ -120,21 +123,25 @@ impl History {
         Ok(history)
     }
 
-    /// Whether any state had this file.
-    pub(crate) fn knows(&self, name: &str, digest: &str) -> bool {
-        self.states.iter().any(|state| state.files.get(name).is_some_and(|own| own == digest))
+    /// Returns `true` if any state contains a file with this name and digest.
+    pub(crate) fn contains(&self, name: &str, digest: &str) -> bool {
+        self.states.iter().any(|state| state.files.get(name).is_some_and(|stored| stored == digest))
     }
 
-    /// Makes this the latest state, unless that says as much already.
+    /// Appends a state, unless the latest state already contains all of `files`.
     pub(crate) fn add(&mut self, files: Digests) {
-        let says_it = |last: &State| files.iter().all(|(name, digest)| last.files.get(name) == Some(digest));
-        if !self.states.last().is_some_and(says_it) {
+        let contains_all = |last: &State| files.iter().all(|(name, digest)| last.files.get(name) == Some(digest));
+        if !self.states.last().is_some_and(contains_all) {
             self.states.push(State { files, result: None });
         }
     }
 
-    /// Keeps these files of a folder as they are now, for they are about to be replaced.
-    pub(crate) fn keep<'n>(&mut self, folder: &InputPath, names: impl Iterator<Item = &'n str>) -> Result<(), Error> {
+    /// Records the current contents of `election.toml` and the named files, which are about to be replaced.
+    pub(crate) fn snapshot<'n>(
+        &mut self,
+        folder: &InputPath,
+        names: impl Iterator<Item = &'n str>,
+    ) -> Result<(), Error> {
         let mut files = Digests::new();
         for (name, path) in names.chain([TOML]).map(|name| (name, folder.join(name))).filter(|(_, path)| path.is_file())
         {
@@ -146,36 +153,38 @@ impl History {
         Ok(())
     }
 
-    /// Adds the state that was counted. `find` says where each of its files is.
+    /// Appends the state that was counted. `find` maps a file name to its location.
     pub(crate) fn add_counted(&mut self, loaded: &Loaded, find: impl Fn(&str) -> Option<InputPath>) {
-        for source in loaded.sources.iter().filter(|source| is_copied(source, loaded)) {
-            if let Some(path) = find(&source.path).filter(|path| path.sha256().is_ok_and(|now| now == source.sha256)) {
+        for source in loaded.sources.iter().filter(|source| should_copy(source, loaded)) {
+            if let Some(path) =
+                find(&source.path).filter(|path| path.sha256().is_ok_and(|digest| digest == source.sha256))
+            {
                 self.copies.entry(source.sha256.clone()).or_insert(path);
             }
         }
-        self.add(digests_of(&loaded.sources));
+        self.add(digests_by_path(&loaded.sources));
     }
 
-    /// Notes the result of the latest state.
+    /// Records `record` as the result of the latest state.
     pub(crate) fn add_result(&mut self, record: &Record) {
-        if let Some((state, made)) = self.states.last_mut().zip(Made::of(record)) {
-            let signed = state.result.as_ref().is_some_and(|known| known.signed && known.record == made.record);
-            state.result = Some(Made { signed, ..made });
+        if let Some((state, summary)) = self.states.last_mut().zip(ResultSummary::from_record(record)) {
+            let signed = state.result.as_ref().is_some_and(|known| known.signed && known.record == summary.record);
+            state.result = Some(ResultSummary { signed, ..summary });
         }
     }
 
-    pub(crate) fn list(&self) -> Vec<u8> {
+    pub(crate) fn states_json(&self) -> Vec<u8> {
         serde_json::to_vec_pretty(&self.states).unwrap_or_default()
     }
 
-    /// Its files with their names in the election's folder, the list last.
+    /// Returns the history's files with their paths in the election folder. The list of states comes last.
     pub(crate) fn files(&self) -> Vec<(InputPath, String)> {
         let copies = self.copies.iter().map(|(digest, path)| (path.clone(), format!("{HISTORY}/{digest}")));
-        copies.chain([in_memory(&format!("{HISTORY}/{STATES}"), self.list())]).collect()
+        copies.chain([in_memory_file(&format!("{HISTORY}/{STATES}"), self.states_json())]).collect()
     }
 }
 
-pub(crate) fn in_memory(name: &str, bytes: Vec<u8>) -> (InputPath, String) {
+pub(crate) fn in_memory_file(name: &str, bytes: Vec<u8>) -> (InputPath, String) {
     (Store::new([], false).with(Path::new(name), bytes).at(name), name.to_owned())
 }
 
@@ -183,19 +192,23 @@ fn read_states(path: &InputPath) -> Result<Vec<State>, Error> {
     let bytes = path.read().map_err(|error| cannot(&say!("read"), path, &error))?;
     serde_json::from_slice(&bytes).map_err(|error| {
         let (path, line) = (path.display(), error.line());
-        say!("{path}:{line}: the list of the folder's states is damaged; restore it from a copy, or delete it and certify the folder again").into()
+        say!("{path}:{line}: the folder's history file is damaged; restore it from a backup, or delete it and certify the folder again").into()
     })
 }
 
-/// Ballots may say who voted how, and whoever deletes them must not leave a hidden copy.
-fn is_copied(source: &Source, loaded: &Loaded) -> bool {
-    let mut mappings = source.mappings.iter().filter_map(|at| loaded.mappings.get(usize::try_from(*at).ok()?));
+/// Returns `true` if the history should keep a copy of `source`.
+///
+/// Ballots are never copied: they may reveal how individuals voted, so deleting them must not leave a hidden copy
+/// behind.
+fn should_copy(source: &Source, loaded: &Loaded) -> bool {
+    let mut mappings = source.mappings.iter().filter_map(|index| loaded.mappings.get(usize::try_from(*index).ok()?));
     let has_ballots = mappings.any(|mapping| matches!(mapping.layout, Layout::Choice | Layout::Marks | Layout::Cvr));
-    let is_small = source.bytes <= MOST_BYTES && loaded.sources.len() <= MOST_TABLES;
-    is_amended(source) || (is_small && !has_ballots)
+    let is_small = source.bytes <= MAX_COPIED_BYTES && loaded.sources.len() <= MAX_COPIED_TABLES;
+    is_amendable(source) || (is_small && !has_ballots)
 }
 
-/// Whether it is `election.toml` or the table of corrections, the only one whose rows are read without a mapping.
-pub(crate) fn is_amended(source: &Source) -> bool {
+/// Returns `true` if `source` is `election.toml` or the corrections table. The latter is the only source whose rows are
+/// read without a mapping.
+pub(crate) fn is_amendable(source: &Source) -> bool {
     source.path == TOML || (source.mappings.is_empty() && source.rows_read > 0)
 }

@@ -1,4 +1,4 @@
-//! What a caller hands over, and what comes back: files by their names, wherever their bytes are.
+//! Input and output files, on disk or in memory.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -10,41 +10,44 @@ use saylau_tally::message::say;
 
 use crate::Error;
 
-/// A file or a folder of an election.
+/// An input file or folder, on disk or in memory.
 #[derive(Clone)]
 pub struct Input {
     pub(crate) path: PathBuf,
-    /// The files at or below the path; absent where they are on disk.
-    held: Option<Vec<(PathBuf, Arc<dyn ReadAt>)>>,
+    /// The files at or below `path`, or `None` if the input is on disk.
+    contents: Option<Vec<(PathBuf, Arc<dyn ReadAt>)>>,
 }
 
 impl Input {
-    /// A file or a folder on disk.
+    /// Creates an input from a file or folder on disk.
     pub fn path(path: impl Into<PathBuf>) -> Self {
-        Self { path: path.into(), held: None }
+        Self { path: path.into(), contents: None }
     }
 
-    /// A file in memory. The result names it, so give it the name that it is published under; `/` separates folders.
+    /// Creates an input from a file in memory.
+    ///
+    /// `name` appears in the result, so use the name under which the file is published. Separate folders with `/`.
     pub fn bytes(name: &str, bytes: impl Into<Vec<u8>>) -> Self {
         Self::ranges(name, bytes.into())
     }
 
-    /// A file that is read piece by piece, and so need not fit into memory.
+    /// Creates an input that is read in byte ranges, so it does not have to fit in memory.
     pub fn ranges(name: &str, source: impl ReadAt + 'static) -> Self {
-        Self { path: name.into(), held: Some(vec![(name.into(), Arc::new(source))]) }
+        Self { path: name.into(), contents: Some(vec![(name.into(), Arc::new(source))]) }
     }
 
-    /// A folder in memory: a file for each station, say, or the folder of an election.
+    /// Creates an input from a folder in memory, such as an election folder or a folder with one file per polling
+    /// station.
     pub fn folder(name: &str, files: Files) -> Self {
         Self::folder_of_ranges(name, files.0)
     }
 
-    /// A folder whose files are read piece by piece.
+    /// Creates an input from a folder whose files are read in byte ranges.
     #[doc(hidden)]
     pub fn folder_of_ranges(name: &str, files: impl IntoIterator<Item = (String, impl ReadAt + 'static)>) -> Self {
         let path = PathBuf::from(name);
-        let held = files.into_iter().map(|(name, source)| (path.join(name), Arc::new(source) as Arc<dyn ReadAt>));
-        Self { held: Some(held.collect()), path }
+        let sources = files.into_iter().map(|(name, source)| (path.join(name), Arc::new(source) as Arc<dyn ReadAt>));
+        Self { contents: Some(sources.collect()), path }
     }
 }
 
@@ -54,41 +57,42 @@ impl fmt::Debug for Input {
     }
 }
 
-/// The store in which the paths of these inputs lead to them. It uses the disk only if one of them is there.
-pub(crate) fn store<'i>(inputs: impl Iterator<Item = &'i Input> + Clone) -> Result<Store, Error> {
-    let mut held: BTreeMap<PathBuf, Arc<dyn ReadAt>> = BTreeMap::new();
-    let twice = |path: &PathBuf| say!("two inputs are called {}; give each a name of its own", path.display());
-    for (path, bytes) in inputs.clone().flat_map(|input| input.held.iter().flatten()) {
+/// Builds a [`Store`] that resolves the paths of `inputs`. The store accesses the disk only if at least one input is on
+/// disk.
+pub(crate) fn build_store<'i>(inputs: impl Iterator<Item = &'i Input> + Clone) -> Result<Store, Error> {
+    let mut in_memory: BTreeMap<PathBuf, Arc<dyn ReadAt>> = BTreeMap::new();
+    let duplicate_error = |path: &PathBuf| say!("two inputs are called {}; give each a unique name", path.display());
+    for (path, bytes) in inputs.clone().flat_map(|input| input.contents.iter().flatten()) {
         if path.file_name().is_none() || !path.components().all(|part| matches!(part, Component::Normal(_))) {
             return Err(say!(
-                "“{}” is no name for an input; write it as ballots.csv or north/ballots.csv",
+                "“{}” is not a valid input name; use a relative path such as ballots.csv or north/ballots.csv",
                 path.display()
             )
             .into());
         }
-        if held.insert(path.clone(), Arc::clone(bytes)).is_some_and(|other| !Arc::ptr_eq(&other, bytes)) {
-            return Err(twice(path).into());
+        if in_memory.insert(path.clone(), Arc::clone(bytes)).is_some_and(|other| !Arc::ptr_eq(&other, bytes)) {
+            return Err(duplicate_error(path).into());
         }
     }
-    let on_disk: Vec<&PathBuf> = inputs.filter(|input| input.held.is_none()).map(|input| &input.path).collect();
-    let store = Store::new(held, !on_disk.is_empty());
+    let on_disk: Vec<&PathBuf> = inputs.filter(|input| input.contents.is_none()).map(|input| &input.path).collect();
+    let store = Store::new(in_memory, !on_disk.is_empty());
     on_disk
         .into_iter()
         .find(|path| !store.at(path).is_on_disk())
-        .map_or(Ok(store.clone()), |path| Err(twice(path).into()))
+        .map_or(Ok(store.clone()), |path| Err(duplicate_error(path).into()))
 }
 
-/// The files of a result or of an election's folder, by their names in it; `/` separates folders.
+/// An in-memory result or election folder: file contents keyed by relative path, with `/` as the separator.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Files(pub(crate) BTreeMap<String, Vec<u8>>);
 
 impl Files {
-    /// The bytes of a file, such as `record.json` or `report.html`.
+    /// Returns the contents of a file, such as `record.json` or `report.html`, or `None` if there is no such file.
     pub fn get(&self, name: &str) -> Option<&[u8]> {
         self.0.get(name).map(Vec::as_slice)
     }
 
-    /// All files, in the order of their names.
+    /// Returns an iterator over the names and contents of all files, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &[u8])> {
         self.0.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice()))
     }

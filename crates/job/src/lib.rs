@@ -1,14 +1,14 @@
-//! Runs an election from its input files to a certified result: reads, counts, applies the law and writes the
-//! documents. The library `saylau` re-exports it, and the command line, the desk and the browser page all call it.
-//! Begin with [`Election::certify`], and follow it through `counted.rs` and `result.rs`.
+//! Turns an election's input files into a certified result: reads them, counts the votes, applies the law and writes
+//! the documents. The `saylau` library re-exports this crate, and the command line, the desk and the browser page all
+//! use it. The entry point is [`Election::certify`], which is implemented in `counted.rs` and `result.rs`.
 //!
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
-//! Items hidden from this documentation are for Saylau's own programs only.
+//! Items hidden from this documentation are only for use by Saylau's own programs.
 
 #![forbid(unsafe_code)]
+#![warn(clippy::missing_errors_doc)]
 
-mod continued_folder;
 mod counted;
 mod decided;
 mod default_out;
@@ -20,28 +20,27 @@ pub mod election_folder;
 mod error;
 mod finding;
 mod folder_change;
+mod folder_update;
 #[doc(hidden)]
 pub mod guards;
 mod history;
+mod inline_candidates;
 mod input;
-mod of_options;
 mod open_question;
+mod option_errors;
 mod outcome;
 #[doc(hidden)]
 pub mod paths;
 mod planned;
 mod question;
 mod reading;
-mod replaced;
 mod result;
 mod settings;
+mod succession;
 mod texts;
-mod typed;
-mod typed_paper;
+mod typed_options;
 mod verify;
 
-#[doc(hidden)]
-pub use self::continued_folder::keep_before;
 #[doc(hidden)]
 pub use self::counted::Counted;
 #[doc(hidden)]
@@ -49,6 +48,8 @@ pub use self::decided::{Decided, edition_named};
 pub use self::election::Election;
 pub use self::error::{Error, ErrorKind};
 pub use self::finding::Finding;
+#[doc(hidden)]
+pub use self::folder_update::keep_before;
 #[doc(hidden)]
 pub use self::history::HISTORY;
 pub use self::input::{Files, Input};
@@ -60,7 +61,7 @@ pub use self::reading::{Column, Reading};
 pub use self::result::ElectionResult;
 #[doc(hidden)]
 pub use self::result::Written;
-pub use self::typed::ControlFigure;
+pub use self::typed_options::ControlFigure;
 #[doc(hidden)]
 pub use self::verify::{GoneOn, recount};
 pub use self::verify::{Verification, verify, verify_with_inputs};

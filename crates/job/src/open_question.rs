@@ -1,4 +1,5 @@
-//! What stands between a count and its result, as questions: a finding to accept, a lot to draw, a figure that nobody has stated.
+//! Builds the questions that must be answered before a count can be certified: accepting a finding, drawing a lot or
+//! supplying a missing figure.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +15,7 @@ use saylau_words::wording::{self, Names};
 
 use crate::{Answer, Finding, Question};
 
-fn answer(options: &[(&str, &str)], meaning: Message) -> Answer {
+fn new_answer(options: &[(&str, &str)], meaning: Message) -> Answer {
     Answer {
         options: options.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect(),
         meaning,
@@ -22,19 +23,19 @@ fn answer(options: &[(&str, &str)], meaning: Message) -> Answer {
     }
 }
 
-/// An answer whose last value a person has to fill in.
-fn with_placeholder(options: &[(&str, &str)], meaning: Message) -> Answer {
-    Answer { placeholder: options.len().checked_sub(1), ..answer(options, meaning) }
+/// Creates an answer whose last value is a placeholder for the user to fill in.
+fn placeholder_answer(options: &[(&str, &str)], meaning: Message) -> Answer {
+    Answer { placeholder: options.len().checked_sub(1), ..new_answer(options, meaning) }
 }
 
-/// Returns the words that introduce an acceptance, with the votes that the result would leave out.
-fn effect_of_accepting(certification: &Certification) -> Message {
+/// Returns the description of an answer that accepts the open findings, including which votes would be left out.
+fn describe_acceptance(certification: &Certification) -> Message {
     let open: Vec<_> = certification.open_findings().collect();
     let missing = open.iter().filter(|finding| finding.code == LaterCode::PartMissing.name());
     let parts: BTreeSet<&str> = missing.filter_map(|finding| finding.text("part")).collect();
     let parts = parts.into_iter().map(visible).collect::<Vec<_>>().join(", ");
     let lines: BTreeSet<_> =
-        open.iter().filter_map(|finding| finding.place.as_ref()).map(|at| (&at.file, at.line)).collect();
+        open.iter().filter_map(|finding| finding.place.as_ref()).map(|place| (&place.file, place.line)).collect();
     let rows = certification.set_aside.iter().filter(|row| lines.contains(&(&row.place.file, row.place.line))).count();
     match (parts.is_empty(), rows) {
         (true, 0) => say!("If the commission accepts it"),
@@ -48,51 +49,53 @@ fn effect_of_accepting(certification: &Certification) -> Message {
 }
 
 impl Question {
-    /// A question that is answered by the value of one option.
-    pub(crate) fn stated(text: Message, option: &str, placeholder: &str) -> Self {
+    /// Creates a question that is answered by setting a single option.
+    pub(crate) fn for_option(text: Message, option: &str, placeholder: &str) -> Self {
         Self {
             check: None,
-            answers: vec![with_placeholder(&[(option, placeholder)], text.clone())],
+            answers: vec![placeholder_answer(&[(option, placeholder)], text.clone())],
             advice: Some((text.clone(), format!("--{option} {placeholder}"))),
             choose: 1,
             text,
         }
     }
 
-    /// What stands against a certification. Findings come first, for with other figures a question of the law may go away.
+    /// Returns the questions that block `certification`. Findings come first, because correcting the figures may also
+    /// resolve a legal question.
     #[doc(hidden)]
     pub fn of_refusal(certification: &Certification) -> Vec<Self> {
         let mut codes = BTreeSet::new();
-        let firsts: Vec<_> =
+        let distinct: Vec<_> =
             certification.open_causes().filter(|finding| codes.insert(&finding.code)).cloned().collect();
-        if firsts.is_empty() {
+        if distinct.is_empty() {
             return Self::of_results(certification.election, certification.results);
         }
-        // The command takes one reason, so its advice accepts all findings at once.
-        let acceptable = firsts.iter().filter(|finding| !finding.lacks_figures());
-        let all: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
-        let accepts = effect_of_accepting(certification);
-        let asked = |(finding, worded): (&saylau_tally::finding::Finding, Finding)| {
-            let (accepts, may_be_accepted) = (accepts.clone(), !finding.lacks_figures());
-            let accepted = with_placeholder(&[("accept", &finding.code), ("reason", "TEXT")], accepts.clone());
+        // The command accepts only one `--reason`, so suggest accepting all findings at once.
+        let acceptable = distinct.iter().filter(|finding| !finding.lacks_figures());
+        let accept_options: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
+        let meaning = describe_acceptance(certification);
+        let to_question = |(finding, localised): (&saylau_tally::finding::Finding, Finding)| {
+            let (meaning, is_acceptable) = (meaning.clone(), !finding.lacks_figures());
+            let accept_answer = placeholder_answer(&[("accept", &finding.code), ("reason", "TEXT")], meaning.clone());
             Self {
                 check: None,
-                text: Message::in_each_language(|language| worded.text(language)),
-                answers: may_be_accepted.then_some(accepted).into_iter().collect(),
+                text: Message::in_each_language(|language| localised.text(language)),
+                answers: is_acceptable.then_some(accept_answer).into_iter().collect(),
                 choose: 1,
-                advice: may_be_accepted.then(|| (accepts, format!("{} --reason TEXT", all.join(" ")))),
+                advice: is_acceptable.then(|| (meaning, format!("{} --reason TEXT", accept_options.join(" ")))),
             }
         };
-        firsts.iter().zip(Finding::all(&firsts, &[], certification.election)).map(asked).collect()
+        distinct.iter().zip(Finding::collect_sorted(&distinct, &[], certification.election)).map(to_question).collect()
     }
 
-    /// The first question that the law leaves open and an option can settle. Lots are taken in the order of the ties, so the next is asked after it.
+    /// Returns the first unresolved legal question that an option can answer, if any. Lots are applied to ties in
+    /// order, so only one is asked at a time.
     #[doc(hidden)]
     pub fn of_results(election: &Election, results: &[ContestResult]) -> Vec<Self> {
-        let mut all =
-            results.iter().flat_map(|result| result.determinations.iter().map(move |one| (&result.contest, one)));
-        let first = all.find_map(|(contest, determination)| match &determination.outcome {
-            Outcome::Unresolved { question } => Unresolved { election, contest, determination, question }.asked(),
+        let mut determinations =
+            results.iter().flat_map(|result| result.determinations.iter().map(move |item| (&result.contest, item)));
+        let first = determinations.find_map(|(contest, determination)| match &determination.outcome {
+            Outcome::Unresolved { question } => Unresolved { election, contest, determination, question }.to_question(),
             _ => None,
         });
         first.into_iter().collect()
@@ -107,76 +110,83 @@ struct Unresolved<'a> {
 }
 
 impl Unresolved<'_> {
-    fn asked(&self) -> Option<Question> {
+    fn to_question(&self) -> Option<Question> {
         let Self { election, contest, determination, question } = *self;
         let words = Words::of(Language::English);
         let names = Names::of(election, contest, &determination.constituency, &words);
         let lacks_order =
             determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
         let among: Vec<&str> = question.among.iter().map(Id::as_str).collect();
-        let is_one_sitting = election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1);
-        let stated = Question::stated;
+        let is_single_sitting = election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1);
+        let for_option = Question::for_option;
         Some(match (question.kind, &among[..]) {
-            (QuestionKind::MissingFigure, ["on_list"]) => stated(
+            (QuestionKind::MissingFigure, ["on_list"]) => for_option(
                 say!(
-                    "Say how many may vote, as a number or as a table of places with their voters; a table of stations becomes the register"
+                    "Specify the number of eligible voters, as a total or as a table of voters by place; a table of stations is also used as the station register"
                 ),
                 "voters",
                 "N",
             ),
-            (QuestionKind::MissingFigure, ["present"]) => stated(
+            (QuestionKind::MissingFigure, ["present"]) => for_option(
                 say!(
-                    "Say how many electors were present; for several regions, give --voters a table with the columns region, electors and present"
+                    "Specify how many electors were present; for several regions, pass --voters a table with the columns region, electors and present"
                 ),
-                if is_one_sitting { "present" } else { "voters" },
-                if is_one_sitting { "N" } else { "FILE" },
+                if is_single_sitting { "present" } else { "voters" },
+                if is_single_sitting { "N" } else { "FILE" },
             ),
             (QuestionKind::MissingFigure, _) => return None,
             (QuestionKind::Reading, ["constitutional-amendment", _]) => {
-                let said = |(value, meaning)| answer(&[("amends-constitution", value)], meaning);
-                let text = say!("Say whether the question amends the Constitution, yes or no");
-                let answers = [("yes", say!("it does")), ("no", say!("it does not"))].map(said).into();
-                Question { answers, ..stated(text, "amends-constitution", "ANSWER") }
+                let to_answer = |(value, meaning)| new_answer(&[("amends-constitution", value)], meaning);
+                let text = say!("Specify whether the question amends the Constitution (yes or no)");
+                let answers = [("yes", say!("it does")), ("no", say!("it does not"))].map(to_answer).into();
+                Question { answers, ..for_option(text, "amends-constitution", "ANSWER") }
             }
-            (QuestionKind::Seat, _) if lacks_order => stated(
-                say!("Give a table of the lists with the columns name and registered, 1 for the earliest"),
+            (QuestionKind::Seat, _) if lacks_order => for_option(
+                say!(
+                    "Provide a table of the party lists with the columns name and registered (1 for the list registered first)"
+                ),
                 "candidates",
                 "FILE",
             ),
-            _ if !wording::by_lot(question, &determination.steps) => self.chosen(
-                say!("It takes a ruling among these: {}.", self.tied()),
-                &say!("Then name what was ruled"),
+            _ if !wording::by_lot(question, &determination.steps) => self.choice_question(
+                say!("A ruling is needed to choose among: {}.", self.tied_names()),
+                &say!("Then enter the ruling"),
                 "ruling",
             ),
             (kind, _) => {
-                let asked = match kind {
-                    QuestionKind::Elimination => say!("Draw a lot for who is eliminated: {}.", self.tied()),
-                    QuestionKind::Surplus => say!("Draw a lot for whose surplus moves first: {}.", self.tied()),
-                    QuestionKind::RunoffPair => say!("Draw a lot for who goes to the runoff: {}.", self.tied()),
-                    _ => say!("Draw a lot for who wins: {}.", self.tied()),
+                let text = match kind {
+                    QuestionKind::Elimination => say!("Draw a lot for who is eliminated: {}.", self.tied_names()),
+                    QuestionKind::Surplus => {
+                        say!("Draw a lot for whose surplus is transferred first: {}.", self.tied_names())
+                    }
+                    QuestionKind::RunoffPair => say!("Draw a lot for who goes to the runoff: {}.", self.tied_names()),
+                    _ => say!("Draw a lot for who wins: {}.", self.tied_names()),
                 };
-                self.chosen(asked, &say!("Then name who was drawn"), "lot")
+                self.choice_question(text, &say!("Then enter who was drawn"), "lot")
             }
         })
     }
 
-    /// A question that is settled by naming some of those whom it is about.
-    fn chosen(&self, text: Message, then: &Message, option: &str) -> Question {
+    /// Creates a question that is answered by choosing among the tied options.
+    fn choice_question(&self, text: Message, instruction: &Message, option: &str) -> Question {
         let choose = usize::try_from(self.question.choose).unwrap_or(1);
-        let named =
-            |id: &Id| answer(&[(option, id.as_str())], Message::in_each_language(|language| self.name(id, language)));
-        let advice = Message::in_each_language(|language| format!("{} {}", text.get(language), then.get(language)));
+        let to_answer = |id: &Id| {
+            new_answer(&[(option, id.as_str())], Message::in_each_language(|language| self.name(id, language)))
+        };
+        let advice =
+            Message::in_each_language(|language| format!("{} {}", text.get(language), instruction.get(language)));
         let options = vec![format!("--{option} NAME"); choose].join(" ");
         Question {
             check: None,
             text,
-            answers: self.question.among.iter().map(named).collect(),
+            answers: self.question.among.iter().map(to_answer).collect(),
             choose,
             advice: Some((advice, options)),
         }
     }
 
-    /// In a runoff a candidate may be on the ballot paper of the first round alone.
+    /// Returns the display name for `id`. Searches all contests, because a candidate in a runoff question may appear
+    /// only on the first-round ballot paper.
     fn name(&self, id: &Id, language: Language) -> String {
         let mut papers =
             self.election.contests.iter().filter_map(|contest| contest.constituency(&self.determination.constituency));
@@ -184,8 +194,8 @@ impl Unresolved<'_> {
         visible(option.map_or(id.as_str(), |option| option.name.get(language))).into_owned()
     }
 
-    /// The names as `--lot` takes them.
-    fn tied(&self) -> String {
+    /// Returns the names of the tied options, spelt as `--lot` accepts them.
+    fn tied_names(&self) -> String {
         self.question.among.iter().map(|id| self.name(id, Language::English)).collect::<Vec<_>>().join("; ")
     }
 }

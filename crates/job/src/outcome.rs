@@ -1,4 +1,4 @@
-//! Who stood in a constituency, with how many votes, and what the law makes of them.
+//! Ballot papers, vote totals and outcomes for each constituency.
 
 use saylau_record::deputies;
 use saylau_record::record::Record;
@@ -8,7 +8,7 @@ use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::outcome::Outcome as Decided;
 use saylau_tally::text::{Id, Language, Text};
 
-/// The candidates, lists or answers of one contest in one constituency.
+/// The candidates, lists or answers for one contest in one constituency, with their votes.
 #[derive(Clone, Debug)]
 pub struct BallotPaper {
     contest: (Id, Text),
@@ -17,7 +17,7 @@ pub struct BallotPaper {
 }
 
 impl BallotPaper {
-    pub(crate) fn of(contest: &Contest, constituency: &Constituency, sums: Option<&ContestSums>) -> Self {
+    pub(crate) fn new(contest: &Contest, constituency: &Constituency, sums: Option<&ContestSums>) -> Self {
         let votes =
             sums.and_then(|sums| sums.constituencies.get(&constituency.id)).map_or(&[][..], |count| &count.votes);
         let options = constituency.options.iter().enumerate();
@@ -25,32 +25,33 @@ impl BallotPaper {
             contest: (contest.id.clone(), contest.title.clone()),
             constituency: (constituency.id.clone(), constituency.name.clone()),
             options: options
-                .map(|(at, one)| (one.id.clone(), one.name.clone(), votes.get(at).copied().unwrap_or(0)))
+                .map(|(index, option)| (option.id.clone(), option.name.clone(), votes.get(index).copied().unwrap_or(0)))
                 .collect(),
         }
     }
 
-    /// The identifier of the contest.
+    /// Returns the ID of the contest.
     pub fn contest(&self) -> &str {
         self.contest.0.as_str()
     }
 
-    /// The title of the contest.
+    /// Returns the title of the contest.
     pub fn title(&self, language: Language) -> &str {
         self.contest.1.get(language)
     }
 
-    /// The identifier of the constituency: `nation` where the contest has no others.
+    /// Returns the ID of the constituency, or `nation` if the contest is not divided into constituencies.
     pub fn constituency(&self) -> &str {
         self.constituency.0.as_str()
     }
 
-    /// The name of the constituency.
+    /// Returns the name of the constituency.
     pub fn place(&self, language: Language) -> &str {
         self.constituency.1.get(language)
     }
 
-    /// Each name with its votes, in the order of the ballot paper. Of ranked ballots these are the first preferences.
+    /// Returns each name with its number of votes, in ballot paper order. For ranked ballots, these are first
+    /// preferences.
     pub fn votes(&self, language: Language) -> Vec<(&str, u64)> {
         self.options.iter().map(|(_, name, votes)| (name.get(language), *votes)).collect()
     }
@@ -65,36 +66,39 @@ impl BallotPaper {
 pub struct Outcome {
     paper: BallotPaper,
     decided: Decided,
-    /// The list and the name of each deputy of a list.
+    /// The list ID and name of each deputy elected from a party list.
     deputies: Vec<(Id, String)>,
 }
 
 impl Outcome {
-    pub(crate) fn all(record: &Record) -> Vec<Self> {
-        let mut all = Vec::new();
+    pub(crate) fn from_record(record: &Record) -> Vec<Self> {
+        let mut outcomes = Vec::new();
         for (contest, result) in record.election.contests.iter().zip(&record.results) {
             let sums = record.sums.iter().find(|sums| sums.contest == contest.id);
-            all.extend(result.determinations.iter().filter_map(|one| {
-                let paper = BallotPaper::of(contest, contest.constituency(&one.constituency)?, sums);
-                let mut named = Vec::new();
-                for (list, ..) in paper.options.iter().filter(|_| matches!(one.outcome, Decided::Seats { .. })) {
-                    let note = deputies::of_list(record, (&contest.id, &one.constituency, list));
-                    named.extend(
+            outcomes.extend(result.determinations.iter().filter_map(|determination| {
+                let paper = BallotPaper::new(contest, contest.constituency(&determination.constituency)?, sums);
+                let mut list_deputies = Vec::new();
+                for (list, ..) in
+                    paper.options.iter().filter(|_| matches!(determination.outcome, Decided::Seats { .. }))
+                {
+                    let note = deputies::of_list(record, (&contest.id, &determination.constituency, list));
+                    list_deputies.extend(
                         note.into_iter().flat_map(deputies::named).map(|(_, name)| (list.clone(), name.to_owned())),
                     );
                 }
-                Some(Self { paper, decided: one.outcome.clone(), deputies: named })
+                Some(Self { paper, decided: determination.outcome.clone(), deputies: list_deputies })
             }));
         }
-        all
+        outcomes
     }
 
-    /// The contest, the constituency and the votes.
+    /// Returns the ballot paper, which identifies the contest and constituency and contains the votes.
     pub fn ballot_paper(&self) -> &BallotPaper {
         &self.paper
     }
 
-    /// Its kind as `record.json` has it, such as `elected`, `runoff`, `seats`, `adopted`, `not-adopted`, or `not-valid` for want of a quorum.
+    /// Returns the kind of outcome as it appears in `record.json`, such as `elected`, `runoff`, `seats`, `adopted`,
+    /// `not-adopted`, or `not-valid` if the quorum was not met.
     pub fn kind(&self) -> &'static str {
         self.decided.name()
     }
@@ -104,24 +108,24 @@ impl Outcome {
         Verdict::new(&self.decided, |id| self.paper.name(id, language).to_owned())
     }
 
-    /// The candidates who are elected.
+    /// Returns the elected candidates. Empty unless the [kind](Self::kind) is `elected`.
     pub fn elected(&self, language: Language) -> Vec<&str> {
         let Decided::Elected { elected } = &self.decided else { return Vec::new() };
         elected.iter().map(|id| self.paper.name(id, language)).collect()
     }
 
-    /// The candidates who go to the runoff.
+    /// Returns the candidates who advance to the runoff. Empty if there is no runoff.
     pub fn runoff(&self, language: Language) -> Vec<&str> {
         let Decided::Runoff { between } = &self.decided else { return Vec::new() };
         between.iter().map(|id| self.paper.name(id, language)).collect()
     }
 
-    /// The deputies of the [lists](crate::Election::lists) who are named so far: the list, and the name.
+    /// Returns the deputies named so far from the [party lists](crate::Election::lists), as `(list, deputy)` pairs.
     pub fn deputies(&self, language: Language) -> Vec<(&str, &str)> {
         self.deputies.iter().map(|(list, name)| (self.paper.name(list, language), name.as_str())).collect()
     }
 
-    /// The lists with the seats that they fill.
+    /// Returns each party list with the number of seats that it fills. Empty unless the [kind](Self::kind) is `seats`.
     pub fn seats(&self, language: Language) -> Vec<(&str, u64)> {
         let Decided::Seats { seats, .. } = &self.decided else { return Vec::new() };
         seats.iter().map(|list| (self.paper.name(&list.option, language), list.taken())).collect()

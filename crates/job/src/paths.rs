@@ -1,4 +1,4 @@
-//! Where a result goes that nobody named a folder for, and what is said where a path cannot be used.
+//! Default output paths and file system error messages.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -7,30 +7,31 @@ use saylau_tally::message::{Message, say};
 
 use crate::Error;
 
-/// `town` for `town.csv.gz`, and `vote 09.06.2024` for `vote 09.06.2024.xlsx`; a folder as it is.
+/// Strips the file extensions from `path`: `town.csv.gz` becomes `town`, and `vote 09.06.2024.xlsx` becomes
+/// `vote 09.06.2024`. Directories are returned unchanged.
 pub fn without_endings(path: &Path) -> PathBuf {
-    let ending = |path: &Path| path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
-    let last = ending(path);
-    let is_ending = last.len() <= 6
+    let extension = |path: &Path| path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
+    let last = extension(path);
+    let is_extension = last.len() <= 6
         && last.starts_with(|first: char| first.is_ascii_alphabetic())
-        && last.chars().all(|letter| letter.is_ascii_alphanumeric());
-    if path.is_dir() || !is_ending {
+        && last.chars().all(|c| c.is_ascii_alphanumeric());
+    if path.is_dir() || !is_extension {
         return path.to_owned();
     }
     let stem = path.with_extension("");
     let is_format =
-        ["csv", "tsv", "txt", "json", "jsonl", "xml", "blt", "xlsx", "xls", "ods"].contains(&&*ending(&stem));
+        ["csv", "tsv", "txt", "json", "jsonl", "xml", "blt", "xlsx", "xls", "ods"].contains(&&*extension(&stem));
     if is_format { stem.with_extension("") } else { stem }
 }
 
-/// Nothing can be called after a folder without a name, such as `/`.
+/// Returns the error for a path that has no file name to derive an output name from, such as `/`.
 pub fn nameless() -> Error {
-    say!("say where to write it with --out").into()
+    say!("specify the output folder with --out").into()
 }
 
-/// Where the result of the election in a folder goes: beside it.
+/// Returns the default result path for an election folder: a sibling with `-result` appended to the name.
 pub fn result_beside(folder: &Path) -> PathBuf {
-    // Without a slash at the end, after which `-result` would be a name in the folder.
+    // Remove any trailing slash, so that `-result` does not end up inside the folder.
     let folder: PathBuf = folder.components().collect();
     match folder.file_name() {
         Some(name) => {
@@ -42,12 +43,12 @@ pub fn result_beside(folder: &Path) -> PathBuf {
     }
 }
 
-/// The refusal to write over a file.
+/// Returns the error for a path that already exists and must not be overwritten.
 pub fn exists(path: &Path) -> Error {
-    say!("{} exists already, and nothing is overwritten; name another folder with --out", path.display()).into()
+    say!("{} already exists and will not be overwritten; choose another folder with --out", path.display()).into()
 }
 
-/// Why something could not be done with a file.
+/// Returns the error for a failed file operation. `what` is the verb, such as "read".
 pub fn cannot(what: &Message, path: &Path, error: &io::Error) -> Error {
     say!("cannot {what} {}: {error}", path.display()).into()
 }

@@ -1,4 +1,4 @@
-//! An election with its inputs in their store, and the plan by which they are read and counted.
+//! Resolves an election's inputs and plans how to read and count them.
 
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};
@@ -11,34 +11,34 @@ use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
 use saylau_tally::message::{ToMessage, say};
 
-use crate::election::Holds;
+use crate::election::InputKind;
 use crate::election_folder::TOML;
-use crate::history::in_memory;
-use crate::replaced::Succession;
+use crate::history::in_memory_file;
 use crate::settings::Settings;
-use crate::{Election, Error, edition_named, guards, input, typed_paper};
+use crate::succession::Succession;
+use crate::{Election, Error, edition_named, guards, inline_candidates, input};
 
-/// A plan, and the store in which its files are.
+/// A plan together with the store that contains its files.
 pub struct Planned {
-    /// How the files are read, and their count.
+    /// How the files are read, and the resulting count.
     pub plan: Plan,
     pub(crate) store: Store,
 }
 
 impl Planned {
-    /// The files of the election's folder but `election.toml`, each with its name there.
+    /// Returns the files of the election folder, except `election.toml`, each with its name in the folder.
     pub(crate) fn inputs(&self) -> Vec<(InputPath, String)> {
         self.plan.inputs(&self.store)
     }
 
-    /// The same with `election.toml`, which comes last.
+    /// Like [`inputs`](Self::inputs), with `election.toml` appended.
     pub(crate) fn files(&self) -> Vec<(InputPath, String)> {
-        self.inputs().into_iter().chain([in_memory(TOML, self.plan.draft.toml.clone().into_bytes())]).collect()
+        self.inputs().into_iter().chain([in_memory_file(TOML, self.plan.draft.toml.clone().into_bytes())]).collect()
     }
 }
 
-/// An election whose inputs have their paths.
-pub(crate) struct Given<'e> {
+/// An [`Election`] whose inputs have been resolved to paths in a store.
+pub(crate) struct ResolvedElection<'e> {
     election: &'e Election,
     pub settings: &'e Settings,
     pub store: Store,
@@ -52,98 +52,127 @@ pub(crate) struct Given<'e> {
 }
 
 impl Election {
-    pub(crate) fn given(&self) -> Result<Given<'_>, Error> {
-        if let Some(wrong) = &self.wrong {
-            return Err(wrong.clone().into());
+    pub(crate) fn resolve(&self) -> Result<ResolvedElection<'_>, Error> {
+        if let Some(error) = &self.first_error {
+            return Err(error.clone().into());
         }
-        self.given_in(input::store(self.inputs.iter().map(|(_, input)| input))?)
+        self.resolve_in(input::build_store(self.inputs.iter().map(|(_, input)| input))?)
     }
 
-    pub(crate) fn given_in(&self, store: Store) -> Result<Given<'_>, Error> {
+    pub(crate) fn resolve_in(&self, store: Store) -> Result<ResolvedElection<'_>, Error> {
         let settings = &self.settings;
-        let all = |wanted: Holds| {
-            let inputs =
-                self.inputs.iter().filter(|(holds, _)| *holds == wanted).map(|(_, input)| store.at(&input.path));
-            let named = settings.named.iter().filter(|(holds, _)| *holds == wanted).map(|(_, name)| store.at(name));
+        let paths = |wanted: InputKind| {
+            let inputs = self.inputs.iter().filter(|(kind, _)| *kind == wanted).map(|(_, input)| store.at(&input.path));
+            let named = settings.named_files.iter().filter(|(kind, _)| *kind == wanted).map(|(_, name)| store.at(name));
             inputs.chain(named).collect::<Vec<_>>()
         };
         let hints = Hints {
-            second_round: all(Holds::SecondRound),
-            voters: all(Holds::Voters).pop().map(Voters::Table).or_else(|| settings.hints.voters.clone()),
-            candidates: match settings.named.iter().rfind(|(holds, _)| *holds == Holds::Candidates) {
-                Some((_, given)) => Some(typed_paper::table(given, &store)),
-                None => all(Holds::Candidates).pop(),
+            second_round: paths(InputKind::SecondRound),
+            voters: paths(InputKind::Voters).pop().map(Voters::Table).or_else(|| settings.hints.voters.clone()),
+            candidates: match settings.named_files.iter().rfind(|(kind, _)| *kind == InputKind::Candidates) {
+                Some((_, value)) => Some(inline_candidates::resolve_table(value, &store)),
+                None => paths(InputKind::Candidates).pop(),
             },
             ..settings.hints.clone()
         };
-        let decisions = Decisions { corrections: all(Holds::Corrections).pop(), ..settings.decisions.clone() };
-        let (files, members) = (all(Holds::Votes), all(Holds::Commission).pop());
+        let decisions = Decisions { corrections: paths(InputKind::Corrections).pop(), ..settings.decisions.clone() };
+        let (files, members) = (paths(InputKind::Votes), paths(InputKind::Commission).pop());
         let edition = settings.law.as_deref().map(edition_named).transpose()?;
-        let controls = settings.controls.with_tables(all(Holds::Controls));
+        let controls = settings.controls.with_tables(paths(InputKind::Controls));
         let levels = Levels {
             part: settings.part.clone(),
-            lower_commissions: all(Holds::LowerCommissions),
-            lists: all(Holds::Lists).pop(),
+            lower_commissions: paths(InputKind::LowerCommissions),
+            lists: paths(InputKind::Lists).pop(),
         };
-        let given =
-            Given { election: self, settings, store, files, hints, decisions, controls, levels, members, edition };
-        guards::fit_together(&given).map(|()| given)
+        let resolved = ResolvedElection {
+            election: self,
+            settings,
+            store,
+            files,
+            hints,
+            decisions,
+            controls,
+            levels,
+            members,
+            edition,
+        };
+        guards::validate_option_combinations(&resolved).map(|()| resolved)
     }
 
-    /// Reads the files, drafts their election and counts it.
+    /// Reads the input files, drafts an election from them and counts it.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, there are no vote files, or an input cannot be read or is ambiguous.
     #[doc(hidden)]
     pub fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
-        self.given()?.plan(purpose, digests)
+        self.resolve()?.plan(purpose, digests)
     }
 
-    /// What each column of the files holds, of up to so many `bytes`.
+    /// Returns a summary of each column of the input files, reading at most `bytes` bytes from each group of files with
+    /// the same columns.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, or if an input or the profile cannot be read.
     #[doc(hidden)]
     pub fn view(&self, bytes: u64) -> Result<View, Error> {
-        let given = self.given()?;
-        let (settings, options) = (given.settings, given.options());
-        let look = InspectOptions { bytes, progress: options.progress, ..given.look() };
-        let profile = &given.profile(settings.choices != DraftChoices::default())?;
+        let resolved = self.resolve()?;
+        let (settings, options) = (resolved.settings, resolved.options());
+        let inspect = InspectOptions { bytes, progress: options.progress, ..resolved.inspect_options() };
+        let profile = &resolved.profile(settings.choices != DraftChoices::default())?;
         let options = Options { progress: None, ..options };
-        Ok(view(&Request { profile, ..Request::new(&given.files, &look, &settings.choices, &options) })?)
+        Ok(view(&Request { profile, ..Request::new(&resolved.files, &inspect, &settings.choices, &options) })?)
     }
 
-    /// The first rows of the files with votes, but for those that an election's folder has already.
+    /// Returns the first rows of each vote file, skipping files that are already in an election folder.
     #[doc(hidden)]
     pub fn first_rows(&self) -> Vec<FirstRows> {
-        let Some(given) = self.given().ok().filter(|given| !given.has_results()) else { return Vec::new() };
-        let files: Vec<InputPath> = given.files.iter().filter(|path| !path.join(TOML).exists()).cloned().collect();
-        [&files, &given.hints.second_round].into_iter().flat_map(|round| first_rows(round, &given.look())).collect()
+        let Some(resolved) = self.resolve().ok().filter(|resolved| !resolved.has_results()) else { return Vec::new() };
+        let files: Vec<InputPath> = resolved.files.iter().filter(|path| !path.join(TOML).exists()).cloned().collect();
+        [&files, &resolved.hints.second_round]
+            .into_iter()
+            .flat_map(|round| first_rows(round, &resolved.inspect_options()))
+            .collect()
     }
 
-    /// The lines that name the commission in `election.toml`.
+    /// Returns the section of `election.toml` that defines the commission.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, or if the commission table is unreadable or invalid.
     #[doc(hidden)]
     pub fn commission_toml(&self) -> Result<String, Error> {
-        self.given()?.commission()
+        self.resolve()?.commission_toml()
     }
 
-    /// The lines that name the edition of the law and the quorum in `election.toml`.
+    /// Returns the lines of `election.toml` that set the edition of the law and the quorum.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, such as an unknown edition.
     #[doc(hidden)]
     pub fn law_toml(&self) -> Result<String, Error> {
-        Ok(law_toml(self.given()?.edition, self.settings.quorum.as_deref()))
+        Ok(law_toml(self.resolve()?.edition, self.settings.quorum.as_deref()))
     }
 
-    /// What is elected, and how the files are to be read.
+    /// Returns the options that specify what is elected and how the files are read.
     #[doc(hidden)]
     pub fn choices(&self) -> &DraftChoices {
         &self.settings.choices
     }
 
-    /// Whether anything is said of the election or its files.
+    /// Returns `true` if any option describes the election or its files, or if the options are invalid.
     #[doc(hidden)]
     pub fn is_said(&self) -> bool {
-        self.given().ok().is_none_or(|given| given.is_said())
+        self.resolve().ok().is_none_or(|resolved| resolved.has_options())
     }
 }
 
-impl Given<'_> {
-    pub(crate) fn is_said(&self) -> bool {
+impl ResolvedElection<'_> {
+    pub(crate) fn has_options(&self) -> bool {
         self.settings.choices != DraftChoices::default()
-            || self.tells_columns()
+            || self.describes_columns()
             || self.settings.profile.is_some()
             || self.decisions != Decisions::default()
             || self.members.is_some()
@@ -153,19 +182,19 @@ impl Given<'_> {
             || self.adds_results()
     }
 
-    /// Whether the votes are signed results, which say themselves what is elected and when.
+    /// Returns `true` if the votes are signed results, which already specify what is elected and when.
     pub(crate) fn has_results(&self) -> bool {
         !self.levels.lower_commissions.is_empty() || self.files.iter().any(is_result)
     }
 
-    /// Whether results are named beside one other path, which may be an election's folder.
+    /// Returns `true` if the inputs are results plus exactly one other path, which may be an election folder.
     pub(crate) fn adds_results(&self) -> bool {
         self.files.len() > 1 && self.files.iter().filter(|path| results_in(path).is_empty()).take(2).count() == 1
     }
 
-    /// Whether a person says what the columns are, so that no profile is looked for.
-    pub(crate) fn tells_columns(&self) -> bool {
-        self.settings.tells_of_files() || self.hints != Hints::default()
+    /// Returns `true` if the user has described the files, in which case no profile is detected.
+    pub(crate) fn describes_columns(&self) -> bool {
+        self.settings.has_file_options() || self.hints != Hints::default()
     }
 
     pub(crate) fn options(&self) -> Options<'_> {
@@ -173,63 +202,64 @@ impl Given<'_> {
         Options { progress, scanner: self.settings.scanner, max_bytes: self.settings.max_bytes, ..Options::default() }
     }
 
-    fn look(&self) -> InspectOptions<'_> {
+    fn inspect_options(&self) -> InspectOptions<'_> {
         let DraftChoices { encoding, member, sheet, .. } = &self.settings.choices;
         let (encoding, member, sheet) = (encoding.as_deref(), member.as_deref(), sheet.as_deref());
         InspectOptions { encoding, member, sheet, max_bytes: self.settings.max_bytes, ..InspectOptions::default() }
     }
 
-    fn commission(&self) -> Result<String, Error> {
+    fn commission_toml(&self) -> Result<String, Error> {
         let members = self.members.as_ref().map(Members::read).transpose()?;
         Ok(members.map(|members| members.toml(self.settings.commission_name.as_deref())).unwrap_or_default())
     }
 
-    /// The profile that is named: in a file, or one that ships with the program. One is recognised only where nobody has told what the files mean.
-    fn profile(&self, is_told: bool) -> Result<ByProfile, Error> {
-        let given = match self.settings.profile.as_deref() {
-            None if !is_told => return Ok(ByProfile::Recognised),
+    /// Returns the profile to use: the file or built-in profile named by `--profile`. Without that option, a profile is
+    /// detected automatically unless `is_described` is `true`.
+    fn profile(&self, is_described: bool) -> Result<ByProfile, Error> {
+        let name = match self.settings.profile.as_deref() {
+            None if !is_described => return Ok(ByProfile::Recognised),
             None | Some("none") => return Ok(ByProfile::No),
-            Some(given) => given,
+            Some(name) => name,
         };
-        let (file, shipped) = (self.store.at(given), Profile::shipped().find(|profile| profile.name() == given));
-        if let Some(profile) = shipped.filter(|_| !file.is_file()) {
+        let (file, builtin) = (self.store.at(name), Profile::shipped().find(|profile| profile.name() == name));
+        if let Some(profile) = builtin.filter(|_| !file.is_file()) {
             return Ok(ByProfile::Named(profile));
         }
-        let text = file.read_to_string().map_err(|error| say!("cannot read {given}: {error}"))?;
-        Ok(ByProfile::Named(Profile::new(given, text)))
+        let text = file.read_to_string().map_err(|error| say!("cannot read {name}: {error}"))?;
+        Ok(ByProfile::Named(Profile::new(name, text)))
     }
 
     pub(crate) fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
         if self.files.is_empty() {
-            return Err(say!("the election has no votes; give it a file of ballots or totals").into());
+            return Err(say!("the election has no votes; add a file of ballots or totals").into());
         }
-        self.planned(purpose, digests, plan).map_err(Error::without_its_draft)
+        self.plan_with(purpose, digests, plan).map_err(Error::hide_draft_location)
     }
 
-    /// Has a plan name the results that it follows, and returns its new count.
-    pub(crate) fn following(&self, planned: &mut Planned, succession: &Succession) -> Result<Loaded, Error> {
-        let request = Request::new(&self.files, &self.look(), &self.settings.choices, &self.options());
+    /// Updates the plan to refer to the earlier results in `succession`, and returns the new count.
+    pub(crate) fn apply_succession(&self, planned: &mut Planned, succession: &Succession) -> Result<Loaded, Error> {
+        let request = Request::new(&self.files, &self.inspect_options(), &self.settings.choices, &self.options());
         Ok(planned.plan.follow_results(succession.replaces.as_deref(), &succession.earlier, &request)?)
     }
 
-    /// Adds what is said to the election in a folder, and counts it.
-    pub(crate) fn continued(&self, folder: &InputPath) -> Result<Planned, Error> {
-        self.planned(Purpose::Result, Digests::Wanted, |request| continued(folder, request))
+    /// Applies the inputs and options to the election in `folder`, and counts it.
+    pub(crate) fn plan_amendment(&self, folder: &InputPath) -> Result<Planned, Error> {
+        self.plan_with(Purpose::Result, Digests::Wanted, |request| continued(folder, request))
     }
 
-    fn planned(
+    fn plan_with(
         &self,
         purpose: Purpose,
         digests: Digests,
         plan: impl FnOnce(&Request) -> Result<Plan, TallyError>,
     ) -> Result<Planned, Error> {
         let Self { settings, hints, decisions, edition, .. } = self;
-        let commission = &self.commission()?;
+        let commission = &self.commission_toml()?;
         guards::ranked_options_fit(&settings.choices)?;
-        guards::uses_every_option(&settings.choices, *edition)?;
+        guards::reject_unused_options(&settings.choices, *edition)?;
         let profile = &self
-            .profile(self.tells_columns() || (settings.choices.votes_each.is_some() && purpose == Purpose::Sums))?;
-        let request = Request::new(&self.files, &self.look(), &settings.choices, &self.options());
+            .profile(self.describes_columns() || (settings.choices.votes_each.is_some() && purpose == Purpose::Sums))?;
+        let request = Request::new(&self.files, &self.inspect_options(), &settings.choices, &self.options());
         let (filters, is_strict, edition) =
             (&[&settings.only[..], &settings.skip].concat(), settings.is_strict, *edition);
         match plan(&Request {
@@ -248,10 +278,10 @@ impl Given<'_> {
             ..request
         }) {
             Ok(mut plan) => {
-                plan.count = plan.count.map_err(|error| self.blamed(error));
+                plan.count = plan.count.map_err(|error| self.attribute_error(error));
                 Ok(Planned { plan, store: self.store.clone() })
             }
-            Err(TallyError::File(error)) => Err(self.blamed(*error).into()),
+            Err(TallyError::File(error)) => Err(self.attribute_error(*error).into()),
             Err(TallyError::Draft(error @ DraftError::NothingToCount)) if self.files.len() == 1 => {
                 Err(say!("{}: {}", self.files[0].display(), error.to_message()).into())
             }

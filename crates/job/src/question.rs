@@ -1,22 +1,22 @@
-//! What only a person can say, and the options that say it.
+//! Questions that only the user can answer, and the options that answer them.
 
 use saylau_inspect::{DraftError, ask};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
-/// Something that neither the files nor the law settle.
+/// A question that neither the input files nor the law can resolve, so the user must answer it.
 #[derive(Clone, Debug)]
 pub struct Question {
     pub(crate) check: Option<ask::Check>,
     pub(crate) text: Message,
     pub(crate) answers: Vec<Answer>,
-    /// How many of the answers settle it together.
+    /// The number of answers that must be chosen.
     pub(crate) choose: usize,
-    /// What the terminal says before a command that settles it, and the options of that command.
+    /// The text that introduces a suggested command in the terminal, and that command's options.
     pub(crate) advice: Option<(Message, String)>,
 }
 
-/// One way to settle a [`Question`].
+/// A possible answer to a [`Question`].
 #[derive(Clone, Debug)]
 pub struct Answer {
     pub(crate) options: Vec<(String, String)>,
@@ -26,48 +26,54 @@ pub struct Answer {
 }
 
 impl Question {
-    /// The question.
+    /// Returns the text of the question.
     pub fn text(&self, language: Language) -> &str {
         self.text.get(language)
     }
 
-    /// Returns the code of the check that asks about the files, such as `near-names`. A question of the law has none.
+    /// Returns the code of the check that raised the question, such as `near-names`, or `None` if the question is not
+    /// about how to read the files.
     pub fn check(&self) -> Option<&str> {
         self.check.map(ask::Check::code)
     }
 
-    /// The answers, for [`Election::answer`](crate::Election::answer). There are none where only a corrected file settles it.
+    /// Returns the possible answers, which can be passed to [`Election::answer`](crate::Election::answer). Empty if the
+    /// only remedy is to correct a file.
     pub fn answers(&self) -> &[Answer] {
         &self.answers
     }
 
-    /// How many of the answers it takes: more than one where several candidates are drawn by lot.
+    /// Returns the number of answers that must be chosen. This is more than one if several candidates are drawn by lot.
     pub fn choose(&self) -> usize {
         self.choose
     }
 
-    /// The question with a `command` that settles it.
+    /// Returns the question followed by an invocation of `command` that answers it, if there is one.
     #[doc(hidden)]
     pub fn advice(&self, command: &str) -> Option<Message> {
         let (text, options) = self.advice.as_ref()?;
         Some(Message::in_each_language(|language| format!("{}: saylau {command} {options}", text.get(language))))
     }
 
-    /// The questions about files that an error asks.
-    pub(crate) fn of_files(error: &DraftError) -> Vec<Self> {
+    /// Extracts the questions about input files from `error`.
+    pub(crate) fn from_draft_error(error: &DraftError) -> Vec<Self> {
         let answer = |answer: &ask::Answer| Answer {
-            options: answer.arguments.iter().map(|one| (one.name.to_owned(), one.value.clone())).collect(),
+            options: answer
+                .arguments
+                .iter()
+                .map(|argument| (argument.name.to_owned(), argument.value.clone()))
+                .collect(),
             meaning: answer.meaning.clone(),
-            placeholder: answer.arguments.iter().position(|one| one.has_placeholder),
+            placeholder: answer.arguments.iter().position(|argument| argument.has_placeholder),
         };
         error
             .questions()
             .iter()
-            .map(|one| Self {
-                check: Some(one.check),
-                advice: one.whole_answer(),
-                text: one.headline(),
-                answers: one.answers().map(answer).collect(),
+            .map(|question| Self {
+                check: Some(question.check),
+                advice: question.whole_answer(),
+                text: question.headline(),
+                answers: question.answers().map(answer).collect(),
                 choose: 1,
             })
             .collect()
@@ -75,23 +81,25 @@ impl Question {
 }
 
 impl Answer {
-    /// Its options, each with its name and value as [`Election::option`](crate::Election::option) takes them.
+    /// Returns the options that this answer sets, as `(name, value)` pairs for
+    /// [`Election::option`](crate::Election::option).
     pub fn options(&self) -> impl Iterator<Item = (&str, &str)> {
         self.options.iter().map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
-    /// What a person says by it.
+    /// Returns a description of the answer to show to the user.
     pub fn meaning(&self, language: Language) -> &str {
         self.meaning.get(language)
     }
 
-    /// Whether it can be given as it is. Otherwise a value is only a placeholder, such as `N` or `FILE`: set the options with what a person fills in.
+    /// Returns `true` if the answer can be applied as is. Otherwise it contains a placeholder, such as `N` or `FILE`,
+    /// and you must set its [options](Self::options) yourself with values from the user.
     pub fn is_complete(&self) -> bool {
         self.placeholder.is_none()
     }
 
-    pub(crate) fn lacks_value(&self) -> Option<Message> {
+    pub(crate) fn placeholder_error(&self) -> Option<Message> {
         let (name, value) = &self.options[self.placeholder?];
-        Some(say!("the answer --{name} {value} has a placeholder; set this option with its value"))
+        Some(say!("the answer --{name} {value} has a placeholder; set this option to an actual value"))
     }
 }

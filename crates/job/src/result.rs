@@ -1,4 +1,4 @@
-//! The result of an election: its documents, and how they are written.
+//! Generates and writes the documents of an election result.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -14,24 +14,29 @@ use saylau_words::Words;
 use crate::counted::Origin;
 use crate::drafted_folder::DraftedFolder;
 use crate::history::History;
-use crate::{Counted, Error, Files, Finding, Outcome, Reading, continued_folder};
+use crate::{Counted, Error, Files, Finding, Outcome, Reading, folder_update};
 
-/// A certified result, or a provisional one where that was asked for.
+/// The result of an election. It is certified unless the `provisional` option was set.
 pub struct ElectionResult {
     counted: Counted,
     documents: Documents,
 }
 
-/// A result that is written.
+/// A result that has been written to disk.
 pub struct Written {
-    /// Its folder.
+    /// The folder that contains the result.
     pub folder: PathBuf,
-    /// Who signed it, where keys were given.
+    /// The signers, if any keys were supplied.
     pub signed: Option<Signed>,
 }
 
 impl Counted {
-    /// Makes the documents, unless anything stands against them.
+    /// Generates the documents of the result.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the election [is undecided](Self::is_undecided), the documents cannot be generated, or a
+    /// correction would reveal the figures of a merged station.
     pub fn into_result(self) -> Result<ElectionResult, Error> {
         let certification = self.certification()?;
         if self.is_undecided()? {
@@ -41,8 +46,9 @@ impl Counted {
         if let Some(correction) = documents.record().correction_of_a_merged_station() {
             let (line, station) = (correction.line, &correction.station);
             return Err(say!(
-                "--merge-small hides the figures of station `{station}`, and line {line} of the corrections tells them: nothing was \
-                 written; put the corrected protocol in the place of the first one and take the correction out, or certify without --merge-small"
+                "--merge-small hides the figures of station `{station}`, but line {line} of the corrections reveals \
+                 them, so nothing was written; replace the original protocol with the corrected one and remove the \
+                 correction, or certify without --merge-small"
             )
             .into());
         }
@@ -51,35 +57,45 @@ impl Counted {
 }
 
 impl ElectionResult {
-    /// The outcome in each constituency of each contest. A runoff is a contest of its own, and comes after its first round.
+    /// Returns the outcome for each constituency of each contest. A runoff is a separate contest that follows its first
+    /// round.
     pub fn outcome(&self) -> Vec<Outcome> {
-        Outcome::all(self.documents.record())
+        Outcome::from_record(self.documents.record())
     }
 
-    /// Who won, in words: a line for the election, and one for each contest if it has several.
+    /// Returns a summary of who won: one line for the election, plus one per contest if there are several.
     pub fn headline(&self, language: Language) -> String {
         who_won(self.documents.record(), &Words::of(language)).join("\n")
     }
 
-    /// All that was assumed or is doubtful, the most severe first. Show the warnings beside the outcome.
+    /// Returns all findings, most severe first. Show the [warnings](Finding::is_warning) alongside the outcome.
     pub fn findings(&self) -> Vec<Finding> {
         let loaded = &self.counted.decided.loaded;
-        Finding::all(&[&loaded.findings, self.documents.told()].concat(), &loaded.acceptances, &loaded.election)
+        Finding::collect_sorted(
+            &[&loaded.findings, self.documents.told()].concat(),
+            &loaded.acceptances,
+            &loaded.election,
+        )
     }
 
-    /// How the files were read.
+    /// Returns how the input files were interpreted.
     pub fn reading(&self) -> &Reading {
         &self.counted.reading
     }
 
-    /// The files of the result: `record.json`, `report.html` and the others that `saylau certify` writes.
+    /// Returns the files of the result: `record.json`, `report.html` and everything else that `saylau certify` writes.
     pub fn files(&self) -> Files {
         self.documents.files().iter().cloned().collect()
     }
 
-    /// The files of the election's folder, from which the result can be [made again](crate::verify_with_inputs) and the election [go on](crate::Election::stored).
+    /// Returns the files of the election folder. Use them to [recompute the result](crate::verify_with_inputs) or to
+    /// [amend the election](crate::Election::stored).
     ///
-    /// They are as private as the inputs, and are all read into memory.
+    /// The files are as sensitive as the inputs. All of them are read into memory.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a file cannot be read or the folder's history is corrupt.
     pub fn election_files(&self) -> Result<Files, Error> {
         let read = |(path, name): (InputPath, String)| match path.read() {
             Ok(bytes) => Ok((name, bytes)),
@@ -88,59 +104,81 @@ impl ElectionResult {
         self.election_paths()?.into_iter().map(read).collect()
     }
 
-    /// The same files unread, each with its name in the folder.
+    /// Like [`election_files`](Self::election_files), but returns each file's location and name instead of its
+    /// contents.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the election folder or its history cannot be read.
     #[doc(hidden)]
     pub fn election_paths(&self) -> Result<Vec<(InputPath, String)>, Error> {
         let files = match &self.counted.origin {
-            Origin::Continued(_, planned, _) | Origin::Drafted(_, planned, _) => planned.files(),
+            Origin::Amended(_, planned, _) | Origin::Drafted(_, planned, _) => planned.files(),
             Origin::Stored(folder) => {
                 Folder::at(folder)?.matching("**")?.into_iter().map(|name| (folder.join(&name), name)).collect()
             }
         };
-        let earlier = self.counted.stored().as_ref().map(History::of).transpose()?;
-        let mut history = self.counted.history_after(earlier.unwrap_or_default())?;
+        let earlier = self.counted.stored_folder().as_ref().map(History::load).transpose()?;
+        let mut history = self.counted.extend_history(earlier.unwrap_or_default())?;
         history.add_result(self.documents.record());
         Ok([files, history.files()].concat())
     }
 
-    /// Writes the result into a folder, whole or not at all, as `saylau certify --out` does.
+    /// Writes the result to `folder`, like `saylau certify --out`. Either the whole result is written or none of it is.
     ///
-    /// An election that has no folder on disk gets one beside it, `NAME-election`; one that has is brought up to date. An earlier result is replaced
-    /// unless it is signed, and nothing else is.
+    /// If the election has no folder on disk, one named `NAME-election` is created next to the result. Otherwise, the
+    /// existing election folder is updated. An earlier unsigned result in `folder` is replaced.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if:
+    ///
+    /// - `folder` contains a signed result, or files that are not a result;
+    /// - the election folder would overwrite manual edits or the inputs of another result;
+    /// - an input file changed after it was counted;
+    /// - this result and the one in `folder` would together reveal how a merged station voted;
+    /// - an I/O operation fails.
     pub fn write_to(&self, folder: impl AsRef<Path>) -> Result<(), Error> {
         self.write_signed(folder.as_ref(), &[]).map(drop)
     }
 
-    /// The same, signed with these private keys.
+    /// Like [`write_to`](Self::write_to), but also signs the result with the private keys at the paths in `keys`.
+    ///
+    /// # Errors
+    ///
+    /// Returns the errors of [`write_to`](Self::write_to), or an error if the election has no commission or a key
+    /// cannot be used to sign for it.
     #[doc(hidden)]
     pub fn write_signed(&self, out: &Path, keys: &[PathBuf]) -> Result<Written, Error> {
         let Self { counted, documents } = self;
         if let Some(disclosed) = documents.disclosed_with(out)? {
-            return Err(counted.refused(self.told_together(out, &disclosed)));
+            return Err(counted.adapt_error(self.disclosure_error(out, &disclosed)));
         }
-        // Whoever cannot sign is told before anything is written.
+        // Sign first, so that an unusable key is reported before anything is written.
         let keys: Vec<SignWith> = keys.iter().map(|key| SignWith::Key(key)).collect();
         let to_sign = (!keys.is_empty()).then(|| ToSign::made(out, documents));
         let lacks_commission = documents.record().commission.is_none();
-        let to_sign =
-            to_sign.transpose().map_err(|error| counted.refused(Error::from(error).needing_toml(lacks_commission)))?;
+        let to_sign = to_sign
+            .transpose()
+            .map_err(|error| counted.adapt_error(Error::from(error).with_needs_toml(lacks_commission)))?;
         let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
         let signatures = signatures.transpose()?;
         documents.may_write(out)?;
         let (record, write) = (documents.record(), || Ok(documents.write(out)?));
         let written = match &counted.origin {
-            Origin::Drafted(_, planned, before) => {
-                DraftedFolder::new(planned, counted, before, out)?.keep_result(counted, record, write)
+            Origin::Drafted(_, planned, stamps) => {
+                DraftedFolder::new(planned, counted, stamps, out)?.commit_result(counted, record, write)
             }
-            Origin::Continued(folder, ..) => continued_folder::keep_with(folder, counted, record, write),
-            Origin::Stored(folder) if continued_folder::is_kept(folder, out) => {
-                continued_folder::keep_with(folder, counted, record, write)
+            Origin::Amended(folder, ..) => folder_update::update_with_result(folder, counted, record, write),
+            Origin::Stored(folder) if folder_update::should_record_history(folder, out) => {
+                folder_update::update_with_result(folder, counted, record, write)
             }
             Origin::Stored(_) => write(),
         }?;
-        let signed = to_sign.zip(signatures).map(|(to_sign, made)| to_sign.attach(made, &[])).transpose()?;
+        let signed =
+            to_sign.zip(signatures).map(|(to_sign, signatures)| to_sign.attach(signatures, &[])).transpose()?;
         if let Some(folder) = counted.folder(out).ok().filter(|_| signed.is_some()) {
-            continued_folder::note_signed(&folder, &documents.record_sha256());
+            folder_update::mark_signed(&folder, &documents.record_sha256());
         }
         Ok(Written { folder: written.folder, signed })
     }
@@ -155,14 +193,15 @@ impl ElectionResult {
         &self.documents
     }
 
-    /// Merging is one decision for all results of an election: two that merge otherwise tell what each of them hides.
-    fn told_together(&self, out: &Path, disclosed: &Disclosed) -> Error {
+    /// Returns the error for two results that merge stations differently. Comparing them would reveal the figures that
+    /// each hides, so all results of an election must merge the same stations.
+    fn disclosure_error(&self, out: &Path, disclosed: &Disclosed) -> Error {
         let (out, together) = (out.display(), &self.counted.decided.loaded.together);
         let stations = disclosed.stations.iter().map(ToString::to_string).collect::<Vec<_>>().join("`, `");
         let is_late = self.counted.merges_small && disclosed.together.iter().all(|list| together.contains(list));
-        let way_out = if is_late {
+        let remedy = if is_late {
             say!(
-                "it came after its neighbours were published, and its figures could be worked out however it is merged now: leave its protocol out until others have come to merge it with"
+                "its protocol arrived after the neighbouring stations were published, so its figures could be deduced however it is merged now: leave the protocol out until there are other new stations to merge it with"
             )
         } else {
             say!(
@@ -171,7 +210,7 @@ impl ElectionResult {
             )
         };
         Error::from(say!(
-            "the result in {out} and this one together would tell how station `{stations}` voted, so nothing was written; {way_out}; if that result was never published, move it away")).needing_toml(!is_late)
+            "the result in {out} and this one together would reveal how station `{stations}` voted, so nothing was written; {remedy}; if that result was never published, move it elsewhere")).with_needs_toml(!is_late)
     }
 }
 

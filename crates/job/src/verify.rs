@@ -1,4 +1,4 @@
-//! Checks a result, alone or against the election that it was made of.
+//! Verifies a result, either by itself or against its election folder.
 
 use saylau_ingest::Options;
 use saylau_record::record::Record;
@@ -10,102 +10,127 @@ use saylau_tally::text::{Language, visible};
 use crate::earlier_state::EarlierState;
 use crate::{Decided, Error, Files, Input, edition_named, input};
 
-/// What the checks of a result found.
+/// The outcome of verifying a result.
 #[derive(Debug)]
 pub struct Verification {
     checks: saylau_report::Verification,
-    /// Why the inputs could not be counted.
-    uncounted: Option<Error>,
-    gone_on: GoneOn,
+    /// The error that prevented recounting the inputs, if any.
+    recount_error: Option<Error>,
+    changed_files: GoneOn,
 }
 
-/// The files that an election's folder has gained or replaced since a result was made of it.
+/// The files that were added to or replaced in an election folder after a result was produced from it.
 #[derive(Debug, Default)]
 pub struct GoneOn(pub Vec<String>);
 
 impl GoneOn {
-    /// The paragraph that tells of them; empty where there are none.
+    /// Returns a paragraph that lists the files, or an empty string if there are none.
     pub fn text(&self, language: Language) -> String {
-        const NAMED: usize = 10;
+        const MAX_NAMES: usize = 10;
         if self.0.is_empty() {
             return String::new();
         }
-        let names =
-            self.0.iter().take(NAMED).map(|name| visible(name)).chain((self.0.len() > NAMED).then(|| "…".into()));
+        let names = self
+            .0
+            .iter()
+            .take(MAX_NAMES)
+            .map(|name| visible(name))
+            .chain((self.0.len() > MAX_NAMES).then(|| "…".into()));
         let names = names.collect::<Vec<_>>().join(", ");
-        let said = say!(
+        let message = say!(
             "This result was checked against an earlier state of the folder, so there may be a later result. Added or changed since: {names}"
         );
-        format!("\n{}\n", said.get(language))
+        format!("\n{}\n", message.get(language))
     }
 }
 
 impl Verification {
-    /// Whether everything agrees. That does not say who made the result: signatures are held against the keys that the result itself names.
+    /// Returns `true` if all checks passed.
+    ///
+    /// This does not prove who produced the result, because signatures are checked against the keys listed in the
+    /// result itself.
     pub fn passed(&self) -> bool {
-        self.checks.passed() && self.uncounted.is_none()
+        self.checks.passed() && self.recount_error.is_none()
     }
 
-    /// Whether the result says of itself that it is not certified.
+    /// Returns `true` if the result is marked as provisional rather than certified.
     pub fn is_provisional(&self) -> bool {
         self.checks.provisional
     }
 
-    /// The SHA-256 digest of `record.json`. Compare it with the one that the commission has published.
+    /// Returns the SHA-256 digest of `record.json`, if available. Compare it with the digest that the commission
+    /// published.
     pub fn record_sha256(&self) -> Option<&str> {
         self.checks.record_sha256.as_deref()
     }
 
-    /// Each check and the verdict, as `saylau verify` prints them.
+    /// Returns a report of each check and the overall verdict, as `saylau verify` prints it.
     pub fn text(&self, language: Language) -> String {
-        let uncounted = self.uncounted.as_ref().map(|error| error.text(language));
-        uncounted.unwrap_or_else(|| render_verification(&self.checks, language) + &self.gone_on.text(language))
+        let recount_error = self.recount_error.as_ref().map(|error| error.text(language));
+        recount_error
+            .unwrap_or_else(|| render_verification(&self.checks, language) + &self.changed_files.text(language))
     }
 }
 
-/// Checks that the files of a result agree with each other and with the law.
+/// Checks that the files of a result are consistent with each other and with the law.
 ///
 /// # Errors
-/// Where a later version wrote the result. Whatever is wrong with it is a check that did not pass.
+///
+/// Returns an error if the result was written by a newer version of Saylau. An invalid result is not an error; check
+/// [`Verification::passed`].
 pub fn verify(result: &Files) -> Result<Verification, Error> {
     Ok(Verification {
         checks: Unverified::of_files(&result.0)?.verify(None)?,
-        uncounted: None,
-        gone_on: GoneOn::default(),
+        recount_error: None,
+        changed_files: GoneOn::default(),
     })
 }
 
-/// Does what [`verify`](fn@verify) does, and makes the result again from the folder of its `election`.
+/// Like [`verify`](fn@verify), but also recomputes the result from the `election` folder.
 ///
-/// A folder that has since got a runoff, a correction or a lot is counted as it was then, and the text says so.
+/// If a runoff, correction or lot has been added to the folder since, the folder is counted in its earlier state and
+/// [`Verification::text`] mentions this.
+///
+/// # Errors
+///
+/// Returns an error if the result was written by a newer version of Saylau, `election` has an invalid file name, or the
+/// recomputed documents cannot be generated. If the folder cannot be counted, verification fails instead.
 pub fn verify_with_inputs(result: &Files, election: &Input) -> Result<Verification, Error> {
-    let folder = input::store([election].into_iter())?.at(&election.path);
-    let (checks, uncounted, gone_on) = recount(&Unverified::of_files(&result.0)?, Some(&folder), &Options::default())?;
-    Ok(Verification { checks, uncounted, gone_on })
+    let folder = input::build_store([election].into_iter())?.at(&election.path);
+    let (checks, recount_error, changed_files) =
+        recount(&Unverified::of_files(&result.0)?, Some(&folder), &Options::default())?;
+    Ok(Verification { checks, recount_error, changed_files })
 }
 
-/// The checks of a result, and why its `inputs` could not be counted where that is so: they are not the inputs of this result then.
+/// Verifies `result`, recounting `inputs` if provided.
+///
+/// Returns the checks, the error that prevented the recount (if any), and the files changed since the result was
+/// produced. Inputs that cannot be counted cannot be the inputs of this result.
+///
+/// # Errors
+///
+/// Returns an error if the result's documents cannot be regenerated for comparison.
 pub fn recount(
     result: &Unverified,
     inputs: Option<&InputPath>,
     options: &Options,
 ) -> Result<(saylau_report::Verification, Option<Error>, GoneOn), Error> {
-    // The result's own checks tell what is wrong with a record that cannot be read.
+    // If the record is unreadable, the result's own checks report why.
     let Some((inputs, record)) = inputs.zip(result.record()) else {
         return Ok((result.verify(None)?, None, GoneOn::default()));
     };
-    match decided(record, inputs, options) {
-        Ok((decided, gone_on)) => {
-            Ok((result.verify(Some(&decided.certification(record.provisional)?))?, None, gone_on))
+    match decide_for_record(record, inputs, options) {
+        Ok((decided, changed_files)) => {
+            Ok((result.verify(Some(&decided.certification(record.provisional)?))?, None, changed_files))
         }
         Err(error) => Ok((result.verify(None)?, Some(error), GoneOn::default())),
     }
 }
 
-/// The election in a folder, in the state that a record was made of.
-fn decided(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, GoneOn), Error> {
+/// Decides the election in `folder`, in the state from which `record` was produced.
+fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, GoneOn), Error> {
     let edition = Some(edition_named(&record.edition.name)?);
-    Ok(match EarlierState::of(record, folder)? {
+    Ok(match EarlierState::find(record, folder)? {
         Some(state) => (Decided::of_loaded(folder, state.count(folder, options)?, edition)?, GoneOn(state.changed)),
         None => (Decided::of_folder(folder, edition, options)?, GoneOn::default()),
     })

@@ -1,4 +1,5 @@
-//! Mistakes that show in a drafted `election.toml`, said of the option or the file that the line was made of: nobody wrote that text.
+//! Maps errors in a generated `election.toml` back to the option or file that caused them, since the user never saw the
+//! generated text.
 
 use saylau_inspect::DraftKind;
 use saylau_sheets::error::Error as InputError;
@@ -6,40 +7,41 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, shell_word};
 
 use crate::election_folder::TOML;
-use crate::planned::Given;
+use crate::planned::ResolvedElection;
 
-impl Given<'_> {
-    /// The error with the option or the file in the place of its line of `election.toml`; the same error where none gave that line.
-    pub(crate) fn blamed(&self, error: InputError) -> InputError {
+impl ResolvedElection<'_> {
+    /// Rewrites `error` to refer to the option or file that produced the offending line of `election.toml`. Returns
+    /// `error` unchanged if the source is unknown.
+    pub(crate) fn attribute_error(&self, error: InputError) -> InputError {
         let line = error.text().filter(|_| error.file() == TOML).and_then(|line| line.split_once(" = "));
-        let Some((key, written)) = line else { return error };
-        let (choices, said) = (&self.settings.choices, |language| error.message_in(language).to_owned());
-        let message = Message::in_each_language(said);
+        let Some((key, toml_value)) = line else { return error };
+        let (choices, localised) = (&self.settings.choices, |language| error.message_in(language).to_owned());
+        let message = Message::in_each_language(localised);
         let (file, message) =
-            match (self.option_of(key, written, error.message()), self.hints.second_date.zip(choices.date)) {
+            match (self.source_option(key, toml_value, error.message()), self.hints.second_date.zip(choices.date)) {
                 (Some(("--second-date", _)), Some((second, first))) if second < first => {
                     (String::new(), say!("--second-date {second} is before --date {first}"))
                 }
                 (Some((option, value)), _) => (String::new(), say!("`{option} {}`: {message}", shell_word(&value))),
-                // Only the table of candidates says more of a name than the votes do.
+                // Only the candidates table can supply an ID; the vote files contain just names.
                 (None, _) => match &self.hints.candidates {
                     Some(table) if key == "id" => (table.display().to_string(), message),
                     _ => return error,
                 },
             };
-        let blamed = InputError::new(error.kind(), file, message);
+        let mapped = InputError::new(error.kind(), file, message);
         match error.help_text() {
-            _ if written == "\"majilis-list\"" => {
-                blamed.help(say!("set --kind kurultai-list, or add --law 1998 for the Majilis and its 7% threshold"))
+            _ if toml_value == "\"majilis-list\"" => {
+                mapped.help(say!("set --kind kurultai-list, or add --law 1998 for the Majilis and its 7% threshold"))
             }
-            Some(_) => blamed.help(Message::in_each_language(|language| as_options(&error, language))),
-            None => blamed,
+            Some(_) => mapped.help(Message::in_each_language(|language| help_with_options(&error, language))),
+            None => mapped,
         }
     }
 
-    /// The option that a key of the draft has its `written` value from, and the value as it was given. Of
-    /// several values in one line, it is the one that the `error` quotes.
-    fn option_of(&self, key: &str, written: &str, error: &str) -> Option<(&'static str, String)> {
+    /// Returns the option that produced the line `key = toml_value`, and its value as the user passed it. If the line
+    /// has several values, picks the one that `error` quotes.
+    fn source_option(&self, key: &str, toml_value: &str, error: &str) -> Option<(&'static str, String)> {
         let Self { settings, hints, decisions, .. } = self;
         let choices = &settings.choices;
         if let Some((spelling, name)) = hints.same.iter().find(|(spelling, _)| key.trim_matches('"') == spelling) {
@@ -50,9 +52,9 @@ impl Given<'_> {
             "kind" if choices.kind != DraftKind::Custom => ("--kind", choices.kind.name().to_owned()),
             "bar" => return Some(("--threshold", choices.bar.clone()?)),
             "list_threshold" => {
-                let is_meant =
+                let is_quoted =
                     |(_, share): &&(String, String)| error.contains(share.trim_matches(['>', '=', '%', ' ']));
-                let (list, share) = hints.list_thresholds.iter().find(is_meant).or(hints.list_thresholds.last())?;
+                let (list, share) = hints.list_thresholds.iter().find(is_quoted).or(hints.list_thresholds.last())?;
                 return Some(("--list-threshold", format!("{list}={share}")));
             }
             "quorum" => return Some(("--quorum", settings.quorum.clone()?)),
@@ -64,14 +66,15 @@ impl Given<'_> {
             "name" => ("--commission-name", settings.commission_name.clone()?),
             _ => return None,
         };
-        // The same key stands in other tables too, and `--kind majilis` writes two kinds that begin with its name.
-        let written = written.trim_matches(['"', ' ']);
-        (written == value.trim() || (key == "kind" && written.starts_with(&value))).then_some((option, value))
+        // Compare the values too, because other tables use the same keys. `--kind majilis` generates two kinds that
+        // both start with `majilis`.
+        let toml_value = toml_value.trim_matches(['"', ' ']);
+        (toml_value == value.trim() || (key == "kind" && toml_value.starts_with(&value))).then_some((option, value))
     }
 }
 
-/// The advice of an error, with `--kind x` for `` `kind = "x"` ``.
-fn as_options(error: &InputError, language: Language) -> String {
+/// Returns the help text of `error`, with `kind = "x"` rewritten as `--kind x`.
+fn help_with_options(error: &InputError, language: Language) -> String {
     let help = error.help_in(language).unwrap_or_default();
     let parts = help.split_once("`kind = \"").and_then(|(before, rest)| Some((before, rest.split_once("\"`")?)));
     parts.map_or_else(|| help.to_owned(), |(before, (kind, after))| format!("{before}--kind {kind}{after}"))
