@@ -478,13 +478,13 @@ fn whoever_names_the_wrong_thing_is_told_the_right_one() {
     told("certify nowhere --out there", "there is no such folder");
     fs::write(scratch.path().join("~$council.csv"), "Ann").unwrap();
     told("tally ~$council.csv", "name the workbook: council.csv");
-    told("verify council.csv", "council.csv is neither a result nor a proof; name the folder");
+    told("verify council.csv", "council.csv is neither a result nor a proof; specify the folder");
     told("verify out/report.html", "`saylau verify out` checks the whole");
     fs::create_dir(scratch.path().join("town")).unwrap();
     fs::write(scratch.path().join("town/election.toml"), "").unwrap();
     told("verify town", "`saylau certify town --out town-result` writes one");
-    told("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected a day as year-month-day");
-    told("init council.csv --out council.csv", "council.csv is a file, and --out names a folder");
+    told("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected a date as year-month-day");
+    told("init council.csv --out council.csv", "council.csv is a file, but --out requires a folder");
     told("init council.csv --out village --rule plurality --seats three", "expected a whole number, such as 3");
 }
 
@@ -775,16 +775,16 @@ fn a_protocol_is_printed_as_pdf_or_it_is_said_how_to_get_a_program_that_can() {
         assert!(fs::read(&pdf).unwrap().starts_with(b"%PDF-1.7"));
     } else {
         assert_eq!(run.code, Some(2));
-        assert!(run.stderr.contains("without --pdf it writes a page that any browser prints"), "{}", run.stderr);
+        assert!(run.stderr.contains("omit --pdf to write a page that any browser can print"), "{}", run.stderr);
         assert!(!pdf.exists());
     }
     let inside = protocol(&out.join("protocol.pdf"));
     assert_eq!(inside.code, Some(2));
-    assert!(inside.stderr.contains("nothing else may be written into a result's folder"), "{}", inside.stderr);
+    assert!(inside.stderr.contains("cannot write into a result folder"), "{}", inside.stderr);
     let nowhere = protocol(&scratch.path().join("no-folder/protocol.pdf"));
     assert_eq!(nowhere.code, Some(2));
-    assert!(nowhere.stderr.contains("there is no folder"), "{}", nowhere.stderr);
-    assert!(protocol(scratch.path()).stderr.contains("is a folder; name a file in it"));
+    assert!(nowhere.stderr.contains("does not exist; create it"), "{}", nowhere.stderr);
+    assert!(protocol(scratch.path()).stderr.contains("is a folder; specify a file"));
     assert_eq!(files(&out), before);
 }
 

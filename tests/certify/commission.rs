@@ -123,7 +123,7 @@ fn what_a_file_manager_leaves_is_named_and_stands_in_nobodys_way() {
     desk.save("out/.DS_Store", [0]).save("out/signatures/._member-1.sig", [0]);
     let verified = desk.said("verify out --inputs out-election");
     assert!(
-        verified.ends_with("Left behind by a file manager, and not read: .DS_Store, signatures/._member-1.sig\n"),
+        verified.ends_with("Ignored files created by a file manager: .DS_Store, signatures/._member-1.sig\n"),
         "{verified}"
     );
     desk.said("sign out --key bolat");

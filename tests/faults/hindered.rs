@@ -59,7 +59,11 @@ fn files_are_written_although_nobody_can_be_told() {
         let stderr = String::from_utf8_lossy(&run.stderr);
         // A command that prints nothing has nothing to complain of.
         let silent = run.status.success() && stderr.is_empty();
-        assert!(silent || run.status.code() == Some(4) && stderr.contains("is written"), "{}: {stderr}", run.status);
+        assert!(
+            silent || run.status.code() == Some(4) && stderr.contains("was written, but"),
+            "{}: {stderr}",
+            run.status
+        );
         let run = place.command().stdout(full()).stderr(full()).status().unwrap();
         place.look_after(run, b"", "both outputs are full");
         // Whoever reads may have seen enough.

@@ -1,4 +1,4 @@
-//! `saylau absences`: how often members were absent, counted over several lists of votes.
+//! `saylau absences`: counts members' absences across several votes.
 
 use std::path::{Path, PathBuf};
 
@@ -10,9 +10,9 @@ use saylau_words::render_absences;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
-use crate::messages::readable_json;
+use crate::messages::to_pretty_json;
 use crate::output::print_as;
-use crate::vote::moment;
+use crate::vote::parse_when;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -22,48 +22,48 @@ Examples:
   grep -v majilis override/roll.csv > roll.csv
   saylau absences 2005-05-08=list.csv --body senate --roll roll.csv
 
-Votes of one day count as one sitting. The lists do not say whether there was a good reason. The exit code is 3 if somebody may have been absent more \
-than three times, and the lists leave it open.";
+Votes on the same day count as one sitting. The lists do not show whether an absence was justified. The exit code is 3 if it cannot be determined \
+whether a member was absent more than three times.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Lists of votes, each after its date, or folders of votes by name
+    /// Vote lists, each with its date, or folders of roll-call votes
     #[arg(value_name = "DAY=LIST|FOLDER", required = true)]
     votes: Vec<String>,
-    /// The chamber of the lists: senate or majilis; not needed for folders
+    /// The lists' chamber: senate or majilis; not needed for folders
     #[arg(long)]
     body: Option<String>,
-    /// The roll of members in office; required with lists of votes
+    /// The roll of members in office; required with vote lists
     #[arg(long, value_name = "FILE")]
     roll: Option<PathBuf>,
-    /// Print JSON instead of text: the absences of each member
+    /// Print JSON instead of text: each member's absences
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let votes = arguments.votes.iter().map(|vote| arguments.load(vote)).collect::<Result<Vec<_>, _>>()?;
-    let by_name = votes.iter().filter_map(|vote| Some((vote.at.date, vote.members.as_deref()?)));
-    let absences = absences(by_name);
+    let roll_calls = votes.iter().filter_map(|vote| Some((vote.at.date, vote.members.as_deref()?)));
+    let absences = absences(roll_calls);
     let text =
-        if arguments.json { readable_json(&absences)? } else { render_absences(&absences, arguments.lang.into()) };
+        if arguments.json { to_pretty_json(&absences)? } else { render_absences(&absences, arguments.lang.into()) };
     print_as(arguments.json, &text)?;
-    let open = absences.iter().any(|one| one.more_than_thrice().is_none());
-    Ok(if open { Exit::Undecided } else { Exit::Done })
+    let is_undecided = absences.iter().any(|member| member.more_than_thrice().is_none());
+    Ok(if is_undecided { Exit::Undecided } else { Exit::Success })
 }
 
 impl Arguments {
     fn load(&self, vote: &str) -> Result<LoadedVote, Failure> {
-        let listed = vote.split_once('=').filter(|_| !Path::new(vote).exists());
-        let loaded = match listed {
-            // A list without those who were absent would hide them.
+        let dated_list = vote.split_once('=').filter(|_| !Path::new(vote).exists());
+        let loaded = match dated_list {
+            // Without a roll, members missing from the list would not be counted as absent.
             Some(_) if self.roll.is_none() => {
                 return Err(say!(
-                    "a list of votes may leave out who was absent: name the roll of the members in office with --roll"
+                    "a vote list may omit absent members: give the roll of members in office with --roll"
                 )
                 .into());
             }
@@ -71,7 +71,7 @@ impl Arguments {
                 list: list.into(),
                 roll: self.roll.clone(),
                 motion: Motion::Sitting.name().to_owned(),
-                date: moment(day).map_err(Message::same)?,
+                date: parse_when(day).map_err(Message::same)?,
                 title: None,
                 edition: None,
                 body: self.body.clone(),
@@ -80,12 +80,12 @@ impl Arguments {
             }
             .load()?,
             None if Path::new(vote).is_file() => {
-                return Err(say!("{vote}: a list does not say its day: write 2004-03-01={vote}").into());
+                return Err(say!("{vote}: a vote list needs a date, as in 2004-03-01={vote}").into());
             }
             None => load_vote(Path::new(vote))?,
         };
         if loaded.members.is_none() || loaded.motion.rule().voters == Voters::Together {
-            return Err(say!("{vote}: this is not a roll-call vote, so it does not say who was absent").into());
+            return Err(say!("{vote}: not a roll-call vote, so absences are not recorded").into());
         }
         Ok(loaded)
     }

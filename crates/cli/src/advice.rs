@@ -1,4 +1,4 @@
-//! The command that takes an election further: after its runoff, or once an open question is answered.
+//! Suggests the next command to run: to add a runoff, or to answer an open question.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -11,25 +11,28 @@ use saylau_tally::message::Message;
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
 
-/// A command as it was typed.
-pub(crate) fn typed(words: &[OsString]) -> String {
-    words.iter().map(|word| shell_word(Path::new(word))).collect::<Vec<_>>().join(" ")
+/// Joins arguments into a shell-quoted command line.
+pub(crate) fn shell_join(args: &[OsString]) -> String {
+    args.iter().map(|arg| shell_word(Path::new(arg))).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns `command` with the options that add a runoff, if the result calls for one.
-pub(crate) fn after_the_runoff(record: &Record, command: &str) -> Option<String> {
+pub(crate) fn runoff_command(record: &Record, command: &str) -> Option<String> {
     let contests = &record.election.contests;
-    let is_held = |first: &Id, place: &Id| {
-        contests.iter().any(|other| other.first_round() == Some(first) && other.constituency(place).is_some())
+    let has_runoff = |first: &Id, constituency: &Id| {
+        contests.iter().any(|other| other.first_round() == Some(first) && other.constituency(constituency).is_some())
     };
-    let waits = |result: &ContestResult| {
-        let mut called = result.determinations.iter().filter(|one| matches!(one.outcome, Outcome::Runoff { .. }));
-        called.any(|one| !is_held(&result.contest, &one.constituency))
+    let needs_runoff = |result: &ContestResult| {
+        let mut runoffs = result
+            .determinations
+            .iter()
+            .filter(|determination| matches!(determination.outcome, Outcome::Runoff { .. }));
+        runoffs.any(|determination| !has_runoff(&result.contest, &determination.constituency))
     };
-    record.results.iter().any(waits).then(|| format!("saylau {command} --second-round FILE --second-date DAY"))
+    record.results.iter().any(needs_runoff).then(|| format!("saylau {command} --second-round FILE --second-date DAY"))
 }
 
-/// How a `command` goes on that leaves these questions open.
-pub(crate) fn answer(questions: &[Question], command: &str) -> Option<Message> {
+/// Returns advice on how to rerun `command` to answer the first question, if there is one.
+pub(crate) fn for_questions(questions: &[Question], command: &str) -> Option<Message> {
     questions.first()?.advice(command)
 }

@@ -1,4 +1,4 @@
-//! `saylau audit`: confirm an outcome by counting a few stations again by hand.
+//! `saylau audit`: confirms an outcome by recounting a sample of stations by hand.
 
 use std::fs;
 use std::io::{self, Write};
@@ -20,9 +20,9 @@ use saylau_tally::text::{self, Id};
 use saylau_words::Phrases;
 use serde_json::{Value, json};
 
-use crate::arguments::{Lang, beside};
-use crate::exit::{Exit, Failure, told_as};
-use crate::messages::readable_json;
+use crate::arguments::{Lang, sibling_path};
+use crate::exit::{Exit, Failure, report_written_files};
+use crate::messages::to_pretty_json;
 use crate::output::print;
 
 const EXAMPLE: &str = "\
@@ -35,7 +35,7 @@ Examples:
 
 Publish every protocol, roll the digits of the seed in public, and recount the stations that are drawn. Enter their figures in result-audit/counts.csv \
 and pass it to `saylau audit assess`. Either the outcome is confirmed, or every station is \
-counted again. The chance of confirming a wrong outcome is at most the risk limit. docs/guides/audit.md has a whole example.";
+recounted. The chance of confirming a wrong outcome is at most the risk limit. docs/guides/audit.md has a full example.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -46,82 +46,82 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, clap::Subcommand)]
 enum Command {
-    /// Say how many stations and ballots it takes to confirm the outcome
+    /// Show how many stations and ballots are needed to confirm the outcome
     Plan {
         #[command(flatten)]
-        what: What,
+        what: AuditArgs,
     },
-    /// Draw the stations to count, and write a table for their figures
+    /// Draw the stations to recount, and write a table for their figures
     Draw {
         #[command(flatten)]
-        what: What,
+        what: AuditArgs,
         #[command(flatten)]
-        drawn: Drawn,
+        drawn: DrawArgs,
     },
-    /// Assess the recount. Exits with 0 if it confirms the outcome, and 1 if more stations must be counted
+    /// Assess the recount. Exits with 0 if it confirms the outcome, and 1 if more stations must be recounted
     Assess {
         #[command(flatten)]
-        what: What,
-        /// The sheet with what was counted
+        what: AuditArgs,
+        /// The table of recounted figures
         #[arg(value_name = "COUNTS.csv")]
         counts: PathBuf,
         #[command(flatten)]
-        drawn: Drawn,
+        drawn: DrawArgs,
     },
 }
 
 #[derive(Debug, clap::Args)]
-struct What {
-    /// The folder of the result
+struct AuditArgs {
+    /// The result folder
     result: PathBuf,
-    /// The largest chance that a wrong outcome is confirmed; by default 5%, and for `assess` that of the draw
-    #[arg(long, value_name = "PERCENT", value_parser = risk)]
+    /// The maximum chance of confirming a wrong outcome; defaults to 5%, or for `assess` to the draw's limit
+    #[arg(long, value_name = "PERCENT", value_parser = parse_risk)]
     risk: Option<Risk>,
-    /// Audit this contest alone, instead of all by one sample
+    /// Audit only this contest, instead of all with one sample
     #[arg(long)]
     contest: Option<Id>,
-    /// Audit this constituency alone, instead of all together
+    /// Audit only this constituency, instead of all together
     #[arg(long)]
     constituency: Option<Id>,
-    /// The line of the protocols that says how many ballots a station holds at most: on_list, received, issued or in_boxes; by default the
-    /// first of them that every station reports
-    #[arg(long, value_name = "LINE", value_parser = line)]
+    /// The protocol line that bounds a station's number of ballots: on_list, received, issued or in_boxes; defaults to
+    /// the first that every station reports
+    #[arg(long, value_name = "LINE", value_parser = parse_bound)]
     bound: Option<Account>,
-    /// Print JSON instead of text: the plan, or the record of the audit with the files that were written and the stations still to count
+    /// Print JSON instead of text: the plan, or the audit record with the files written and the stations left to count
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
 #[derive(Debug, clap::Args)]
-struct Drawn {
+struct DrawArgs {
     /// At least 24 digits, rolled with dice in public after all protocols were published
     #[arg(long, value_name = "DIGITS")]
     seed: Seed,
-    /// The folder of the audit; by default beside the result, named NAME-audit
+    /// The audit folder; defaults to NAME-audit, next to the result
     #[arg(short, long, value_name = "DIR")]
     out: Option<PathBuf>,
 }
 
-/// The risk limit, and how it was typed.
+/// A parsed risk limit and its original text.
 #[derive(Clone, Debug)]
 struct Risk {
     limit: Ratio,
-    typed: String,
+    text: String,
 }
 
-fn risk(typed: &str) -> Result<Risk, &'static str> {
-    Ok(Risk { limit: limit(typed)?, typed: typed.to_owned() })
+fn parse_risk(text: &str) -> Result<Risk, &'static str> {
+    Ok(Risk { limit: limit(text)?, text: text.to_owned() })
 }
 
-fn line(name: &str) -> Result<Account, &'static str> {
+fn parse_bound(name: &str) -> Result<Account, &'static str> {
     let account = Account::from_name(name).filter(|account| saylau_audit::frame::BOUNDS.contains(account));
     account.ok_or("expected on_list, received, issued or in_boxes")
 }
 
-impl What {
+impl AuditArgs {
     fn limit(&self) -> Ratio {
         self.risk.as_ref().map_or(Ratio::ONE_TWENTIETH, |risk| risk.limit)
     }
@@ -130,10 +130,10 @@ impl What {
         Scope { contest: self.contest.clone(), constituency: self.constituency.clone(), bound: self.bound }
     }
 
-    /// The options of the plan that the draw has to repeat, each with a space before it.
-    fn options(&self) -> String {
+    /// Returns the options that `audit draw` must repeat from `audit plan`, each preceded by a space.
+    fn to_flags(&self) -> String {
         let given = [
-            ("risk", self.risk.as_ref().map(|risk| risk.typed.as_str())),
+            ("risk", self.risk.as_ref().map(|risk| risk.text.as_str())),
             ("contest", self.contest.as_ref().map(Id::as_str)),
             ("constituency", self.constituency.as_ref().map(Id::as_str)),
             ("bound", self.bound.map(Account::name)),
@@ -141,61 +141,60 @@ impl What {
         given.into_iter().filter_map(|(name, value)| Some(format!(" --{name} {}", text::shell_word(value?)))).collect()
     }
 
-    fn terms(&self, drawn: &Drawn) -> Terms {
-        Terms { scope: self.scope(), risk_limit: self.limit(), seed: drawn.seed.clone() }
+    fn terms(&self, draw_args: &DrawArgs) -> Terms {
+        Terms { scope: self.scope(), risk_limit: self.limit(), seed: draw_args.seed.clone() }
     }
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     match &arguments.command {
-        Command::Plan { what } => plan(what),
-        Command::Draw { what, drawn } => draw(what, drawn),
-        Command::Assess { what, counts, drawn } => assess(what, counts, drawn),
+        Command::Plan { what: args } => plan(args),
+        Command::Draw { what: args, drawn: draw_args } => draw(args, draw_args),
+        Command::Assess { what: args, counts, drawn: draw_args } => assess(args, counts, draw_args),
     }
 }
 
-fn plan(what: &What) -> Result<Exit, Failure> {
-    let audited = audited(&what.result)?;
-    let frame = Frame::new(&audited.record, &audited.counts, &what.scope())?;
-    let plan = Plan::new(&frame, what.limit())?;
-    let lang = what.lang.into();
+fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
+    let audited = audited(&args.result)?;
+    let frame = Frame::new(&audited.record, &audited.counts, &args.scope())?;
+    let plan = Plan::new(&frame, args.limit())?;
+    let lang = args.lang.into();
     let mut out = io::stdout().lock();
-    if what.json {
+    if args.json {
         let plan = json!({
             "contests": frame.contests,
-            "constituency": what.constituency,
+            "constituency": args.constituency,
             "bound": frame.bound,
-            "risk_limit": what.limit(),
+            "risk_limit": args.limit(),
             "plan": plan,
         });
-        out.write_all(readable_json(&plan)?.as_bytes())?;
-        return Ok(Exit::Done);
+        out.write_all(to_pretty_json(&plan)?.as_bytes())?;
+        return Ok(Exit::Success);
     }
-    print(&render_audit_plan(&audited.record, &frame, &plan, what.limit(), lang)?)?;
+    print(&render_audit_plan(&audited.record, &frame, &plan, args.limit(), lang)?)?;
     if plan.draws.is_some() {
-        let command = format!("saylau audit draw {}{} --seed …", shell_word(&what.result), what.options());
+        let command = format!("saylau audit draw {}{} --seed …", shell_word(&args.result), args.to_flags());
         write!(out, "{}\n  {command}\n", Phrases::of(lang).plain("audit-next"))?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
-    let audited = audited(&what.result)?;
-    let audit = Audit::new(&audited, &what.terms(drawn), None)?;
-    let (record, lang) = (&audited.record, what.lang.into());
-    let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, what.limit(), lang)?;
+fn draw(args: &AuditArgs, draw_args: &DrawArgs) -> Result<Exit, Failure> {
+    let audited = audited(&args.result)?;
+    let audit = Audit::new(&audited, &args.terms(draw_args), None)?;
+    let (record, lang) = (&audited.record, args.lang.into());
+    let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, args.limit(), lang)?;
     if audit.needed.is_empty() {
-        return Err(say!(
-            "the sample would be too large to be worth it: count every station again; nothing was written"
-        )
-        .into());
+        return Err(
+            say!("the sample would be too large to be useful: recount every station; nothing was written").into()
+        );
     }
-    let out = folder(&what.result, drawn)?;
+    let out = ensure_audit_folder(&args.result, draw_args)?;
     let (counts, slips, terms) = (out.join(COUNTS), out.join(SLIPS), out.join(FILE));
     if counts.exists() {
         let counts = counts.display();
         return Err(say!(
-            "{counts} already exists, and somebody may have filled it in: nothing was written; assess it, or name another folder with --out"
+            "{counts} already exists and may have been filled in: nothing was written; assess it, or choose another folder with --out"
         )
         .into());
     }
@@ -206,11 +205,11 @@ fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
     ])?;
     text.push_str(&render_audit_stations(record, &audit, lang));
     let text = format!("{text}\n{}\n{}\n{}\n", counts.display(), slips.display(), terms.display());
-    told_as(&[counts, slips, terms], what.json.then(|| as_json(&audit)).transpose()?, &text)
+    report_written_files(&[counts, slips, terms], args.json.then(|| to_json(&audit)).transpose()?, &text)
 }
 
-/// The record of an audit, and the rows of stations that it still needs.
-fn as_json(audit: &Audit) -> io::Result<Value> {
+/// Returns the audit record as JSON, with the station rows that still need a recount.
+fn to_json(audit: &Audit) -> io::Result<Value> {
     let Audit { record, needed, frame, .. } = audit;
     let rows = needed.iter().flat_map(|station| &frame.stations[*station].rows).map(|row| &frame.rows[*row]);
     let mut object = serde_json::to_value(record)?;
@@ -220,116 +219,121 @@ fn as_json(audit: &Audit) -> io::Result<Value> {
     Ok(object)
 }
 
-fn assess(what: &What, counts: &Path, drawn: &Drawn) -> Result<Exit, Failure> {
-    let audited = audited(&what.result)?;
-    let in_sheet = |refusal| match refusal {
-        Refusal::Sheet(wrong) => Failure::from(say!("{}: {wrong}", counts.display())),
+fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit, Failure> {
+    let audited = audited(&args.result)?;
+    let with_sheet_path = |refusal| match refusal {
+        Refusal::Sheet(error) => Failure::from(say!("{}: {error}", counts.display())),
         other => other.into(),
     };
     let sheet = result_file(counts)?;
-    let terms = if let Some(record) = record_of_draw(what, counts, drawn, &audited)? {
-        kept_terms(what, drawn, &record)?
+    let terms = if let Some(record) = find_draw_record(args, counts, draw_args, &audited)? {
+        resolve_terms(args, draw_args, &record)?
     } else {
-        if what.risk.is_none() {
-            writeln!(io::stderr(), "{}", Phrases::of(what.lang.into()).plain("audit-no-draw"))?;
+        if args.risk.is_none() {
+            writeln!(io::stderr(), "{}", Phrases::of(args.lang.into()).plain("audit-no-draw"))?;
         }
-        what.terms(drawn)
+        args.terms(draw_args)
     };
-    let audit = Audit::new(&audited, &terms, Some(&sheet)).map_err(in_sheet)?;
-    let (of, lang) = (&audited.record, what.lang.into());
-    let out = folder(&what.result, drawn)?;
-    let (record, own, slips) = (out.join(FILE), out.join(COUNTS), out.join(SLIPS));
-    keeps(&own, &audit, &audited)?;
+    let audit = Audit::new(&audited, &terms, Some(&sheet)).map_err(with_sheet_path)?;
+    let (result_record, lang) = (&audited.record, args.lang.into());
+    let out = ensure_audit_folder(&args.result, draw_args)?;
+    let (record, sheet_path, slips) = (out.join(FILE), out.join(COUNTS), out.join(SLIPS));
+    check_no_counts_lost(&sheet_path, &audit, &audited)?;
 
-    let mut files = vec![(record.as_path(), audit.record.to_bytes()?), (own.as_path(), audit.counts.clone())];
+    let mut files = vec![(record.as_path(), audit.record.to_bytes()?), (sheet_path.as_path(), audit.counts.clone())];
     if !audit.needed.is_empty() {
-        files.push((slips.as_path(), audit_slips(of, &audit, lang)?));
+        files.push((slips.as_path(), audit_slips(result_record, &audit, lang)?));
     }
     let files: Vec<(&Path, &[u8])> = files.iter().map(|(path, bytes)| (*path, bytes.as_slice())).collect();
     put_files(&files)?;
     if audit.needed.is_empty() && slips.exists() {
-        // What was to be filled in is filled in, and the folder is for whoever checks it.
+        // No stations are left to recount, so the folder only keeps the files needed for verification.
         fs::remove_file(&slips)?;
     }
     let written: Vec<PathBuf> = files.iter().map(|(path, _)| path.to_path_buf()).collect();
     let names: Vec<String> = written.iter().map(|path| path.display().to_string()).collect();
-    let text = format!("{}\n{}\n", render_audit(of, &audit, lang), names.join("\n"));
-    told_as(&written, what.json.then(|| as_json(&audit)).transpose()?, &text)?;
-    Ok(if audit.record.is_confirmed() { Exit::Done } else { Exit::Differs })
+    let text = format!("{}\n{}\n", render_audit(result_record, &audit, lang), names.join("\n"));
+    report_written_files(&written, args.json.then(|| to_json(&audit)).transpose()?, &text)?;
+    Ok(if audit.record.is_confirmed() { Exit::Success } else { Exit::CheckFailed })
 }
 
-/// What the draw or the last assessment of this result wrote: beside the sheet, else in the folder of the audit.
-fn record_of_draw(
-    what: &What,
+/// Finds the audit record that the draw or the last assessment of this result wrote. Looks next to the count sheet
+/// first, then in the audit folder.
+fn find_draw_record(
+    args: &AuditArgs,
     counts: &Path,
-    drawn: &Drawn,
+    draw_args: &DrawArgs,
     audited: &Audited,
 ) -> Result<Option<AuditRecord>, Failure> {
-    let folders = [counts.parent().map(Path::to_owned), drawn.out.clone(), beside(&what.result, "-audit")];
+    let folders = [counts.parent().map(Path::to_owned), draw_args.out.clone(), sibling_path(&args.result, "-audit")];
     for path in folders.into_iter().flatten().map(|folder| folder.join(FILE)).filter(|path| path.exists()) {
         let is_beside_sheet = path.parent() == counts.parent();
-        let record: AuditRecord = reading::read(&result_file(&path)?).map_err(|unread| unread.at(path))?;
-        if record.record_sha256 == audited.record_sha256 && (is_beside_sheet || record.seed == drawn.seed) {
+        let record: AuditRecord = reading::read(&result_file(&path)?).map_err(|error| error.at(path))?;
+        if record.record_sha256 == audited.record_sha256 && (is_beside_sheet || record.seed == draw_args.seed) {
             return Ok(Some(record));
         }
     }
     Ok(None)
 }
 
-/// The terms of the draw, where no option says otherwise. Whoever could choose the seed or raise the limit after seeing
-/// the counts could confirm any outcome.
-fn kept_terms(what: &What, drawn: &Drawn, record: &AuditRecord) -> Result<Terms, Failure> {
-    let Terms { scope, risk_limit: kept, seed } = record.terms();
-    if seed != drawn.seed {
+/// Returns the terms of the draw, overridden by any options given.
+///
+/// Rejects a different seed or a higher risk limit: anyone who could change them after seeing the counts could confirm
+/// any outcome.
+fn resolve_terms(args: &AuditArgs, draw_args: &DrawArgs, record: &AuditRecord) -> Result<Terms, Failure> {
+    let Terms { scope, risk_limit: drawn_limit, seed } = record.terms();
+    if seed != draw_args.seed {
         let seed = seed.as_str();
         return Err(say!("the stations were drawn with the seed {seed}: nothing was written; give that seed, or draw again into another folder with --out").into());
     }
-    let risk_limit = what.risk.as_ref().map_or(kept, |risk| risk.limit);
-    let times = |one: Ratio, other: Ratio| u128::from(one.numerator()) * u128::from(other.denominator());
-    if times(risk_limit, kept) > times(kept, risk_limit) {
-        let limit = Phrases::of(what.lang.into()).percent(kept.numerator(), kept.denominator());
-        return Err(say!("the stations were drawn for a risk limit of {limit}, which cannot be raised afterwards: nothing was written; leave out --risk").into());
+    let risk_limit = args.risk.as_ref().map_or(drawn_limit, |risk| risk.limit);
+    let cross_product = |left: Ratio, right: Ratio| u128::from(left.numerator()) * u128::from(right.denominator());
+    if cross_product(risk_limit, drawn_limit) > cross_product(drawn_limit, risk_limit) {
+        let limit = Phrases::of(args.lang.into()).percent(drawn_limit.numerator(), drawn_limit.denominator());
+        return Err(say!("the stations were drawn for a risk limit of {limit}, which cannot be raised afterwards: nothing was written; remove --risk").into());
     }
-    let given = what.scope();
+    let overrides = args.scope();
     let scope = Scope {
-        contest: given.contest.or(scope.contest),
-        constituency: given.constituency.or(scope.constituency),
-        bound: given.bound.or(scope.bound),
+        contest: overrides.contest.or(scope.contest),
+        constituency: overrides.constituency.or(scope.constituency),
+        bound: overrides.bound.or(scope.bound),
     };
     Ok(Terms { scope, risk_limit, seed })
 }
 
-/// Refuses to replace a sheet in which something stands that the new one does not have.
-fn keeps(own: &Path, audit: &Audit, audited: &Audited) -> Result<(), Failure> {
-    if !own.exists() {
+/// Returns an error if overwriting the count sheet at `path` would lose counts.
+fn check_no_counts_lost(path: &Path, audit: &Audit, audited: &Audited) -> Result<(), Failure> {
+    if !path.exists() {
         return Ok(());
     }
     let election = &audited.record.election;
-    let before = sheet::read(&result_file(own)?, &audit.frame, election);
-    let now = sheet::read(&audit.counts, &audit.frame, election)?;
-    if before.is_ok_and(|before| before.iter().all(|(station, found)| now.get(station) == Some(found))) {
+    let old = sheet::read(&result_file(path)?, &audit.frame, election);
+    let new = sheet::read(&audit.counts, &audit.frame, election)?;
+    if old.is_ok_and(|old| old.iter().all(|(station, found)| new.get(station) == Some(found))) {
         return Ok(());
     }
-    let own = own.display();
-    Err(say!("{own} holds other counts: nothing was written; assess that file, or name another folder with --out")
-        .into())
+    let path = path.display();
+    Err(say!(
+        "{path} contains different counts: nothing was written; assess that file, or choose another folder with --out"
+    )
+    .into())
 }
 
-/// The folder of the audit, which is made where it is not there.
-fn folder(result: &Path, drawn: &Drawn) -> Result<PathBuf, Failure> {
-    let out = drawn.out.clone().or_else(|| beside(result, "-audit")).ok_or_else(nameless)?;
+/// Returns the audit folder, creating it if necessary.
+fn ensure_audit_folder(result: &Path, draw_args: &DrawArgs) -> Result<PathBuf, Failure> {
+    let out = draw_args.out.clone().or_else(|| sibling_path(result, "-audit")).ok_or_else(nameless)?;
     let parent = out.parent().filter(|parent| *parent != Path::new("")).unwrap_or(Path::new("."));
-    let unusable = |error| say!("cannot use {}: {error}; name another folder with --out", out.display());
-    let within = if out.exists() { &out } else { parent }.canonicalize().map_err(unusable)?;
-    if within.starts_with(result.canonicalize()?) {
-        return Err(say!("nothing else may be written into a result's folder; name another one with --out").into());
+    let access_error = |error| say!("cannot use {}: {error}; choose another folder with --out", out.display());
+    let canonical = if out.exists() { &out } else { parent }.canonicalize().map_err(access_error)?;
+    if canonical.starts_with(result.canonicalize()?) {
+        return Err(say!("cannot write into a result folder; choose another folder with --out").into());
     }
     if out.join(signatures::FOLDER).exists() {
         let out = out.display();
-        return Err(say!("{out} is a signed audit: nothing was written; name another folder with --out").into());
+        return Err(say!("{out} is a signed audit: nothing was written; choose another folder with --out").into());
     }
     if !out.exists() {
-        fs::create_dir(&out).map_err(unusable)?;
+        fs::create_dir(&out).map_err(access_error)?;
     }
     Ok(out)
 }

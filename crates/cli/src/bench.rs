@@ -1,4 +1,4 @@
-//! `saylau bench`: how long this machine takes from a file to its result, and where the time goes.
+//! `saylau bench`: measures the time from input file to result, in total and per stage.
 
 mod import;
 mod job;
@@ -17,10 +17,10 @@ use saylau_rehearsal::sample::Sample;
 use saylau_tally::message::say;
 use serde_json::json;
 
-use crate::drafting::Drafting;
+use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure};
 use crate::output::quiet;
-use crate::own_output::OwnOutput;
+use crate::overwrite::OutputKind;
 use job::Job;
 use saylau_job::paths::cannot;
 use scanner::Stages;
@@ -33,62 +33,62 @@ Examples:
   saylau example president
   saylau bench president/ballots.csv --kind president --date 1999-01-10
 
-Runs `certify`, or `tally` if your files come without a kind or a rule, and keeps nothing. Without files it generates one, which is the same for the \
-same options; --ballots 12M is the size of a nation. Times are those of the median run. Memory is the peak use, if the system reports it.";
+Runs `certify`, or `tally` if files are given without a kind or rule, and discards the output. Without files, it generates one \
+deterministically; --ballots 12M is the size of a national election. Times are medians. Memory is the peak use, if the system reports it.";
 
-const UNOPTIMISED: &str = "This is an unoptimised build, several times slower than the one that `cargo install` or `cargo run --release` makes.";
+const DEBUG_BUILD_NOTE: &str = "This is an unoptimised build, several times slower than the one that `cargo install` or `cargo run --release` makes.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Your own files of ballots or results, or an election's folder
-    #[arg(conflicts_with = "MadeUp")]
+    /// Files of ballots or results, or an election folder
+    #[arg(conflicts_with = "SampleArgs")]
     pub(crate) files: Vec<PathBuf>,
     /// The number of runs
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = clap::value_parser!(u64).range(1..))]
     rounds: u64,
-    /// Print JSON instead of text: the times of the whole job and of every stage
+    /// Print JSON instead of text: the total time and the time per stage
     #[arg(long)]
     json: bool,
     #[command(flatten)]
-    drafting: Drafting,
+    drafting: ElectionArgs,
     #[command(flatten)]
-    made_up: MadeUp,
+    made_up: SampleArgs,
 }
 
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "A made-up file")]
-struct MadeUp {
-    /// How many ballots, such as 500, 10k or 12M
-    #[arg(long, value_name = "N", default_value_t = 3_000_000, value_parser = ballots)]
+#[command(next_help_heading = "Generated file")]
+struct SampleArgs {
+    /// Number of ballots, such as 500, 10k or 12M
+    #[arg(long, value_name = "N", default_value_t = 3_000_000, value_parser = parse_ballot_count)]
     ballots: u64,
-    /// How many stations
+    /// Number of stations
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u64).range(1..=100_000))]
     stations: u64,
-    /// Candidates in this many constituencies, instead of party lists
+    /// Use this many constituencies instead of party lists
     #[arg(long, value_name = "N", conflicts_with_all = ["narrow", "reference"], value_parser = clap::value_parser!(u64).range(1..=10_000))]
     constituencies: Option<u64>,
-    /// Ballots in no order, instead of grouped by station
+    /// Shuffle ballots instead of grouping by station
     #[arg(long)]
     shuffled: bool,
     /// The percentage of rows with quoted cells
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u64).range(0..=100))]
     quoted: u64,
-    /// Only station and choice, without number and contest
+    /// Omit the number and contest columns
     #[arg(long)]
     narrow: bool,
-    /// Count with the `csv` crate too, on one thread
+    /// Also count with the `csv` crate, on one thread
     #[arg(long)]
     reference: bool,
-    /// Only write the generated file; replaces nothing but another generated file
+    /// Only write the generated file; overwrites only another generated file
     #[arg(long, value_name = "FILE")]
     write: Option<PathBuf>,
 }
 
-/// A number, in thousands with `k` and in millions with `M`.
-fn ballots(text: &str) -> Result<u64, &'static str> {
-    let with = |letters: [char; 2], unit: u64| Some((text.strip_suffix(letters)?, unit));
-    let (digits, unit) = with(['k', 'K'], 1000).or(with(['m', 'M'], 1_000_000)).unwrap_or((text, 1));
+/// Parses a number with an optional suffix: `k` for thousands or `M` for millions.
+fn parse_ballot_count(text: &str) -> Result<u64, &'static str> {
+    let strip_unit = |suffixes: [char; 2], unit: u64| Some((text.strip_suffix(suffixes)?, unit));
+    let (digits, unit) = strip_unit(['k', 'K'], 1000).or(strip_unit(['m', 'M'], 1_000_000)).unwrap_or((text, 1));
     digits
         .parse()
         .ok()
@@ -96,7 +96,7 @@ fn ballots(text: &str) -> Result<u64, &'static str> {
         .ok_or("write a whole number, such as 500, 10k or 12M")
 }
 
-impl MadeUp {
+impl SampleArgs {
     fn sample(&self) -> Sample {
         let Self { ballots, stations, shuffled, quoted, .. } = *self;
         Sample { ballots, stations, shuffled, strays: 2, quoted, wide: !self.narrow }
@@ -111,9 +111,9 @@ impl MadeUp {
         out.flush()
     }
 
-    /// The file is one of the Majilis of 2004, unless a person names another kind or a rule.
-    fn election(&self, mut drafting: Drafting) -> Drafting {
-        if !drafting.by.elects() {
+    /// Fills in defaults for the generated file: a Majilis election in 2004, unless a kind, rule or date is given.
+    fn with_defaults(&self, mut drafting: ElectionArgs) -> ElectionArgs {
+        if !drafting.by.has_kind_or_rule() {
             drafting.by.kind =
                 if self.constituencies.is_some() { DraftKind::MajilisConstituency } else { DraftKind::MajilisList };
         }
@@ -123,83 +123,85 @@ impl MadeUp {
 }
 
 pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, Failure> {
-    let Arguments { files, made_up, drafting, rounds, .. } = arguments;
-    if let Some(path) = &made_up.write {
-        OwnOutput::MadeUpBallots.may_replace(path)?;
-        made_up.write(path).map_err(|error| cannot(&say!("write"), path, &error))?;
-        return Ok(Exit::Done);
+    let Arguments { files, made_up: sample_args, drafting, rounds, .. } = arguments;
+    if let Some(path) = &sample_args.write {
+        OutputKind::GeneratedBallots.check_overwrite(path)?;
+        sample_args.write(path).map_err(|error| cannot(&say!("write"), path, &error))?;
+        return Ok(Exit::Success);
     }
     let available = || std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
     let threads = threads.map_or_else(available, usize::from);
-    let folder = temporary()?;
-    let (file, sample) = (folder.join("ballots.csv"), made_up.sample());
+    let folder = temp_folder()?;
+    let (file, sample) = (folder.join("ballots.csv"), sample_args.sample());
     let (mut job, mut stages) = if files.is_empty() {
-        doing("Making up the ballots")?;
-        made_up.write(&file)?;
-        let stages = made_up.constituencies.is_none().then(|| Stages::new(sample, &file, threads, made_up.reference));
-        (Job::new(vec![file], made_up.election(drafting.clone()), threads), stages)
+        print_status("Generating ballots")?;
+        sample_args.write(&file)?;
+        let stages =
+            sample_args.constituencies.is_none().then(|| Stages::new(sample, &file, threads, sample_args.reference));
+        (Job::new(vec![file], sample_args.with_defaults(drafting.clone()), threads), stages)
     } else {
         (Job::new(files.clone(), drafting.clone(), threads), None)
     };
-    // The first round only brings the files into memory. The scanner comes first, for the memory of the whole job stays with the process.
+    // Round 0 only warms the page cache. The scanner is timed first, because the process retains the memory that the
+    // full job allocates.
     if let Some(stages) = &mut stages {
-        doing("Timing the scanner")?;
+        print_status("Timing the scanner")?;
         (0..=*rounds).try_for_each(|round| stages.run(round > 0))?;
     }
     for round in 0..=*rounds {
-        doing(&if round == 0 { "Warming up".to_owned() } else { format!("Round {round} of {rounds}") })?;
+        print_status(&if round == 0 { "Warming up".to_owned() } else { format!("Round {round} of {rounds}") })?;
         match job.run(round > 0) {
-            // Too few made-up ballots make no election, and the scanner has its times all the same.
+            // Too few generated ballots cannot be decided, but the scanner's timings are still valid.
             Err(_) if stages.is_some() && !drafting.election(&[]).is_said() => break,
-            done => done?,
+            result => result?,
         }
     }
     let mut out = io::stdout().lock();
     if arguments.json {
-        let made = files.is_empty().then_some(sample);
+        let generated = files.is_empty().then_some(sample);
         let report = json!({
             "version": env!("CARGO_PKG_VERSION"),
             "optimised": !cfg!(debug_assertions),
-            "ballots": made.map(|sample| sample.ballots),
+            "ballots": generated.map(|sample| sample.ballots),
             "bytes": if files.is_empty() { folder.join("ballots.csv").metadata()?.len() } else { job.bytes() },
-            "stations": made.map(|sample| sample.stations),
-            "shuffled": made.map(|sample| sample.shuffled),
-            "quoted_percent": made.map(|sample| sample.quoted),
+            "stations": generated.map(|sample| sample.stations),
+            "shuffled": generated.map(|sample| sample.shuffled),
+            "quoted_percent": generated.map(|sample| sample.quoted),
             "threads": threads,
             "job": job.json(),
             "stages": stages.as_ref().map(Stages::json).unwrap_or_default(),
         });
         serde_json::to_writer_pretty(&mut out, &report).map_err(io::Error::from)?;
         writeln!(out)?;
-        return Ok(Exit::Done);
+        return Ok(Exit::Success);
     }
     job.print(&mut out)?;
     stages.iter().try_for_each(|stages| stages.print(&mut out))?;
     if cfg!(debug_assertions) {
-        writeln!(out, "\n{UNOPTIMISED}")?;
+        writeln!(out, "\n{DEBUG_BUILD_NOTE}")?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-/// A temporary folder that the next run takes away where this one is interrupted.
-fn temporary() -> Result<Staging, saylau_record::error::Error> {
+/// Creates a temporary folder. If this run is interrupted, the next run removes the folder.
+fn temp_folder() -> Result<Staging, saylau_record::error::Error> {
     Staging::of(&std::env::temp_dir().join("saylau-bench"))
 }
 
-/// Tells a person at a terminal what takes so long.
-fn doing(what: &str) -> io::Result<()> {
-    if io::stderr().is_terminal() && !quiet() { writeln!(io::stderr(), "{what}…") } else { Ok(()) }
+/// Prints a status message if stderr is a terminal and `--quiet` is not set.
+fn print_status(status: &str) -> io::Result<()> {
+    if io::stderr().is_terminal() && !quiet() { writeln!(io::stderr(), "{status}…") } else { Ok(()) }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::ballots;
+    use super::parse_ballot_count;
 
     #[test]
-    fn ballots_may_be_given_in_thousands_and_millions() {
-        assert_eq!(["500", "10k", "12M"].map(ballots), [Ok(500), Ok(10_000), Ok(12_000_000)]);
-        for wrong in ["", "M", "1.5M", "-1k", "1kk", "99999999999999999M"] {
-            assert!(ballots(wrong).is_err(), "{wrong}");
+    fn parses_ballot_count_suffixes() {
+        assert_eq!(["500", "10k", "12M"].map(parse_ballot_count), [Ok(500), Ok(10_000), Ok(12_000_000)]);
+        for invalid in ["", "M", "1.5M", "-1k", "1kk", "99999999999999999M"] {
+            assert!(parse_ballot_count(invalid).is_err(), "{invalid}");
         }
     }
 }

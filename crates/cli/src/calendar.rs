@@ -1,4 +1,4 @@
-//! `saylau calendar`: the lawful dates that follow from an event, and whether a date is lawful.
+//! `saylau calendar`: computes the legal deadlines that follow from an event, or checks a date.
 
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
@@ -10,11 +10,11 @@ use saylau_tally::message::say;
 use saylau_words::{calendar_ics, render_calendar};
 use serde_json::json;
 
-use crate::arguments::{Lang, office};
+use crate::arguments::{Lang, parse_office};
 use crate::exit::{Exit, Failure};
-use crate::messages::readable_json;
+use crate::messages::to_pretty_json;
 use crate::output::print_as;
-use crate::own_output::OwnOutput;
+use crate::overwrite::OutputKind;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -26,27 +26,28 @@ Examples:
       --ics deadlines.ics
   saylau calendar --list
 
-Exit codes with --check: 0 lawful or not applicable, 1 not lawful, 3 disputed or not to be established.";
+Exit codes with --check: 0 lawful or not applicable, 1 not lawful, 3 disputed or cannot be established.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The deadline to find; by default all that follow from the given dates
-    #[arg(value_parser = matter)]
+    /// The deadline to find; defaults to all that follow from the given dates
+    #[arg(value_parser = parse_matter)]
     matters: Vec<Matter>,
-    /// A date that is known, such as voting-day=2004-09-19 or confidence-called=2003-05-13T15:30; FACT=never says that it did not happen
-    #[arg(long, value_name = "FACT=DATE", value_parser = fact)]
+    /// A known date, such as voting-day=2004-09-19 or confidence-called=2003-05-13T15:30; FACT=never means it did not
+    /// happen
+    #[arg(long, value_name = "FACT=DATE", value_parser = parse_fact)]
     given: Vec<(Fact, Given)>,
-    /// Leave out what is about another office: president, senate, majilis or maslikhat
-    #[arg(long, value_parser = office)]
+    /// Omit deadlines for other offices: president, senate, majilis or maslikhat
+    #[arg(long, value_parser = parse_office)]
     office: Option<Office>,
-    /// Say whether this date, or date and time, is lawful
-    #[arg(long, value_name = "DATE", value_parser = asked)]
+    /// Check whether this date, or date and time, is lawful
+    #[arg(long, value_name = "DATE", value_parser = parse_check_date)]
     check: Option<Given>,
-    /// A day off that the program does not know, such as one shifted by the Government
+    /// An additional day off, such as one moved by the Government
     #[arg(long, value_name = "DATE")]
     day_off: Vec<Date>,
-    /// A working day on a weekend or holiday that the program does not know
+    /// An additional working day on a weekend or holiday
     #[arg(long, value_name = "DATE")]
     working_day: Vec<Date>,
     /// Write the dates as an iCalendar file; - for standard output
@@ -55,27 +56,28 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: every date with its provision
     #[arg(long)]
     json: bool,
-    /// List what can be asked about, and the dates that can be given
+    /// List the available deadlines and the dates that can be given
     #[arg(long)]
     list: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if arguments.list {
-        io::stdout().write_all(list().as_bytes())?;
-        return Ok(Exit::Done);
+        io::stdout().write_all(render_list().as_bytes())?;
+        return Ok(Exit::Success);
     }
     if arguments.matters.is_empty() && arguments.given.is_empty() {
-        return Err(say!("give a matter or a known date; `saylau calendar --list` names them").into());
+        return Err(say!("give a matter or a known date; see `saylau calendar --list`").into());
     }
-    let facts = facts(arguments)?;
+    let facts = collect_facts(arguments)?;
     let answers = if arguments.matters.is_empty() {
         let all = table(&facts)?;
-        let is_asked = |of: Option<Office>| arguments.office.is_none() || of.is_none() || of == arguments.office;
-        all.into_iter().filter(|answer| is_asked(answer.matter.office())).collect()
+        let is_selected =
+            |office: Option<Office>| arguments.office.is_none() || office.is_none() || office == arguments.office;
+        all.into_iter().filter(|answer| is_selected(answer.matter.office())).collect()
     } else {
         arguments.matters.iter().map(|matter| answer(*matter, &facts)).collect::<Result<Vec<_>, _>>()?
     };
@@ -85,16 +87,16 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let answers: Vec<_> = answers
         .into_iter()
         .map(|answer| {
-            let verdict = arguments.check.and_then(|asked| check(&answer, asked));
+            let verdict = arguments.check.and_then(|date| check(&answer, date));
             (answer, verdict)
         })
         .collect();
-    let text = if arguments.json { as_json(&answers)? } else { render_calendar(&answers, arguments.lang.into()) };
+    let text = if arguments.json { to_json(&answers)? } else { render_calendar(&answers, arguments.lang.into()) };
     print_as(arguments.json, &text)?;
-    Ok(exit(&answers))
+    Ok(exit_status(&answers))
 }
 
-fn facts(arguments: &Arguments) -> Result<Facts, Failure> {
+fn collect_facts(arguments: &Arguments) -> Result<Facts, Failure> {
     let mut facts = Facts::default();
     for (fact, given) in &arguments.given {
         if facts.given.insert(*fact, *given).is_some() {
@@ -112,60 +114,59 @@ fn facts(arguments: &Arguments) -> Result<Facts, Failure> {
     Ok(facts)
 }
 
-fn check(answer: &Answer, asked: Given) -> Option<Verdict> {
-    match asked {
+fn check(answer: &Answer, date: Given) -> Option<Verdict> {
+    match date {
         Given::Day(day) => Some(answer.check_day(day)),
         Given::Moment(moment) => Some(answer.check_moment(moment)),
         Given::Never => None,
     }
 }
 
-/// The gravest of the verdicts.
-fn exit(answers: &[(Answer, Option<Verdict>)]) -> Exit {
+/// Returns the exit status for the most severe verdict.
+fn exit_status(answers: &[(Answer, Option<Verdict>)]) -> Exit {
     let has = |verdict| answers.iter().any(|(_, found)| *found == Some(verdict));
     if has(Verdict::NotLawful) {
-        Exit::Differs
+        Exit::CheckFailed
     } else if has(Verdict::CannotBeEstablished) || has(Verdict::Disputed) {
         Exit::Undecided
     } else {
-        Exit::Done
+        Exit::Success
     }
 }
 
-fn as_json(answers: &[(Answer, Option<Verdict>)]) -> io::Result<String> {
+fn to_json(answers: &[(Answer, Option<Verdict>)]) -> io::Result<String> {
     let answers: Vec<_> =
         answers.iter().map(|(answer, verdict)| json!({ "answer": answer, "verdict": verdict })).collect();
-    readable_json(&answers)
+    to_pretty_json(&answers)
 }
 
 fn write_ics(path: &Path, text: &str) -> Result<Exit, Failure> {
     if path.as_os_str() == "-" {
         io::stdout().write_all(text.as_bytes())?;
     } else {
-        OwnOutput::Calendar.may_replace(path)?;
+        OutputKind::Calendar.check_overwrite(path)?;
         put_files(&[(path, text.as_bytes())])?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-fn list() -> String {
+fn render_list() -> String {
     let matters = Matter::ALL.map(|matter| format!("  {matter:<26} {}\n", matter.citation())).concat();
     let facts = Fact::ALL.map(|fact| format!("  {fact}\n")).concat();
     format!("Matters, with the provision that sets their time:\n{matters}\nDates that can be given:\n{facts}")
 }
 
-fn matter(name: &str) -> Result<Matter, String> {
-    Matter::from_name(name).ok_or_else(|| "no such matter; `saylau calendar --list` names them".to_owned())
+fn parse_matter(name: &str) -> Result<Matter, String> {
+    Matter::from_name(name).ok_or_else(|| "no such matter; see `saylau calendar --list`".to_owned())
 }
 
-fn fact(text: &str) -> Result<(Fact, Given), String> {
+fn parse_fact(text: &str) -> Result<(Fact, Given), String> {
     let (name, value) = text.split_once('=').ok_or("expected FACT=DATE, such as voting-day=2004-09-19")?;
-    let fact =
-        Fact::from_name(name).ok_or_else(|| format!("no such date `{name}`; `saylau calendar --list` names them"))?;
+    let fact = Fact::from_name(name).ok_or_else(|| format!("no such date `{name}`; see `saylau calendar --list`"))?;
     Ok((fact, value.parse().map_err(|error| format!("{error}"))?))
 }
 
-fn asked(text: &str) -> Result<Given, String> {
+fn parse_check_date(text: &str) -> Result<Given, String> {
     match text.parse() {
         Ok(Given::Never) | Err(_) => Err("expected a date such as 2004-09-19, or 2004-09-19T20:00".to_owned()),
         Ok(given) => Ok(given),

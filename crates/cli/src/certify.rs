@@ -1,4 +1,4 @@
-//! `saylau certify`: decide an election from its files or its folder, and write the result.
+//! `saylau certify`: decides an election from input files or an election folder, and writes the result.
 
 use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
@@ -14,12 +14,12 @@ use saylau_tally::text::{Language, visible};
 
 use crate::advice;
 use crate::arguments::Lang;
-use crate::commission::Commission;
-use crate::drafting::Drafting;
-use crate::exit::{Exit, Failure, said};
-use crate::messages::{FileLines, MessageFormat, say_findings, say_refusal};
+use crate::commission::CommissionArgs;
+use crate::election_args::ElectionArgs;
+use crate::exit::{Exit, Failure, check_printed};
+use crate::messages::{FileLines, MessageFormat, print_findings, print_refusal};
 use crate::output::{eprint, print, quiet, result_text};
-use crate::reading::{self, in_short, notes, shown, to_check};
+use crate::reading::{self, assumptions_to_check, detailed_lines, notes, short_lines};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -38,17 +38,18 @@ Examples:
 
 The result is a folder; report.html in it is the page to read and publish. An interrupted run leaves the old result or none.
 
-Given files, the command also writes the election's folder beside the result: election.toml and copies of the files. Certify that \
+Given files, the command also writes an election folder next to the result: election.toml and copies of the files. Certify that \
 folder to add a runoff, a lot, corrections or the commission. Until you change it, another run from the files replaces it.";
 
 #[derive(Debug, clap::Args)]
-#[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
+#[expect(clippy::struct_excessive_bools, reason = "each field is a command line flag")]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Files of ballots or results, or folders of them; an election's folder; or signed results of lower commissions
+    /// Files of ballots or results, or folders of them; an election folder; or signed results of lower commissions
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
-    /// The folder to write; by default NAME-result, beside the input. An earlier result in it is replaced (without --out, only one of the same election). Other files are never overwritten
+    /// The output folder; defaults to NAME-result, next to the input. Replaces an earlier result (without --out, only
+    /// one of the same election). Other files are never overwritten
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write the result even if stations are missing or a question is open, and mark it as provisional
@@ -57,7 +58,8 @@ pub(crate) struct Arguments {
     /// Print how each column is read, every step with its article and its arithmetic, and the margins
     #[arg(long)]
     steps: bool,
-    /// Merge stations so small that their figures would reveal how someone voted; [secrecy] in election.toml sets the limit
+    /// Merge stations so small that their figures would reveal how someone voted; [secrecy] in election.toml sets the
+    /// limit
     #[arg(long)]
     merge_small: bool,
     /// Sign the result with this OpenSSH private key. Repeat for each signer
@@ -70,13 +72,13 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the record of the result
     #[arg(long, conflicts_with = "steps")]
     json: bool,
-    /// The language to print in; by default that of the locale; the written report has all three
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale; the written report has all three
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
     #[command(flatten)]
-    drafting: Drafting,
+    drafting: ElectionArgs,
     #[command(flatten)]
-    commission: Commission,
+    commission: CommissionArgs,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -94,23 +96,24 @@ impl From<ScannerName> for Scanner {
     }
 }
 
-/// Says how the files are read: column by column with `--steps`, otherwise in short. Empty with `--quiet`.
+/// Describes how the files were read: column by column with `--steps`, otherwise as a summary. Returns no lines with
+/// `--quiet`.
 fn reading_lines(reading: &Reading, arguments: &Arguments) -> Vec<String> {
     let language = arguments.lang.into();
-    let read = if arguments.steps { shown(reading, language) } else { in_short(reading, language) };
-    let lines = read.into_iter().chain(notes(reading, language));
+    let description = if arguments.steps { detailed_lines(reading, language) } else { short_lines(reading, language) };
+    let lines = description.into_iter().chain(notes(reading, language));
     lines.filter(|_| !quiet()).map(|line| visible(&line).into_owned()).collect()
 }
 
-/// Prints a paragraph on the error stream, unless messages are JSON.
-fn say_paragraph(lines: &[String], format: MessageFormat) -> io::Result<()> {
+/// Prints a paragraph to stderr, unless the message format is JSON.
+fn print_paragraph(lines: &[String], format: MessageFormat) -> io::Result<()> {
     if lines.is_empty() || format != MessageFormat::Text {
         return Ok(());
     }
     eprint(&(lines.join("\n") + "\n\n"))
 }
 
-pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
+pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let lang = arguments.lang.into();
     let counted = arguments.drafting.with_progress(&arguments.files, |election| {
         let election = election.scanner(arguments.scanner.into());
@@ -119,76 +122,82 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         arguments.commission.add_to(election).count_to_write(arguments.out.as_deref())
     });
     if let Some(reading) = counted.as_ref().err().and_then(Failure::reading) {
-        say_paragraph(&reading_lines(reading, arguments), format)?;
+        print_paragraph(&reading_lines(reading, arguments), format)?;
     }
     let counted = counted?;
     let mut reading = reading_lines(&counted.reading, arguments);
     let out = arguments.out.clone().map_or_else(|| counted.default_out(), Ok)?;
     if counted.is_undecided()? {
-        return refuse(&counted, reading, &out, typed, (lang, format));
+        return report_undecided(&counted, reading, &out, raw_args, (lang, format));
     }
     let (folder, is_drafted) = (counted.folder(&out)?, counted.drafted().is_some());
     let result = counted.into_result()?;
     if is_drafted && !quiet() {
         let files = arguments.drafting.ballots.with_second_round(&arguments.files);
-        reading.insert(0, reading::counted(&files, result.reading(), result.documents().record(), lang));
+        reading.insert(0, reading::input_summary(&files, result.reading(), result.documents().record(), lang));
     }
-    say_paragraph(&reading, format)?;
+    print_paragraph(&reading, format)?;
     let certification = result.counted().certification()?;
     let findings = [certification.findings, result.documents().told()].concat();
-    let all = Certification { findings: &findings, ..certification };
-    let files = FileLines::of_counted(result.counted(), &folder);
-    // Findings point into the folder, so those of a draft wait until it is there.
+    let with_all_findings = Certification { findings: &findings, ..certification };
+    let files = FileLines::from_counted(result.counted(), &folder);
+    // Findings refer to files in the election folder, so for a draft they are printed after the folder is written.
     if !is_drafted {
-        say_findings(files, &all, lang, format)?;
+        print_findings(files, &with_all_findings, lang, format)?;
     }
     let written = result.write_signed(&out, &arguments.key)?;
     if is_drafted {
-        said(&out, say_findings(files, &all, lang, format))?;
+        check_printed(&out, print_findings(files, &with_all_findings, lang, format))?;
     }
-    let told = if arguments.json {
+    let status = if arguments.json {
         let record = result.documents().file("record.json").unwrap_or_default();
-        said(&out, io::stdout().write_all(record).and_then(|()| writeln!(io::stdout())))
+        check_printed(&out, io::stdout().write_all(record).and_then(|()| writeln!(io::stdout())))
     } else {
-        said(&out, print(&summary(&result, &written, arguments, (&folder, &out))))
+        check_printed(&out, print(&render_summary(&result, &written, arguments, (&folder, &out))))
     };
-    // The program ends here, and giving back the memory of a nation station by station takes longer than all of its law.
+    // The process is about to exit, and freeing a national result station by station takes longer than deciding it.
     std::mem::forget(result);
-    told
+    status
 }
 
-/// Keeps the folder of an election that cannot be certified, and says why and how it goes on.
-fn refuse(
+/// Saves the folder of an election that cannot be certified, then prints the reasons and the next step.
+fn report_undecided(
     counted: &Counted,
     mut reading: Vec<String>,
     out: &Path,
-    typed: &[OsString],
+    raw_args: &[OsString],
     (lang, format): (Language, MessageFormat),
 ) -> Result<Exit, Failure> {
     let (folder, certification) = (counted.keep_undecided(out)?, counted.certification()?);
-    // There is no result to list the assumptions.
-    reading.extend(counted.drafted().into_iter().flat_map(|planned| to_check(&planned.plan.draft, lang)));
-    let next = advice::answer(&Question::of_refusal(&certification), &advice::typed(typed));
+    // No result is written, so list the assumptions here.
+    reading.extend(counted.drafted().into_iter().flat_map(|planned| assumptions_to_check(&planned.plan.draft, lang)));
+    let next = advice::for_questions(&Question::of_refusal(&certification), &advice::shell_join(raw_args));
     let next = next.as_ref().map(|next| next.get(lang));
-    say_refusal(FileLines::of_counted(counted, &folder), &certification, (&reading, next), lang, format)?;
+    print_refusal(FileLines::from_counted(counted, &folder), &certification, (&reading, next), lang, format)?;
     if counted.drafted().is_some() && format == MessageFormat::Text && !quiet() {
-        let kept = say!("The election and its files are in {}.", folder.display());
-        eprint(&format!("{}\n", visible(kept.get(lang))))?;
+        let message = say!("The election and its files are in {}.", folder.display());
+        eprint(&format!("{}\n", visible(message.get(lang))))?;
     }
     Ok(Exit::Undecided)
 }
 
-/// The result in words, what was written, and the commands that come next.
-fn summary(result: &ElectionResult, written: &Written, arguments: &Arguments, (folder, out): (&Path, &Path)) -> String {
+/// Formats the outcome, the written files and the suggested next command.
+fn render_summary(
+    result: &ElectionResult,
+    written: &Written,
+    arguments: &Arguments,
+    (folder, out): (&Path, &Path),
+) -> String {
     let (record, lang) = (result.documents().record(), arguments.lang.into());
     let signatures = written.signed.as_ref().map(|signed| &signed.signatures);
     let from_files = result.counted().drafted().is_some();
     let origin = if from_files { Origin::Files } else { Origin::Folder };
     let mut summary = Summary::new(record, signatures, lang, origin, arguments.steps);
-    // The command line does not show which election a folder holds.
+    // Print the title for an election folder, because the command line does not identify the election.
     let title = (!from_files && !quiet()).then(|| format!("{}\n\n", summary.title));
-    // A signed result is never overwritten.
-    let has_keys = record.commission.iter().flat_map(|commission| &commission.members).any(|one| one.key.is_some());
+    // A signed result is never overwritten, so suggest a different folder for the runoff.
+    let has_keys =
+        record.commission.iter().flat_map(|commission| &commission.members).any(|member| member.key.is_some());
     let mut out = out.components().as_path().as_os_str().to_owned();
     out.push(if has_keys { "-runoff" } else { "" });
     let law = arguments
@@ -197,16 +206,16 @@ fn summary(result: &ElectionResult, written: &Written, arguments: &Arguments, (f
         .iter()
         .flat_map(|law| ["--law", law])
         .chain(arguments.merge_small.then_some("--merge-small"));
-    let again = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), &out];
-    let again: Vec<OsString> = again.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
-    let runoff = advice::after_the_runoff(record, &advice::typed(&again));
+    let rerun_args = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), &out];
+    let rerun_args: Vec<OsString> = rerun_args.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
+    let runoff = advice::runoff_command(record, &advice::shell_join(&rerun_args));
     let can_sign = !arguments.provisional && summary.signing.is_some();
     let protocol = can_sign.then(|| protocol_command(&written.folder, lang));
 
     let path = |path: PathBuf| visible(&path.to_string_lossy()).into_owned();
     let signing = summary.signing.as_ref().map(|signing| format!(" ({signing})")).unwrap_or_default();
     summary.rows.push(say!("Report").get(lang), [path(written.folder.join("report.html")) + &signing]);
-    // The command for the runoff names the folder too.
+    // Omit the folder if the runoff command already names it.
     summary.rows.push(say!("Inputs").get(lang), (from_files && runoff.is_none()).then(|| path(folder.join(""))));
     summary.rows.push("SHA-256", [result.documents().record_sha256()]);
     summary.rows.push(say!("Next").get(lang), runoff.or(protocol));

@@ -1,4 +1,4 @@
-//! `saylau completions`: what a shell needs to complete commands and options.
+//! `saylau completions`: generates shell completion scripts.
 
 use std::io::{self, Write as _};
 
@@ -19,7 +19,7 @@ a folder of $fpath for zsh.";
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The shell that reads them
+    /// The shell to generate for
     shell: Shell,
 }
 
@@ -27,5 +27,5 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let mut completions = Vec::new();
     generate(arguments.shell, &mut command_line(), "saylau", &mut completions);
     io::stdout().lock().write_all(&completions)?;
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }

@@ -1,4 +1,4 @@
-//! `saylau diff`: what differs between two results of one election, or between a result and an observer's table.
+//! `saylau diff`: compares two results of the same election, or a result with an observer's table.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -18,12 +18,12 @@ use saylau_tally::text::{Id, Language};
 use saylau_words::Words;
 
 use crate::arguments::Lang;
-use crate::drafting::{WithOptions, of_files};
+use crate::election_args::{WithOptions, election_from_files};
 use crate::exit::{Exit, Failure};
-use crate::inspect::{Opening, Told};
-use crate::messages::{MessageFormat, readable_json, say_rows};
+use crate::inspect::{ColumnArgs, InputArgs};
+use crate::messages::{MessageFormat, print_row_findings, to_pretty_json};
 use crate::output::print_as;
-use crate::tally::say_what_was_read;
+use crate::tally::print_input_report;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -35,46 +35,46 @@ Examples:
 
 Shows the outcomes, sums, stations and findings that differ. Exits with 0 if the results match, and 1 if not. To check either result, use `saylau verify`.
 
-An observer's files are compared on the stations and figures that the result has too. The output says how many agree, lists each difference, and says \
+An observer's files are compared on the stations and figures that are also in the result. The output counts the matches, lists each difference, and shows \
 whether the observer's figures would change the outcome.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The folder of the first result
+    /// The first result folder
     first: PathBuf,
-    /// The folder of the second result, or an observer's files
+    /// The second result folder, or an observer's files
     #[arg(required = true)]
     second: Vec<PathBuf>,
     /// Compare the files only with this contest of the result, such as one of two rounds
     #[arg(long, value_name = "CONTEST")]
     against: Option<Id>,
     #[command(flatten)]
-    told: Told,
+    told: ColumnArgs,
     #[command(flatten)]
-    opening: Opening,
-    /// Choose one of the readings that a question lists, by its number
+    opening: InputArgs,
+    /// Choose one of the readings listed in a question, by number
     #[arg(long, value_name = "N")]
     reading: Option<usize>,
     /// Read only the rows with this value in a column
     #[arg(long, value_name = "COLUMN=VALUE", allow_hyphen_values = true)]
     only: Vec<String>,
-    /// Leave out the rows with this value in a column
+    /// Skip the rows with this value in a column
     #[arg(long, value_name = "COLUMN=VALUE", allow_hyphen_values = true)]
     skip: Vec<String>,
     /// Another spelling of a name in the files
     #[arg(long, value_name = "SPELLING=NAME")]
     same: Vec<String>,
-    /// Print JSON instead of text: all that differs, with every station and finding
+    /// Print JSON instead of text: all differences, with every station and finding
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
 pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
-    let files = of_files(&arguments.second, &arguments.told, &arguments.opening, None, arguments.reading)
+    let files = election_from_files(&arguments.second, &arguments.told, &arguments.opening, None, arguments.reading)
         .with("only", &arguments.only)
         .with("skip", &arguments.skip)
         .with("same", &arguments.same);
@@ -85,29 +85,29 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
                     say!("these options are for an observer’s files; leave them out to compare two results").into()
                 );
             }
-            of_results(arguments, second)
+            diff_results(arguments, second)
         }
-        _ => of_observer(arguments, files, format),
+        _ => diff_observer(arguments, files, format),
     }
 }
 
-fn of_results(arguments: &Arguments, second: &Path) -> Result<Exit, Failure> {
+fn diff_results(arguments: &Arguments, second: &Path) -> Result<Exit, Failure> {
     let comparison = compare(&arguments.first, second)?;
     let text = if arguments.json {
-        readable_json(&comparison)?
+        to_pretty_json(&comparison)?
     } else {
         render_comparison(&comparison, arguments.lang.into())
     };
     print_as(arguments.json, &text)?;
-    Ok(if comparison.equal { Exit::Done } else { Exit::Differs })
+    Ok(if comparison.equal { Exit::Success } else { Exit::CheckFailed })
 }
 
-/// Stations with different candidates are read as contests. Names the only row of each after its station, and returns
-/// whether that was needed.
+/// Restores station names after each station was read as a separate contest, which happens if stations have different
+/// candidates. Returns `true` if the names needed restoring.
 fn restore_stations(loaded: &mut Loaded) -> bool {
     let has_station_as_contest = |mapping: &Mapping| {
         let headers =
-            |meaning| mapping.columns.get(&meaning).into_iter().flatten().filter_map(|one| one.header.as_deref());
+            |meaning| mapping.columns.get(&meaning).into_iter().flatten().filter_map(|column| column.header.as_deref());
         headers(Meaning::Station).next().is_none() && headers(Meaning::Contest).any(says_station)
     };
     if loaded.mappings.is_empty() || !loaded.mappings.iter().all(has_station_as_contest) {
@@ -121,7 +121,7 @@ fn restore_stations(loaded: &mut Loaded) -> bool {
     true
 }
 
-fn of_observer(arguments: &Arguments, files: Election, format: MessageFormat) -> Result<Exit, Failure> {
+fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) -> Result<Exit, Failure> {
     let (result, against, language) = (&arguments.first, arguments.against.as_ref(), arguments.lang.into());
     let election = record_at(result)?.election;
     if let Some(id) = against.filter(|id| election.contest(id).is_none()) {
@@ -130,26 +130,26 @@ fn of_observer(arguments: &Arguments, files: Election, format: MessageFormat) ->
     }
     let is_referendum = election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
     let files = if is_referendum { files.option("kind", "referendum").option("date", election.date) } else { files };
-    // Some stations decide nothing, so the questions that guard an outcome are not asked.
+    // A subset of stations decides no outcome, so skip the checks that guard one.
     let mut plan = files.plan(Purpose::Sums, Digests::Unseen)?.plan;
     let mut loaded = plan.sums()?;
     if restore_stations(&mut loaded) || format == MessageFormat::Json {
-        say_rows(&loaded.findings, &loaded.set_aside, language, format)?;
+        print_row_findings(&loaded.findings, &loaded.set_aside, language, format)?;
     } else {
-        say_what_was_read(&plan, &loaded, false, &Words::of(language))?;
+        print_input_report(&plan, &loaded, false, &Words::of(language))?;
     }
     let observation = Observation::of(result, against, (&loaded.election, &loaded.counts, &loaded.findings), fold)?;
     let text = if arguments.json {
         let mut object = serde_json::to_value(&observation).map_err(io::Error::from)?;
         object["rows_set_aside"] = loaded.set_aside.len().into();
-        readable_json(&object)?
+        to_pretty_json(&object)?
     } else {
         render_observation(&observation, language)
     };
     print_as(arguments.json, &text)?;
     if observation.is_empty() {
         return Err(say!(
-            "no station could be compared; name the stations and the candidates as {} does",
+            "no station could be compared; use the same station and candidate names as {}",
             result.join("results.csv").display()
         )
         .into());
@@ -157,5 +157,5 @@ fn of_observer(arguments: &Arguments, files: Election, format: MessageFormat) ->
     if observation.agrees() && !loaded.set_aside.is_empty() {
         return Err(say!("some rows could not be read and were not compared; correct them and run this again").into());
     }
-    Ok(if observation.agrees() { Exit::Done } else { Exit::Differs })
+    Ok(if observation.agrees() { Exit::Success } else { Exit::CheckFailed })
 }

@@ -1,4 +1,4 @@
-//! `saylau eligibility`: holds a register of candidates against what an office asks, or a list of voters against what is asked of them.
+//! `saylau eligibility`: checks a register of candidates or voters against the legal requirements.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write as _};
@@ -23,13 +23,13 @@ Examples:
   saylau eligibility voters.csv --office voter --on 2004-09-19
 
 Columns: name, birth, citizen, citizen_by_birth, citizen_since, state_language, resident_since, lived_years, region, region_since, \
-stands_in, higher_education, service, law_degree, law_practice, judge_examination, other_citizenship, terms_in_row, incapable, confined, conviction, offices. Not every office needs all of them. An empty cell or a missing column means that something is not known, and nobody is eligible by what is not known.
+stands_in, higher_education, service, law_degree, law_practice, judge_examination, other_citizenship, terms_in_row, incapable, confined, conviction, offices. Not every office needs all of them. An empty cell or a missing column means that the value is unknown, and an unknown value never meets a requirement.
 
 Cells: dates as 1979-09-20 or 20.09.1979; yes, да, иә, 1 or no, нет, жоқ, 0; service as 5 or 4+11 (years and months); offices as \
 `none` or a list with `;` of president, senator, majilis-deputy, maslikhat-deputy, government-member, council-member, judge, military, \
 national-security, law-enforcement, paid-office, teaching-or-creative, entrepreneur, company-board, party-member.
 
-Exit codes: 0 all are eligible, 1 somebody is not, 3 of somebody it cannot be established.";
+Exit codes: 0 all are eligible, 1 somebody is not, 3 somebody's eligibility cannot be established.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -37,16 +37,16 @@ pub(crate) struct Arguments {
     /// The register of candidates or voters, a CSV file with a header
     file: PathBuf,
     /// The office they stand for: president, senate, majilis, maslikhat or judge; or voter, to check who may vote
-    #[arg(long, value_parser = right)]
+    #[arg(long, value_parser = parse_right)]
     office: Right,
     /// The day of the election or referendum
     #[arg(long, value_name = "DATE")]
     on: Date,
-    /// The header of a field, if it is not the usual one: birth="Date of birth"
-    #[arg(long, value_name = "FIELD=HEADER", value_parser = column)]
+    /// The header of a field, if non-standard: birth="Date of birth"
+    #[arg(long, value_name = "FIELD=HEADER", value_parser = parse_column)]
     column: Vec<(String, String)>,
-    /// The separator of the cells: a character, or `tab`
-    #[arg(long, default_value = ",", value_parser = delimiter)]
+    /// The field delimiter: a character, or `tab`
+    #[arg(long, default_value = ",", value_parser = parse_delimiter)]
     delimiter: u8,
     /// The output format
     #[arg(long, value_enum, default_value = "text")]
@@ -54,24 +54,24 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the verdict on each person
     #[arg(long, conflicts_with = "format")]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
-/// A form of the verdicts.
+/// An output format for the verdicts.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Format {
-    /// For reading
+    /// Human-readable text
     Text,
-    /// A row for each reason
+    /// One row per reason
     Csv,
     /// Every requirement of every candidate, with its step
     Json,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let columns = columns(arguments)?;
+    let columns = column_mapping(arguments)?;
     let candidates = read_candidates(&arguments.file, &columns)?;
     let examined: Vec<Examined> = candidates
         .into_iter()
@@ -82,30 +82,30 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             render_eligibility(&examined, arguments.office, arguments.on, arguments.lang.into()).into_bytes()
         }
         Format::Csv => eligibility_csv(&examined, arguments.lang.into()).map_err(io::Error::from)?,
-        Format::Json => as_json(&examined)?,
+        Format::Json => to_json(&examined)?,
     };
     match arguments.format {
         Format::Text if !arguments.json => print(&String::from_utf8_lossy(&bytes))?,
         _ => io::stdout().write_all(&bytes)?,
     }
-    Ok(exit(&examined))
+    Ok(exit_status(&examined))
 }
 
-fn columns(arguments: &Arguments) -> Result<CandidateColumns, Failure> {
+fn column_mapping(arguments: &Arguments) -> Result<CandidateColumns, Failure> {
     let mut columns = CandidateColumns { delimiter: arguments.delimiter, name: None, headers: BTreeMap::new() };
     for (name, header) in &arguments.column {
-        let before = match Field::from_name(name) {
+        let previous = match Field::from_name(name) {
             Some(field) => columns.headers.insert(field, header.clone()),
             None => columns.name.replace(header.clone()),
         };
-        if before.is_some() {
+        if previous.is_some() {
             return Err(say!("the column of `{name}` is given twice").into());
         }
     }
     Ok(columns)
 }
 
-fn as_json(examined: &[Examined]) -> io::Result<Vec<u8>> {
+fn to_json(examined: &[Examined]) -> io::Result<Vec<u8>> {
     let examined: Vec<_> =
         examined.iter().map(|(name, examination)| json!({ "name": name, "examination": examination })).collect();
     let mut bytes = serde_json::to_vec_pretty(&examined)?;
@@ -113,30 +113,30 @@ fn as_json(examined: &[Examined]) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn exit(examined: &[Examined]) -> Exit {
+fn exit_status(examined: &[Examined]) -> Exit {
     if examined.iter().any(|(_, examination)| examination.verdict == Verdict::NotEligible) {
-        Exit::Differs
+        Exit::CheckFailed
     } else if examined.iter().all(|(_, examination)| examination.verdict == Verdict::Eligible) {
-        Exit::Done
+        Exit::Success
     } else {
         Exit::Undecided
     }
 }
 
-fn right(name: &str) -> Result<Right, &'static str> {
+fn parse_right(name: &str) -> Result<Right, &'static str> {
     let right = Right::ALL.into_iter().find(|right| right.name() == name);
     right.ok_or("expected president, senate, majilis, maslikhat, voter or judge")
 }
 
-fn column(text: &str) -> Result<(String, String), String> {
+fn parse_column(text: &str) -> Result<(String, String), String> {
     let (field, header) = text.split_once('=').ok_or("expected FIELD=HEADER, such as birth=Born")?;
     if field != "name" && Field::from_name(field).is_none() {
-        return Err(format!("there is no field `{field}`; `saylau eligibility --help` lists them"));
+        return Err(format!("unknown field `{field}`; see `saylau eligibility --help`"));
     }
     Ok((field.to_owned(), header.to_owned()))
 }
 
-fn delimiter(text: &str) -> Result<u8, &'static str> {
+fn parse_delimiter(text: &str) -> Result<u8, &'static str> {
     match text.as_bytes() {
         b"tab" => Ok(b'\t'),
         [byte] if byte.is_ascii() && !matches!(byte, b'"' | b'\r' | b'\n') => Ok(*byte),

@@ -1,4 +1,4 @@
-//! `saylau example`: something to try, for whoever has no files yet.
+//! `saylau example`: writes sample input files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,7 @@ use saylau_words::Phrases;
 use serde_json::json;
 
 use crate::arguments::{Lang, certify_command};
-use crate::exit::{Exit, Failure, told_as};
+use crate::exit::{Exit, Failure, report_written_files};
 use saylau_job::paths::{cannot, exists};
 
 const EXAMPLE: &str = "\
@@ -26,46 +26,46 @@ Examples:
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// What to write
+    /// The example
     #[arg(value_enum, default_value = "election")]
-    what: What,
-    /// The folder to write; by default `president`, `majilis`, `senate`, `majilis-2004`, `override` or `bill`
+    what: ExampleKind,
+    /// The output folder; defaults to `president`, `majilis`, `senate`, `majilis-2004`, `override` or `bill`
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
-    /// Print JSON instead of text: the files that were written
+    /// Print JSON instead of text: the files written
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
-/// What there is an example of.
+/// The available examples.
 #[derive(Clone, Copy, Debug, ValueEnum)]
-enum What {
-    /// Made-up ballots for a President in two rounds, and a commission to sign the result
+enum ExampleKind {
+    /// Sample ballots for a two-round presidential election, and a commission to sign the result
     President,
-    /// Made-up ballots for the Majilis: party lists, three constituencies and a runoff
+    /// Sample ballots for the Majilis: party lists, three constituencies and a runoff
     Majilis,
-    /// Made-up ballots for the Senate in three regions, with their electors and a runoff
+    /// Sample ballots for the Senate in three regions, with their electors and a runoff
     Senate,
     /// The party lists of the Majilis of 2004, for `saylau certify`
     Election,
-    /// Both Chambers override the President's objections, by name, for `saylau vote`
+    /// Both Chambers override a veto by roll call, for `saylau vote`
     Vote,
     /// A bill from its submission to its signature, for `saylau procedure`
     Procedure,
 }
 
-/// The files of a folder of `fixtures/`.
+/// Embeds the named files from a folder under `fixtures/`.
 macro_rules! files {
     ($folder:literal: $($name:literal),+) => {
         &[$(($name, include_str!(concat!("../../../fixtures/", $folder, "/", $name)))),+]
     };
 }
 
-impl What {
-    /// The name of its folder, and its files.
+impl ExampleKind {
+    /// Returns the default folder name, and the name and contents of each file.
     fn folder(self) -> (&'static str, &'static [(&'static str, &'static str)]) {
         match self {
             Self::President => ("president", files!("examples/president": "ballots.csv", "second.csv", "members.csv")),
@@ -77,8 +77,8 @@ impl What {
         }
     }
 
-    /// The command that reads it.
-    fn next(self, folder: &Path) -> String {
+    /// Returns the command to run on this example once it is written to `folder`.
+    fn next_command(self, folder: &Path) -> String {
         let file = |name: &str| shell_word(&folder.join(name));
         let certify = |options: &str| {
             format!("saylau certify {} {options} --out {}", file("ballots.csv"), shell_word(&folder.join("result")))
@@ -101,18 +101,18 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return Err(exists(out));
     }
     let staging = Staging::of(out)?;
-    let fresh = staging.join("folder");
-    fs::create_dir(&fresh).map_err(|error| cannot(&say!("make"), &fresh, &error))?;
+    let staged = staging.join("folder");
+    fs::create_dir(&staged).map_err(|error| cannot(&say!("make"), &staged, &error))?;
     for (name, content) in files {
-        fs::write(fresh.join(name), content).map_err(|error| cannot(&say!("write"), &out.join(name), &error))?;
+        fs::write(staged.join(name), content).map_err(|error| cannot(&say!("write"), &out.join(name), &error))?;
     }
     staging.put("folder", out)?;
     let files: Vec<PathBuf> = files.iter().map(|(name, _)| out.join(name)).collect();
-    told_as(&files, arguments.json.then(|| json!({})), &say(arguments, out))
+    report_written_files(&files, arguments.json.then(|| json!({})), &render_message(arguments, out))
 }
 
-fn say(arguments: &Arguments, folder: &Path) -> String {
+fn render_message(arguments: &Arguments, folder: &Path) -> String {
     let phrases = Phrases::of(arguments.lang.into());
     let written = phrases.say("init-written", &[("file", &folder.display().to_string())]);
-    format!("{written}\n{}\n", phrases.say("init-then", &[("command", &arguments.what.next(folder))]))
+    format!("{written}\n{}\n", phrases.say("init-then", &[("command", &arguments.what.next_command(folder))]))
 }

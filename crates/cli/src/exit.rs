@@ -1,6 +1,6 @@
-//! How a run ends, for people and for scripts.
+//! Exit codes and the formatting of fatal errors.
 //!
-//! The codes are documented in `docs/reference/commands.md` and in `saylau help`; they never change their meaning.
+//! The codes are stable, and are documented in `docs/reference/commands.md` and `saylau help`.
 
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
@@ -12,112 +12,112 @@ use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
-use crate::messages::{doubts, error_line, readable_json};
-use crate::output::{in_colour, print, quiet};
+use crate::messages::{error_json, failure_findings, to_pretty_json};
+use crate::output::{print, quiet, use_colour};
 use crate::reading::questions_json;
 
-/// How a run ended.
+/// The exit status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Exit {
-    /// All is well.
-    Done,
-    /// A verification found something that does not agree.
-    Differs,
-    /// The input or the command line is wrong; nothing was written.
+    /// The command succeeded.
+    Success,
+    /// A verification or comparison found a difference.
+    CheckFailed,
+    /// The input or the command line is invalid. Nothing was written.
     BadInput,
-    /// The election cannot be certified as it stands: blocking findings or open questions; no result was written.
+    /// The election cannot be certified because of blocking findings or open questions. No result was written.
     Undecided,
-    /// Everything was written, but what was to be printed could not be.
-    Untold,
+    /// All files were written, but printing the output failed.
+    PrintFailed,
 }
 
 impl From<Exit> for ExitCode {
     fn from(exit: Exit) -> Self {
         Self::from(match exit {
-            Exit::Done => 0,
-            Exit::Differs => 1,
+            Exit::Success => 0,
+            Exit::CheckFailed => 1,
             Exit::BadInput => 2,
             Exit::Undecided => 3,
-            Exit::Untold => 4,
+            Exit::PrintFailed => 4,
         })
     }
 }
 
-/// Files are in their places, and nobody could be told.
+/// An error printing the output after all files were written.
 #[derive(Debug, ToMessage, thiserror::Error)]
-#[error("{} is written, but this could not be printed: {source}", written.display())]
-struct Untold {
+#[error("{} was written, but printing the output failed: {source}", written.display())]
+struct PrintError {
     written: PathBuf,
     source: io::Error,
 }
 
-/// How a run ends that has written `written` and says so by this text, unless it was told to be quiet.
-pub(crate) fn told(written: &Path, text: &str) -> Result<Exit, Failure> {
-    if quiet() { Ok(Exit::Done) } else { said(written, print(text)) }
+/// Prints `text`, unless `--quiet` is set, after `written` has been written.
+pub(crate) fn report_written(written: &Path, text: &str) -> Result<Exit, Failure> {
+    if quiet() { Ok(Exit::Success) } else { check_printed(written, print(text)) }
 }
 
-/// How a run ends that has written these files: people get the text, and programs, where one is asked for, an object that names the files too.
-pub(crate) fn told_as(files: &[PathBuf], object: Option<Value>, text: &str) -> Result<Exit, Failure> {
+/// Reports the written files: prints `object` with their paths added under `written`, or `text` if `object` is `None`.
+pub(crate) fn report_written_files(files: &[PathBuf], object: Option<Value>, text: &str) -> Result<Exit, Failure> {
     let first = files.first().map_or(Path::new(""), PathBuf::as_path);
-    let Some(mut object) = object else { return told(first, text) };
+    let Some(mut object) = object else { return report_written(first, text) };
     object["written"] = files.iter().map(|file| file.display().to_string()).collect();
-    said(first, readable_json(&object).and_then(|object| io::stdout().write_all(object.as_bytes())))
+    check_printed(first, to_pretty_json(&object).and_then(|object| io::stdout().write_all(object.as_bytes())))
 }
 
-/// How a run ends that has written `written`, by how it went to say so.
-pub(crate) fn said(written: &Path, said: io::Result<()>) -> Result<Exit, Failure> {
-    said.map_err(|source| Untold { written: written.to_owned(), source })?;
-    Ok(Exit::Done)
+/// Converts the result of printing into an exit status. The error notes that `written` was written nevertheless.
+pub(crate) fn check_printed(written: &Path, printed: io::Result<()>) -> Result<Exit, Failure> {
+    printed.map_err(|source| PrintError { written: written.to_owned(), source })?;
+    Ok(Exit::Success)
 }
 
 impl Exit {
-    /// The code that a failure ends with.
-    pub(crate) fn of(failure: &Failure) -> Self {
-        if failure.cause().is::<Untold>() { Self::Untold } else { Self::BadInput }
+    /// Returns the exit status for a failure.
+    pub(crate) fn from_failure(failure: &Failure) -> Self {
+        if failure.cause().is::<PrintError>() { Self::PrintFailed } else { Self::BadInput }
     }
 }
 
-/// Whether the reader of our output has gone away, which is no error: `saylau tally big.csv | head`.
+/// Returns `true` if the failure was caused by a closed pipe, as in `saylau tally big.csv | head`.
 pub(crate) fn is_broken_pipe(failure: &Failure) -> bool {
-    // A writer of CSV or JSON wraps the error of the pipe it writes to.
+    // CSV and JSON writers wrap the underlying I/O error.
     let cause: &(dyn std::error::Error + 'static) = failure.cause();
     std::iter::successors(Some(cause), |error| error.source())
         .any(|error| error.downcast_ref::<io::Error>().is_some_and(|io| io.kind() == io::ErrorKind::BrokenPipe))
 }
 
-/// The failure for people: the doubts about the inputs that may be its cause, then the error with the line it is about.
-pub(crate) fn text(failure: &Failure, language: Language) -> String {
+/// Formats a failure as text: first the findings that may have caused it, then the error with its source line.
+pub(crate) fn failure_text(failure: &Failure, language: Language) -> String {
     let error = match failure.cause().downcast_ref::<InputError>() {
-        Some(error) => error.render_in(in_colour(&io::stderr()), language),
+        Some(error) => error.render_in(use_colour(&io::stderr()), language),
         None => say!("error: {}", failure.message()).get(language).to_owned(),
     };
-    doubts(failure, language).0 + &error
+    failure_findings(failure, language).0 + &error
 }
 
-/// The failure as lines for programs: the doubts, then the error.
-pub(crate) fn lines(failure: &Failure, language: Language) -> Vec<Value> {
+/// Formats a failure as JSON objects: first the findings, then the error.
+pub(crate) fn failure_json(failure: &Failure, language: Language) -> Vec<Value> {
     let mut line = match failure.cause().downcast_ref::<InputError>() {
-        Some(error) => input_line(error, language),
-        None => error_line(code(failure), failure.message().get(language)),
+        Some(error) => input_error_json(error, language),
+        None => error_json(error_code(failure), failure.message().get(language)),
     };
     if let Some(first) = failure.questions().first() {
         line["check"] = first.check().into();
         line["questions"] = questions_json(failure.questions(), language);
     }
-    doubts(failure, language).1.into_iter().chain([line]).collect()
+    failure_findings(failure, language).1.into_iter().chain([line]).collect()
 }
 
-fn code(failure: &Failure) -> &'static str {
+fn error_code(failure: &Failure) -> &'static str {
     let error = failure.cause();
     match error.downcast_ref::<saylau_record::error::Error>() {
         Some(error) => error.code(),
         None if failure.undecidable().is_some() => "undecidable",
-        None if error.is::<io::Error>() || error.is::<Untold>() => "system",
+        None if error.is::<io::Error>() || error.is::<PrintError>() => "system",
         None => "usage",
     }
 }
 
-fn input_line(error: &InputError, language: Language) -> Value {
+fn input_error_json(error: &InputError, language: Language) -> Value {
     json!({
         "code": error.kind().code(),
         "severity": "error",

@@ -1,4 +1,4 @@
-//! `saylau generate`: an election to rehearse with, made from the result of another.
+//! `saylau generate`: generates a rehearsal election from the result of another election.
 
 use std::fs;
 use std::num::NonZeroU64;
@@ -12,7 +12,7 @@ use saylau_rehearsal::{BallotSettings, Column, Fault, Faults, GenerateError, Giv
 use saylau_tally::message::say;
 
 use crate::arguments::certify_command;
-use crate::exit::{Exit, Failure, told};
+use crate::exit::{Exit, Failure, report_written};
 use crate::limits::max_bytes;
 
 const EXAMPLE: &str = "\
@@ -24,39 +24,39 @@ Examples:
   saylau generate election --out rehearsal-2 --seed 2 --ballots shuffled \\
       --files region --faults duplicates=10,unknown-stations=5
 
-The new folder is ready for `saylau certify`. Its ballots add up to the given result exactly. result.csv has the right sums, and faults.csv every \
-planted fault with the finding that it must lead to.";
+The new folder is ready for `saylau certify`. Its ballots add up to the given result exactly. result.csv has the expected totals, and faults.csv lists every \
+planted fault with its expected finding.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The folder of an election, whose result the rehearsal has
+    /// The election folder whose result to reproduce
     folder: PathBuf,
-    /// The folder to write; it must not exist yet
+    /// The output folder; must not exist yet
     #[arg(short, long, value_name = "FOLDER")]
     out: PathBuf,
-    /// The random seed; another one gives other figures with the same totals
+    /// The random seed; each gives different figures with the same totals
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
-    /// How many stations; by default about one for each 490 ballots, at most 10000
+    /// The number of stations; defaults to about one per 490 ballots, at most 10000
     #[arg(long, value_name = "N")]
     stations: Option<u64>,
     /// Multiply all votes by this number
     #[arg(long, value_name = "N", default_value_t = NonZeroU64::MIN)]
     scale: NonZeroU64,
-    /// The order of the ballots, or no ballots but protocols only
-    #[arg(long, value_enum, default_value_t = Ballots::Grouped)]
-    ballots: Ballots,
+    /// The order of the ballots, or none for protocols only
+    #[arg(long, value_enum, default_value_t = BallotOrder::Grouped)]
+    ballots: BallotOrder,
     /// The approximate percentage of grouped ballots placed among those of another station
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u64).range(0..=50))]
     strays: u64,
     /// The approximate percentage of ballot rows with quoted cells
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u64).range(0..=100))]
     quoted: u64,
-    /// One file of ballots for each contest, or one for each of its regions
-    #[arg(long, value_enum, default_value_t = Files::One)]
-    files: Files,
-    /// The columns of the ballots, in their order
+    /// Write one ballot file per contest, or one per region
+    #[arg(long, value_enum, default_value_t = FileSplit::One)]
+    files: FileSplit,
+    /// The columns of the ballot files, in order
     #[arg(
         long,
         value_name = "LIST",
@@ -64,19 +64,20 @@ pub(crate) struct Arguments {
         value_delimiter = ',',
         default_value = "ballot,station,contest,choice"
     )]
-    columns: Vec<Columns>,
-    /// Faults to plant, and how many of each: duplicates, unknown-stations, unknown-choices, unknown-contests, short-rows,
-    /// broken-text, differing-protocols, unbalanced-protocols, repeated-protocols, missing-protocols, missing-stations
-    #[arg(long, value_name = "FAULT=N", value_delimiter = ',', value_parser = fault)]
+    columns: Vec<BallotColumn>,
+    /// Faults to plant, and how many of each: duplicates, unknown-stations, unknown-choices, unknown-contests,
+    /// short-rows, broken-text, differing-protocols, unbalanced-protocols, repeated-protocols, missing-protocols,
+    /// missing-stations
+    #[arg(long, value_name = "FAULT=N", value_delimiter = ',', value_parser = parse_fault)]
     faults: Vec<(Fault, u64)>,
 }
 
 /// The order of the ballots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Ballots {
-    /// Station by station
+enum BallotOrder {
+    /// Grouped by station
     Grouped,
-    /// Without any order
+    /// In random order
     Shuffled,
     /// No ballots: the protocols are counted
     None,
@@ -84,17 +85,17 @@ enum Ballots {
 
 /// How the ballots are divided into files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Files {
-    /// One for each contest
+enum FileSplit {
+    /// One per contest
     One,
-    /// One for each region
+    /// One per region
     Region,
 }
 
-/// A column of the ballots.
+/// A column of a ballot file.
 #[derive(Clone, Copy, Debug, ValueEnum)]
-enum Columns {
-    /// The ballot's number; repeated ones can be found only with it
+enum BallotColumn {
+    /// The ballot number; required to detect duplicates
     Ballot,
     /// The station
     Station,
@@ -104,23 +105,23 @@ enum Columns {
     Choice,
 }
 
-impl From<Columns> for Column {
-    fn from(column: Columns) -> Self {
+impl From<BallotColumn> for Column {
+    fn from(column: BallotColumn) -> Self {
         match column {
-            Columns::Ballot => Self::Ballot,
-            Columns::Station => Self::Station,
-            Columns::Contest => Self::Contest,
-            Columns::Choice => Self::Choice,
+            BallotColumn::Ballot => Self::Ballot,
+            BallotColumn::Station => Self::Station,
+            BallotColumn::Contest => Self::Contest,
+            BallotColumn::Choice => Self::Choice,
         }
     }
 }
 
-/// Reads `duplicates=10`.
-fn fault(text: &str) -> Result<(Fault, u64), String> {
-    let (name, times) =
+/// Parses a fault and its count, such as `duplicates=10`.
+fn parse_fault(text: &str) -> Result<(Fault, u64), String> {
+    let (name, count) =
         text.split_once('=').ok_or_else(|| format!("expected a fault and a number, such as `{text}=5`"))?;
-    let times = times.parse().map_err(|_| format!("`{times}` is not a number of faults"))?;
-    Ok((name.parse()?, times))
+    let count = count.parse().map_err(|_| format!("`{count}` is not a number of faults"))?;
+    Ok((name.parse()?, count))
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
@@ -129,7 +130,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         .map_err(|error| error.in_folder(&arguments.folder))?;
     if loaded.election.contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
         return Err(say!(
-            "ranked ballots cannot be made up; rehearse with an election in which a ballot has one choice"
+            "ranked ballots cannot be generated; rehearse with an election that has one choice per ballot"
         )
         .into());
     }
@@ -137,7 +138,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if arguments.out.symlink_metadata().is_ok() {
         return Err(GenerateError::Exists(arguments.out.clone()).into());
     }
-    // Files of a nation take a while, and a run that is killed meanwhile must leave nothing in the way of the next.
+    // Write to a staging folder: a national election takes a while, and a killed run must not leave files that block
+    // the next one.
     let staging = Staging::of(&arguments.out)?;
     let generated = generate(given, &settings, &staging.join("folder"))?;
     let law = law_toml(loaded.named_edition(), loaded.quorum());
@@ -152,7 +154,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     }
     let (stations, ballots, faults) = (generated.stations, generated.ballots, generated.planted.len());
     let bytes = generated.bytes;
-    told(
+    report_written(
         &arguments.out,
         &format!("{out}: {stations} stations, {ballots} ballots, {faults} faults, {bytes} bytes\n{next}\n"),
     )
@@ -160,28 +162,28 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 
 fn settings(arguments: &Arguments) -> Result<Settings, Failure> {
     let order = match (arguments.ballots, arguments.strays) {
-        (Ballots::Grouped, 0) => Order::Grouped,
-        (Ballots::Grouped, percent) => Order::Strays { percent },
+        (BallotOrder::Grouped, 0) => Order::Grouped,
+        (BallotOrder::Grouped, percent) => Order::Strays { percent },
         (_, 1..) => return Err(say!("--strays only works with --ballots grouped").into()),
         _ => Order::Shuffled,
     };
     let mut faults = Faults::new();
-    for (fault, times) in &arguments.faults {
-        if faults.insert(*fault, *times).is_some() {
-            return Err(say!("the fault {fault} is named twice").into());
+    for (fault, count) in &arguments.faults {
+        if faults.insert(*fault, *count).is_some() {
+            return Err(say!("the fault {fault} is given twice").into());
         }
     }
     let ballots = BallotSettings {
         order,
         quoted_percent: arguments.quoted,
-        a_file_a_region: arguments.files == Files::Region,
+        a_file_a_region: arguments.files == FileSplit::Region,
         columns: arguments.columns.iter().copied().map(Column::from).collect(),
     };
     Ok(Settings {
         seed: arguments.seed,
         stations: arguments.stations,
         scale: arguments.scale.get(),
-        ballots: (arguments.ballots != Ballots::None).then_some(ballots),
+        ballots: (arguments.ballots != BallotOrder::None).then_some(ballots),
         faults,
     })
 }

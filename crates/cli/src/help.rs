@@ -1,10 +1,10 @@
-//! The layout of the help. `-h` fits on a screen, and `--help` has every option, grouped by task.
+//! Help layout. `-h` fits on one screen, and `--help` lists every option, grouped by task.
 
 use std::fmt::Write as _;
 
 use clap::{Arg, Command};
 
-/// The commands by what they work on.
+/// The subcommands, grouped by topic.
 pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
     ("Files", &["tally", "certify", "inspect", "init"]),
     ("A result", &["verify", "diff", "prove", "audit", "sign", "protocol", "page", "export"]),
@@ -14,16 +14,16 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
     ("Your shell", &["completions"]),
 ];
 
-/// `-h` describes the commands of this many groups, and only names the others.
+/// The number of groups whose commands `-h` describes. The remaining commands are only listed by name.
 const DESCRIBED_GROUPS: usize = 3;
 
-const JOBS: &str = "\
+const QUICK_START: &str = "\
 Import, certify and benchmark, with the files that `saylau example president` writes:
   saylau tally president/ballots.csv
   saylau certify president/ballots.csv --kind president --date 1999-01-10
   saylau bench president/ballots.csv";
 
-const MORE: &str = "`saylau help COMMAND` shows its options and examples. docs/README.md is the manual.";
+const FOOTER: &str = "`saylau help COMMAND` shows its options and examples. docs/README.md is the manual.";
 
 const EXIT_CODES: &str = "\
 Exit codes:
@@ -35,11 +35,11 @@ Exit codes:
 
 const PROGRAM_TEMPLATE: &str = "{usage-heading} {usage}\n\n{before-help}Options:\n{options}{after-help}";
 
-/// The examples come first, so that they are seen without scrolling past the options.
+/// The help template for subcommands. Examples come first, so that they are visible without scrolling past the options.
 const COMMAND_TEMPLATE: &str = "{about-with-newline}\n{usage-heading} {usage}{after-help}\n\n{all-args}";
 
-/// The options of the commands that count files, by task, the usual ones first.
-const TASKS: [(&str, &[&str]); 7] = [
+/// The options of the counting commands, grouped by task, with the most common first.
+const OPTION_GROUPS: [(&str, &[&str]); 7] = [
     (
         "What is elected",
         &[
@@ -88,48 +88,48 @@ const TASKS: [(&str, &[&str]); 7] = [
     ("Ranked ballots", &["overvote", "skipped-ranks", "repeated", "ties", "batch", "until-two"]),
 ];
 
-/// The options that `-h` shows for a command that counts files, each with a text of one line.
-const USUAL: [(&str, &str); 18] = [
+/// The options that `-h` shows for the counting commands, each with a one-line description.
+const COMMON_OPTIONS: [(&str, &str); 18] = [
     ("files", "Files of ballots or totals, or folders"),
-    ("out", "The folder to write"),
+    ("out", "The output folder"),
     ("provisional", "Write the result even if it cannot be certified"),
     ("steps", "Print every step with its arithmetic"),
     ("page", "Also write the result as a web page"),
     ("ballots", "How many ballots to generate, such as 12M"),
     ("json", "Print JSON instead of text"),
-    ("lang", "The language to print in"),
-    ("kind", "What is elected, by the law of Kazakhstan"),
+    ("lang", "The output language"),
+    ("kind", "The kind of election in Kazakhstan"),
     ("rule", "The voting rule, for an election elsewhere"),
     ("seats", "The number of seats"),
-    ("date", "The day of voting, such as 2004-09-19"),
+    ("date", "The voting date, such as 2004-09-19"),
     ("law", "Another edition of the law, such as 1998"),
     ("second_round", "The ballots or totals of the runoff"),
-    ("second_date", "The day of the runoff"),
-    ("voters", "How many may vote: a number or a table"),
+    ("second_date", "The runoff date"),
+    ("voters", "Eligible voters: a number or a table"),
     ("candidates", "The ballot paper: names, or a table of them"),
     ("expect", "A control figure, such as ballots=500"),
 ];
 
-/// Lays out the help of the program and of each command.
-pub(crate) fn lay_out(program: Command) -> Command {
+/// Applies the help layout to the program and each subcommand.
+pub(crate) fn apply_layout(program: Command) -> Command {
     let program = program.mut_subcommands(|command| {
         let command = with_first_example(command).help_template(COMMAND_TEMPLATE);
         match command.get_name() {
-            "certify" | "tally" | "init" | "bench" => by_task(command).mut_args(shorten),
+            "certify" | "tally" | "init" | "bench" => group_by_task(command).mut_args(shorten),
             _ => command,
         }
     });
-    let (short, long) = (commands(&program, DESCRIBED_GROUPS), commands(&program, GROUPS.len()));
+    let (short, long) = (render_command_list(&program, DESCRIBED_GROUPS), render_command_list(&program, GROUPS.len()));
     program
         .before_help(short)
         .before_long_help(long)
-        .after_help(MORE)
-        .after_long_help(format!("{EXIT_CODES}\n\n{MORE}"))
-        .help_template(format!("{{about}}\n\n{JOBS}\n\n{PROGRAM_TEMPLATE}"))
+        .after_help(FOOTER)
+        .after_long_help(format!("{EXIT_CODES}\n\n{FOOTER}"))
+        .help_template(format!("{{about}}\n\n{QUICK_START}\n\n{PROGRAM_TEMPLATE}"))
 }
 
 /// Lists the commands, with descriptions in the first `described` groups.
-fn commands(program: &Command, described: usize) -> String {
+fn render_command_list(program: &Command, described: usize) -> String {
     let mut text = String::new();
     for (group, names) in &GROUPS[..described] {
         let _ = writeln!(text, "{group}:");
@@ -144,9 +144,9 @@ fn commands(program: &Command, described: usize) -> String {
     text.trim_end().to_owned()
 }
 
-/// Moves the options under the headings of [`TASKS`].
-fn by_task(mut command: Command) -> Command {
-    let options = TASKS.iter().flat_map(|(heading, names)| names.iter().map(move |name| (*heading, *name)));
+/// Moves the options under the headings of [`OPTION_GROUPS`].
+fn group_by_task(mut command: Command) -> Command {
+    let options = OPTION_GROUPS.iter().flat_map(|(heading, names)| names.iter().map(move |name| (*heading, *name)));
     for (order, (heading, name)) in options.enumerate() {
         let found = command.get_arguments().find(|option| option.get_long() == Some(name));
         if let Some(id) = found.map(|option| option.get_id().clone()) {
@@ -157,9 +157,9 @@ fn by_task(mut command: Command) -> Command {
     command
 }
 
-/// Gives a usual option its short text, and hides any other from `-h`.
+/// Gives a common option its short description, and hides any other option from `-h`.
 fn shorten(option: Arg) -> Arg {
-    match USUAL.iter().find(|(id, _)| option.get_id() == *id) {
+    match COMMON_OPTIONS.iter().find(|(id, _)| option.get_id() == *id) {
         Some((_, short)) => {
             let long = option.get_help().cloned().unwrap_or_default();
             option.long_help(long).help(*short)
@@ -168,13 +168,13 @@ fn shorten(option: Arg) -> Arg {
     }
 }
 
-/// Limits `-h` to the first example of the command, with the lines that prepare it.
+/// Limits `-h` to the command's first example and its setup lines.
 fn with_first_example(command: Command) -> Command {
     let all = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     let lines: Vec<&str> = all.lines().skip(1).collect();
-    let own = format!("  saylau {}", command.get_name());
-    let first = lines.iter().position(|line| line.starts_with(&own)).unwrap_or(0);
-    let end = (first..lines.len()).find(|&at| !lines[at].ends_with('\\')).map_or(0, |last| last + 1);
+    let prefix = format!("  saylau {}", command.get_name());
+    let first = lines.iter().position(|line| line.starts_with(&prefix)).unwrap_or(0);
+    let end = (first..lines.len()).find(|&index| !lines[index].ends_with('\\')).map_or(0, |last| last + 1);
     command.after_help(format!("Example (--help has more):\n{}", lines[..end].join("\n"))).after_long_help(all)
 }
 
@@ -194,10 +194,10 @@ mod tests {
     }
 
     #[test]
-    fn every_option_of_a_task_exists() {
+    fn every_grouped_option_exists() {
         let program = command_line();
         let certify = program.find_subcommand("certify").unwrap();
-        for name in TASKS.iter().flat_map(|(_, names)| *names) {
+        for name in OPTION_GROUPS.iter().flat_map(|(_, names)| *names) {
             assert!(certify.get_arguments().any(|option| option.get_long() == Some(name)), "{name}");
         }
     }

@@ -1,4 +1,4 @@
-//! `saylau init`: begin an election's folder from files.
+//! `saylau init`: creates an election folder from input files.
 
 use std::path::{Path, PathBuf};
 
@@ -12,11 +12,11 @@ use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 use serde_json::json;
 
-use crate::arguments::{Lang, certify_command, new_beside};
-use crate::commission::Commission;
-use crate::drafting::Drafting;
-use crate::exit::{Exit, Failure, told_as};
-use crate::reading::{notes, reading_json, shown, to_check, warnings};
+use crate::arguments::{Lang, certify_command, unused_sibling_path};
+use crate::commission::CommissionArgs;
+use crate::election_args::ElectionArgs;
+use crate::exit::{Exit, Failure, report_written_files};
+use crate::reading::{assumptions_to_check, detailed_lines, notes, reading_json, warnings};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -39,38 +39,43 @@ pub(crate) struct Arguments {
     /// Files, or folders of files; omit them if there are no figures yet
     #[arg(required_unless_present = "ballot")]
     pub(crate) files: Vec<PathBuf>,
-    /// Without files: a name on the ballot paper, with its constituency where there are several
+    /// Without files: a name on the ballot paper, with its constituency if there are several
     #[arg(long, value_name = "[CONSTITUENCY=]NAME", conflicts_with_all = ["files", "lists", "lower_commissions"], requires = "date")]
     ballot: Vec<String>,
-    /// The folder to write, which must not have an election.toml yet; by default a new one, named after the first file
+    /// The output folder, which must not contain an election.toml; defaults to a new one named after the first file
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
-    /// Print JSON instead of text: the files that were written, what is still open and what was only assumed
+    /// Print JSON instead of text: the files written, the open items and the assumptions
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
     #[command(flatten)]
-    drafting: Drafting,
+    drafting: ElectionArgs,
     #[command(flatten)]
-    commission: Commission,
+    commission: CommissionArgs,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let out = &match &arguments.out {
         Some(out) => out.clone(),
-        None => new_folder(&arguments.files)?,
+        None => default_folder(&arguments.files)?,
     };
     if out.is_file() {
-        return Err(say!("{} is a file, and --out names a folder", out.display()).into());
+        return Err(say!("{} is a file, but --out requires a folder", out.display()).into());
     }
     let toml = out.join("election.toml");
     if toml.symlink_metadata().is_ok() {
         return Err(exists(&toml));
     }
     if let Some(date) = arguments.drafting.date.filter(|_| arguments.files.is_empty()) {
-        return begin(arguments, out, date, &arguments.commission.add_to(arguments.drafting.election(&[])));
+        return init_without_files(
+            arguments,
+            out,
+            date,
+            &arguments.commission.add_to(arguments.drafting.election(&[])),
+        );
     }
     let mut planned = arguments.drafting.with_progress(&arguments.files, |election| {
         arguments.commission.add_to(election).plan(Purpose::Draft, Digests::Unseen)
@@ -78,52 +83,57 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     guards::has_every_day(&planned.plan)?;
     let written = election_folder::write(&mut planned, out)?;
     let (reading, language) = (Reading::of(&planned.plan), arguments.lang.into());
-    let said = [notes(&reading, language), warnings(&reading, language)].concat();
-    Begun { draft: planned.plan.draft, reading, said, written }.told(arguments, out)
+    let messages = [notes(&reading, language), warnings(&reading, language)].concat();
+    NewElection { draft: planned.plan.draft, reading, messages, written }.report(arguments, out)
 }
 
-/// Where an election goes that nobody named a folder for: `town.csv` into `town`.
-fn new_folder(files: &[PathBuf]) -> Result<PathBuf, Failure> {
-    let Some(first) = files.first() else { return new_beside(Path::new("election"), "") };
+/// Returns the default output folder, such as `town` for `town.csv`.
+fn default_folder(files: &[PathBuf]) -> Result<PathBuf, Failure> {
+    let Some(first) = files.first() else { return unused_sibling_path(Path::new("election"), "") };
     let name = without_endings(first);
-    new_beside(&name, if name == *first { "-election" } else { "" })
+    unused_sibling_path(&name, if name == *first { "-election" } else { "" })
 }
 
-/// The folder of an election as it was written.
-struct Begun {
-    /// The draft of its `election.toml`.
+/// A newly written election folder.
+struct NewElection {
+    /// The drafted `election.toml`.
     draft: Draft,
-    /// How the files are read.
+    /// How the input files were interpreted.
     reading: Reading,
-    /// What is said besides, such as of columns that nobody counts.
-    said: Vec<String>,
-    /// The files, `election.toml` first.
+    /// Additional notes, such as warnings about unused columns.
+    messages: Vec<String>,
+    /// The written files, starting with `election.toml`.
     written: Vec<PathBuf>,
 }
 
-impl Begun {
-    fn told(&self, arguments: &Arguments, out: &Path) -> Result<Exit, Failure> {
-        let Self { draft, reading, said, written } = self;
+impl NewElection {
+    fn report(&self, arguments: &Arguments, out: &Path) -> Result<Exit, Failure> {
+        let Self { draft, reading, messages, written } = self;
         let language = arguments.lang.into();
-        let shown = shown(reading, language);
+        let description = detailed_lines(reading, language);
         let object = || {
-            let assumed = |one: &Assumed| json!({ "why": one.why.get(language), "about": one.about });
+            let assumed =
+                |assumption: &Assumed| json!({ "why": assumption.why.get(language), "about": assumption.about });
             json!({
                 "folder": out.display().to_string(),
                 "open": draft.open.iter().map(|open| open.name()).collect::<Vec<_>>(),
                 "assumed": draft.assumed.iter().map(assumed).collect::<Vec<_>>(),
-                "notes": said,
-                "reading": shown,
+                "notes": messages,
+                "reading": description,
                 "read": reading_json(reading, language),
             })
         };
-        let shown: String = shown.iter().flat_map(|line| [line, "\n"]).collect();
-        told_as(written, arguments.json.then(object), &(shown + &say(language, draft, said, out)))
+        let description: String = description.iter().flat_map(|line| [line, "\n"]).collect();
+        report_written_files(
+            written,
+            arguments.json.then(object),
+            &(description + &render_message(language, draft, messages, out)),
+        )
     }
 }
 
-/// Begins an election of which there is no figure yet.
-fn begin(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> Result<Exit, Failure> {
+/// Creates the folder for an election that has no figures yet.
+fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> Result<Exit, Failure> {
     if !arguments.drafting.ballots.expect.is_empty() {
         return Err(say!("--expect checks a count; give it to `saylau certify` once the protocols are in").into());
     }
@@ -134,10 +144,13 @@ fn begin(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> 
     let commission = &(election.law_toml()? + &election.commission_toml()?);
     guards::ranked_options_fit(election.choices())?;
     if arguments.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
-        return Err(say!("a ranked count needs the ballots themselves; name their files").into());
+        return Err(say!("a ranked count requires individual ballots; specify the ballot files").into());
     }
     if arguments.drafting.by.kind == DraftKind::Majilis {
-        return Err(say!("--kind majilis is for files of ballots; without files, begin with --kind majilis-list or majilis-constituency").into());
+        return Err(say!(
+            "--kind majilis requires ballot files; without files, use --kind majilis-list or majilis-constituency"
+        )
+        .into());
     }
     let option = |line: &String| {
         let (constituency, name) = line.split_once('=').unwrap_or(("", line));
@@ -161,46 +174,47 @@ fn begin(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> 
     let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
     if let Some((_, toml)) = files.iter_mut().find(|(name, _)| name == "election.toml") {
         if let Some(rule) = arguments.drafting.by.rule.filter(|_| arguments.drafting.by.kind == DraftKind::Custom) {
-            *toml = toml.replacen("rule = { rule = \"count\" }", &asked(arguments, rule), 1);
+            *toml = toml.replacen("rule = { rule = \"count\" }", &rule_toml(arguments, rule), 1);
         }
         toml.push_str(commission);
     }
     let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
     let written = election_folder::put(out, &texts)?;
-    Begun { draft: Draft::default(), reading: Reading::default(), said: vec![fill_in], written }.told(arguments, out)
+    NewElection { draft: Draft::default(), reading: Reading::default(), messages: vec![fill_in], written }
+        .report(arguments, out)
 }
 
-/// The rule that was asked for, in one line of `election.toml`; what was not said is as in a draft from files.
-fn asked(arguments: &Arguments, rule: DraftRule) -> String {
-    // A text of JSON is one of TOML too.
-    let mut said = vec![format!("rule = {}", json!(rule.name()))];
+/// Formats `rule` as one line of `election.toml`. Omitted options get the same defaults as in a draft from files.
+fn rule_toml(arguments: &Arguments, rule: DraftRule) -> String {
+    // A JSON string is also a valid TOML string.
+    let mut fields = vec![format!("rule = {}", json!(rule.name()))];
     let has_seats = matches!(rule, DraftRule::Plurality | DraftRule::PartyList);
     if has_seats {
-        said.push(format!("seats = {}", arguments.drafting.by.seats.unwrap_or(1)));
+        fields.push(format!("seats = {}", arguments.drafting.by.seats.unwrap_or(1)));
     }
     if rule != DraftRule::Plurality {
         let half = Some(">50").filter(|_| rule != DraftRule::PartyList);
-        said.extend(arguments.drafting.by.bar.as_deref().or(half).map(|bar| match bar.trim().strip_prefix('>') {
+        fields.extend(arguments.drafting.by.bar.as_deref().or(half).map(|bar| match bar.trim().strip_prefix('>') {
             Some(bar) => format!("bar = {{ more_than = {} }}", json!(bar.trim())),
             None => format!("bar = {{ not_less_than = {} }}", json!(bar.trim())),
         }));
-        said.push(format!("base = {}", json!(arguments.drafting.by.base.as_deref().unwrap_or("valid"))));
+        fields.push(format!("base = {}", json!(arguments.drafting.by.base.as_deref().unwrap_or("valid"))));
     }
     match rule {
         DraftRule::PartyList => {
-            said.push(format!(
+            fields.push(format!(
                 "method = {}",
                 json!(arguments.drafting.by.method.as_deref().unwrap_or("largest-remainders"))
             ));
         }
-        DraftRule::Majority => said.push("runoff = true".to_owned()),
+        DraftRule::Majority => fields.push("runoff = true".to_owned()),
         _ => {}
     }
     let check = if has_seats && arguments.drafting.by.seats.is_none() { "  # CHECK: how many seats" } else { "" };
-    format!("rule = {{ {} }}{check}", said.join(", "))
+    format!("rule = {{ {} }}{check}", fields.join(", "))
 }
 
-fn say(language: Language, draft: &Draft, said: &[String], out: &Path) -> String {
+fn render_message(language: Language, draft: &Draft, messages: &[String], out: &Path) -> String {
     let phrases = Phrases::of(language);
     let toml = out.join("election.toml").display().to_string();
     let mut lines = vec![phrases.say("init-written", &[("file", &toml)])];
@@ -208,8 +222,8 @@ fn say(language: Language, draft: &Draft, said: &[String], out: &Path) -> String
         lines.push(phrases.plain("init-open"));
     }
     lines.extend(draft.open.iter().map(|open| format!("  - {}", phrases.plain(&format!("init-open-{}", open.name())))));
-    lines.extend(to_check(draft, language));
-    lines.extend(said.iter().map(|message| visible(message).into_owned()));
+    lines.extend(assumptions_to_check(draft, language));
+    lines.extend(messages.iter().map(|message| visible(message).into_owned()));
     lines.push(phrases.say("init-then", &[("command", &certify_command(out))]));
     lines.push(String::new());
     lines.join("\n")

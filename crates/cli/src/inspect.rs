@@ -1,4 +1,4 @@
-//! `saylau inspect`: what a file is, what its columns hold, which of them hang together.
+//! `saylau inspect`: shows a file's format, the contents of its columns and the relations between them.
 
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -12,8 +12,8 @@ use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 use serde_json::{Value, json};
 
-use crate::arguments::{Lang, number};
-use crate::drafting::of_files;
+use crate::arguments::{Lang, parse_positive};
+use crate::election_args::election_from_files;
 use crate::exit::{Exit, Failure};
 use crate::progress::Progress;
 use crate::reading::{self, questions_json};
@@ -34,31 +34,31 @@ pub(crate) struct Arguments {
     /// Files, or folders of files; `-` is standard input
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
-    /// Print JSON instead of text: every column, what it seems to mean, and what adds up
+    /// Print JSON instead of text: every column, its inferred role, and relations between columns
     #[arg(long)]
     json: bool,
     /// Read at most this many bytes of text
     #[arg(long, value_name = "BYTES", default_value_t = BYTES, value_parser = clap::value_parser!(u64).range(1..))]
     bytes: u64,
     #[command(flatten)]
-    told: Told,
+    told: ColumnArgs,
     #[command(flatten)]
-    opening: Opening,
+    opening: InputArgs,
     /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
     #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading"])]
     profile: Option<String>,
-    /// Choose one of the readings that a question lists, by its number
+    /// Choose one of the readings listed in a question, by number
     #[arg(long, value_name = "N")]
     reading: Option<usize>,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
-/// How files are opened.
+/// Options that control how input files are opened.
 #[derive(Clone, Debug, Default, clap::Args)]
-pub(crate) struct Opening {
-    /// The encoding of the text, such as windows-1251, if it is not recognised
+pub(crate) struct InputArgs {
+    /// The text encoding, such as windows-1251, if it is not detected
     #[arg(long)]
     pub(crate) encoding: Option<String>,
     /// Which file of an archive to read, such as *.csv
@@ -69,29 +69,29 @@ pub(crate) struct Opening {
     pub(crate) sheet: Option<String>,
 }
 
-/// What a person says of the contests and columns of files.
+/// Options that describe the contests and columns of input files.
 #[derive(Clone, Debug, clap::Args)]
-pub(crate) struct Told {
+pub(crate) struct ColumnArgs {
     /// Read only this contest
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     pub(crate) contest: Option<String>,
     /// The role of columns, by position or header: station=1,3 or option=22-28 or in_boxes=10,11 or "choice=Vote for"
     #[arg(long = "column", value_name = "ROLE=COLUMNS")]
     pub(crate) columns: Vec<String>,
-    /// How many votes each voter has, if the files do not say so; `any` to approve of any number
-    #[arg(long, value_name = "N", value_parser = |given: &str| if given == "any" { Ok(DraftChoices::ANY_NUMBER) } else { number(given) })]
+    /// The number of votes per voter, if not in the files; `any` for approval voting
+    #[arg(long, value_name = "N", value_parser = |text: &str| if text == "any" { Ok(DraftChoices::ANY_NUMBER) } else { parse_positive(text) })]
     pub(crate) votes_each: Option<u64>,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let View { groups, plan } = looked_at(arguments)?;
-    let lines = |language| plan.as_ref().map(|plan| reading::lines(plan, language)).unwrap_or_default();
+    let View { groups, plan } = inspect_files(arguments)?;
+    let lines = |language| plan.as_ref().map(|plan| reading::plan_lines(plan, language)).unwrap_or_default();
     let question = |language| plan.as_ref().err().map(|error| error.to_message().get(language).to_owned());
     let route = plan.as_ref().ok().and_then(|plan| plan.route);
     let mut out = io::stdout().lock();
     if arguments.json {
-        let asked = if let Err(TallyError::Draft(error)) = &plan { Some(Failure::from(error.clone())) } else { None };
-        let questions = questions_json(asked.as_ref().map_or(&[], Failure::questions), Language::English);
+        let failure = if let Err(TallyError::Draft(error)) = &plan { Some(Failure::from(error.clone())) } else { None };
+        let questions = questions_json(failure.as_ref().map_or(&[], Failure::questions), Language::English);
         let with_plan = |mut group: Value| {
             (group["reading"], group["question"]) =
                 (lines(Language::English).into(), question(Language::English).into());
@@ -99,48 +99,50 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             group["route"] = route.into();
             group
         };
-        serde_json::to_writer_pretty(&mut out, &groups.iter().map(as_json).map(with_plan).collect::<Vec<_>>())
+        serde_json::to_writer_pretty(&mut out, &groups.iter().map(group_to_json).map(with_plan).collect::<Vec<_>>())
             .map_err(io::Error::from)?;
         writeln!(out)?;
-        return Ok(Exit::Done);
+        return Ok(Exit::Success);
     }
     let language = arguments.lang.into();
     let phrases = Phrases::of(language);
-    let columns = groups.iter().map(|group| Shown { phrases: &phrases, group }.text());
+    let columns = groups.iter().map(|group| GroupPrinter { phrases: &phrases, group }.render());
     let route = route.map(|route| phrases.say("inspect-route", &[("route", route)]));
     for text in columns.chain(route).chain(lines(language)).chain(question(language)) {
-        // The names in a file must not steer the terminal.
+        // Escape control characters, so that file contents cannot manipulate the terminal.
         text.lines().try_for_each(|line| writeln!(out, "{}", visible(line)))?;
     }
-    let is_kept = groups.iter().all(|group| group.whole() && group.files.iter().all(|file| file.path != "-"));
-    if let Some(plan) = plan.ok().filter(|plan| is_kept && !plan.draft.toml.is_empty()) {
+    let can_draft = groups.iter().all(|group| group.whole() && group.files.iter().all(|file| file.path != "-"));
+    if let Some(plan) = plan.ok().filter(|plan| can_draft && !plan.draft.toml.is_empty()) {
         writeln!(out, "\n{}:\n", phrases.plain("inspect-toml"))?;
         plan.draft.toml.lines().try_for_each(|line| writeln!(out, "{}", visible(line)))?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-/// What the files are.
-fn looked_at(Arguments { files, bytes, told, opening, profile, reading, .. }: &Arguments) -> Result<View, Failure> {
-    let lengths = files.iter().filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum();
-    let progress = Progress::new(lengths);
-    let election = of_files(files, told, opening, profile.as_deref(), *reading);
+/// Inspects the input files, showing a progress bar.
+fn inspect_files(
+    Arguments { files, bytes, told: columns, opening: input, profile, reading, .. }: &Arguments,
+) -> Result<View, Failure> {
+    let total_bytes = files.iter().filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum();
+    let progress = Progress::new(total_bytes);
+    let election = election_from_files(files, columns, input, profile.as_deref(), *reading);
     election.progress(move |bytes| progress.advance(bytes)).view(*bytes)
 }
 
-/// How many files are named one by one.
-const FILES_SHOWN: usize = 5;
+/// The maximum number of files listed individually.
+const MAX_LISTED_FILES: usize = 5;
 
-/// How many columns a header takes of the terminal.
-const HEADER_SHOWN: usize = 60;
+/// The maximum number of characters shown of a header.
+const MAX_HEADER_CHARS: usize = 60;
 
-struct Shown<'a> {
+struct GroupPrinter<'a> {
     phrases: &'a Phrases,
     group: &'a Inspected,
 }
 
-impl Shown<'_> {
-    fn text(&self) -> String {
+impl GroupPrinter<'_> {
+    fn render(&self) -> String {
         let mut lines = self.files();
         lines.extend(self.table());
         lines.push(String::new());
@@ -155,18 +157,20 @@ impl Shown<'_> {
 
     fn files(&self) -> Vec<String> {
         let mut lines = Vec::new();
-        for file in self.group.files.iter().take(FILES_SHOWN) {
+        for file in self.group.files.iter().take(MAX_LISTED_FILES) {
             let key = if file.whole { "inspect-file" } else { "inspect-file-part" };
             let (bytes, rows) = (self.phrases.number(file.text_bytes), self.phrases.number(file.rows));
-            let said = self.phrases.say(key, &[("file", &file.path), ("bytes", &bytes), ("rows", &rows)]);
-            lines.push(format!("{said}{}", read_as(file)));
+            let summary = self.phrases.say(key, &[("file", &file.path), ("bytes", &bytes), ("rows", &rows)]);
+            lines.push(format!("{summary}{}", format_source(file)));
         }
-        if let Some(rest) = self.group.files.get(FILES_SHOWN..).filter(|rest| !rest.is_empty()) {
+        if let Some(rest) = self.group.files.get(MAX_LISTED_FILES..).filter(|rest| !rest.is_empty()) {
             let rows = self.phrases.number(rest.iter().map(|file| file.rows).sum());
-            lines.push(self.phrases.say("inspect-files-more", &[("files", &self.count(rest.len())), ("rows", &rows)]));
+            lines.push(
+                self.phrases.say("inspect-files-more", &[("files", &self.format_count(rest.len())), ("rows", &rows)]),
+            );
         }
         if !self.group.unread.is_empty() {
-            lines.push(self.phrases.say("inspect-unread", &[("files", &self.count(self.group.unread.len()))]));
+            lines.push(self.phrases.say("inspect-unread", &[("files", &self.format_count(self.group.unread.len()))]));
         }
         lines
     }
@@ -181,9 +185,9 @@ impl Shown<'_> {
         };
         let values = [
             ("delimiter", self.phrases.plain(&format!("inspect-separator-{separator}"))),
-            ("header", self.count(group.header_rows)),
+            ("header", self.format_count(group.header_rows)),
             ("rows", self.phrases.number(group.rows)),
-            ("columns", self.count(group.width)),
+            ("columns", self.format_count(group.width)),
         ];
         let values: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
         let mut lines = vec![self.phrases.say("inspect-table", &values)];
@@ -204,7 +208,7 @@ impl Shown<'_> {
             }
         }
         if !group.roles.station.is_empty() {
-            let columns = positions(&group.roles.station, ", ");
+            let columns = format_positions(&group.roles.station, ", ");
             lines.push(self.phrases.say("inspect-station", &[("columns", &columns)]));
         }
         for (key, rows) in [("inspect-notes-above", &group.notes_above), ("inspect-notes-below", &group.below.first)] {
@@ -212,18 +216,18 @@ impl Shown<'_> {
                 lines.push(self.phrases.say(key, &[("line", &row.line.to_string()), ("text", &row.text)]));
             }
         }
-        lines.extend(self.odd("inspect-totals", &group.totals));
-        lines.extend(self.odd("inspect-sections", &group.sections));
-        lines.extend(self.odd("inspect-headers-again", &group.headers_again));
+        lines.extend(self.describe_odd_rows("inspect-totals", &group.totals));
+        lines.extend(self.describe_odd_rows("inspect-sections", &group.sections));
+        lines.extend(self.describe_odd_rows("inspect-headers-again", &group.headers_again));
         if group.sum_row.is_some() {
             lines.push(self.phrases.plain("inspect-last-sum"));
         }
-        lines.extend(self.odd("inspect-ragged", &group.ragged));
-        lines.extend(self.odd("inspect-broken", &group.broken));
+        lines.extend(self.describe_odd_rows("inspect-ragged", &group.ragged));
+        lines.extend(self.describe_odd_rows("inspect-broken", &group.broken));
         lines
     }
 
-    fn odd(&self, key: &str, rows: &OddRows) -> Option<String> {
+    fn describe_odd_rows(&self, key: &str, rows: &OddRows) -> Option<String> {
         let first = rows.first.first()?;
         let (count, line) = (self.phrases.number(rows.count), first.line.to_string());
         Some(self.phrases.say(key, &[("rows", &count), ("line", &line), ("text", &first.text)]))
@@ -231,17 +235,17 @@ impl Shown<'_> {
 
     fn columns(&self) -> Vec<String> {
         let roles = self.group.columns.iter().map(|column| self.role(column));
-        let held = self.group.columns.iter().map(|column| self.held(column));
-        let (roles, held): (Vec<String>, Vec<String>) = (roles.collect(), held.collect());
+        let contents = self.group.columns.iter().map(|column| self.contents(column));
+        let (roles, contents): (Vec<String>, Vec<String>) = (roles.collect(), contents.collect());
         let widest = |texts: &[String]| texts.iter().map(|text| text.chars().count()).max().unwrap_or(0);
-        let (role_width, held_width) = (widest(&roles), widest(&held).min(64));
+        let (role_width, contents_width) = (widest(&roles), widest(&contents).min(64));
         let mut lines = Vec::new();
-        for (column, (role, held)) in self.group.columns.iter().zip(roles.into_iter().zip(held)) {
-            let header = shortened(&column.header);
-            lines.push(format!("{:>4}  {role:role_width$}  {held:held_width$}  {header}", column.position));
+        for (column, (role, contents)) in self.group.columns.iter().zip(roles.into_iter().zip(contents)) {
+            let header = truncate_header(&column.header);
+            lines.push(format!("{:>4}  {role:role_width$}  {contents:contents_width$}  {header}", column.position));
             if let Some((line, cell)) = &column.strange {
-                let strange = self.phrases.say("inspect-strange", &[("line", &line.to_string()), ("cell", cell)]);
-                lines.push(format!("      {strange}"));
+                let outlier = self.phrases.say("inspect-strange", &[("line", &line.to_string()), ("cell", cell)]);
+                lines.push(format!("      {outlier}"));
             }
         }
         lines
@@ -256,12 +260,12 @@ impl Shown<'_> {
         }
     }
 
-    /// What a column holds, in a few words.
-    fn held(&self, column: &Column) -> String {
+    /// Summarises the contents of a column.
+    fn contents(&self, column: &Column) -> String {
         let mut parts = Vec::new();
         match (column.kind, column.range) {
-            (ColumnType::Numbers, Some((least, most))) => {
-                parts.push(format!("{}–{}", self.phrases.number(least), self.phrases.number(most)));
+            (ColumnType::Numbers, Some((min, max))) => {
+                parts.push(format!("{}–{}", self.phrases.number(min), self.phrases.number(max)));
             }
             (kind, _) => parts.push(self.phrases.plain(&format!("inspect-type-{}", kind.name()))),
         }
@@ -299,9 +303,9 @@ impl Shown<'_> {
             Compared::Equal => "=",
             Compared::AtLeast => "≥",
         };
-        let (left, right) = (positions(&relation.left, " + "), positions(&relation.right, " + "));
+        let (left, right) = (format_positions(&relation.left, " + "), format_positions(&relation.right, " + "));
         let rows = self.phrases.number(relation.rows);
-        let holds = match relation.first.first() {
+        let coverage = match relation.first.first() {
             None => self.phrases.say("inspect-holds-everywhere", &[("rows", &rows)]),
             Some((file, line)) => {
                 let (exceptions, place) = (self.phrases.number(relation.exceptions), format!("{file}:{line}"));
@@ -309,7 +313,7 @@ impl Shown<'_> {
                 self.phrases.say("inspect-holds-but", &values)
             }
         };
-        format!("{left} {sign} {right}  {holds}")
+        format!("{left} {sign} {right}  {coverage}")
     }
 
     fn contradictions(&self) -> Vec<String> {
@@ -321,22 +325,22 @@ impl Shown<'_> {
         if group.contradictions.is_empty() {
             lines.push(format!("  {}", self.phrases.plain("inspect-no-contradictions")));
         }
-        for found in &group.contradictions {
-            let place = format!("{}:{}", found.first.0, found.first.1);
-            let (rows, heading) = (self.phrases.number(found.rows), self.phrases.finding(&found.code));
+        for contradiction in &group.contradictions {
+            let place = format!("{}:{}", contradiction.first.0, contradiction.first.1);
+            let (rows, heading) = (self.phrases.number(contradiction.rows), self.phrases.finding(&contradiction.code));
             let values = [("rows", rows.as_str()), ("place", &place), ("heading", &heading)];
-            lines.push(format!("  {}: {}", found.code, self.phrases.say("inspect-contradiction", &values)));
+            lines.push(format!("  {}: {}", contradiction.code, self.phrases.say("inspect-contradiction", &values)));
         }
         lines
     }
 
-    fn count(&self, count: usize) -> String {
+    fn format_count(&self, count: usize) -> String {
         self.phrases.number(u64::try_from(count).unwrap_or(u64::MAX))
     }
 }
 
-/// What a file was taken out of, such as ` (zip protocols.csv, windows-1251)`.
-fn read_as(file: &FileRead) -> String {
+/// Formats a file's container and encoding, such as ` (zip protocols.csv, windows-1251)`.
+fn format_source(file: &FileRead) -> String {
     let Some(read_as) = &file.read_as else { return String::new() };
     let part = |part: &Option<String>| part.clone().unwrap_or_default();
     let container = format!("{} {}", part(&read_as.container), part(&read_as.part)).trim().to_owned();
@@ -344,26 +348,26 @@ fn read_as(file: &FileRead) -> String {
     format!(" ({})", parts.collect::<Vec<_>>().join(", "))
 }
 
-/// Positions of columns; of many side by side only the first and the last.
-fn positions(positions: &[usize], between: &str) -> String {
+/// Formats column positions, abbreviating runs of four or more to the first and last.
+fn format_positions(positions: &[usize], separator: &str) -> String {
     let runs = positions.chunk_by(|a, b| a + 1 == *b);
     let run = |run: &[usize]| match run {
         [first, _, _, .., last] => vec![format!("[{first}]"), "…".to_owned(), format!("[{last}]")],
-        few => few.iter().map(|position| format!("[{position}]")).collect(),
+        short => short.iter().map(|position| format!("[{position}]")).collect(),
     };
-    runs.flat_map(run).collect::<Vec<_>>().join(between)
+    runs.flat_map(run).collect::<Vec<_>>().join(separator)
 }
 
-fn shortened(text: &str) -> String {
+fn truncate_header(text: &str) -> String {
     let text = text.replace(['\n', '\r', '\t'], " ");
-    match text.char_indices().nth(HEADER_SHOWN) {
-        Some((at, _)) => format!("{}…", &text[..at]),
+    match text.char_indices().nth(MAX_HEADER_CHARS) {
+        Some((index, _)) => format!("{}…", &text[..index]),
         None => text,
     }
 }
 
-fn as_json(group: &Inspected) -> Value {
-    let columns: Vec<Value> = group.columns.iter().zip(&group.roles.columns).map(column_as_json).collect();
+fn group_to_json(group: &Inspected) -> Value {
+    let columns: Vec<Value> = group.columns.iter().zip(&group.roles.columns).map(column_to_json).collect();
     let relations: Vec<Value> = group
         .relations
         .iter()
@@ -374,14 +378,14 @@ fn as_json(group: &Inspected) -> Value {
                 "right": relation.right,
                 "rows": relation.rows,
                 "exceptions": relation.exceptions,
-                "first": relation.first.iter().map(place_as_json).collect::<Vec<_>>(),
+                "first": relation.first.iter().map(location_to_json).collect::<Vec<_>>(),
             })
         })
         .collect();
     let contradictions: Vec<Value> = group
         .contradictions
         .iter()
-        .map(|found| json!({ "code": found.code, "rows": found.rows, "first": place_as_json(&found.first) }))
+        .map(|found| json!({ "code": found.code, "rows": found.rows, "first": location_to_json(&found.first) }))
         .collect();
     json!({
         "files": group.files.iter().map(|file| json!({
@@ -393,14 +397,14 @@ fn as_json(group: &Inspected) -> Value {
         "rows": group.rows,
         "width": group.width,
         "notes_above": group.notes_above.iter().map(|row| json!({ "line": row.line, "text": row.text })).collect::<Vec<_>>(),
-        "notes_below": odd_as_json(&group.below),
-        "totals": odd_as_json(&group.totals),
-        "sections": odd_as_json(&group.sections),
-        "headers_again": odd_as_json(&group.headers_again),
+        "notes_below": odd_rows_to_json(&group.below),
+        "totals": odd_rows_to_json(&group.totals),
+        "sections": odd_rows_to_json(&group.sections),
+        "headers_again": odd_rows_to_json(&group.headers_again),
         "merged": group.merged,
         "last_row_is_a_sum": group.sum_row.is_some(),
-        "ragged": odd_as_json(&group.ragged),
-        "not_utf8": odd_as_json(&group.broken),
+        "ragged": odd_rows_to_json(&group.ragged),
+        "not_utf8": odd_rows_to_json(&group.broken),
         "layout": group.roles.layout.name(),
         "contests": group.form.contests().iter().map(|contest| json!({
             "name": contest.name, "votes_each": contest.votes_each, "ranked": contest.ranked, "choices": contest.choices,
@@ -413,7 +417,7 @@ fn as_json(group: &Inspected) -> Value {
     })
 }
 
-fn column_as_json((column, (role, why)): (&Column, &(Role, saylau_inspect::Why))) -> Value {
+fn column_to_json((column, (role, why)): (&Column, &(Role, saylau_inspect::Why))) -> Value {
     json!({
         "position": column.position,
         "header": column.header,
@@ -426,25 +430,25 @@ fn column_as_json((column, (role, why)): (&Column, &(Role, saylau_inspect::Why))
         "blank": column.blank,
         "distinct": column.distinct,
         "more_distinct": column.more_distinct,
-        "least": column.range.map(|(least, _)| least),
-        "most": column.range.map(|(_, most)| most),
-        // A sum may be larger than the numbers a reader of JSON keeps.
+        "least": column.range.map(|(min, _)| min),
+        "most": column.range.map(|(_, max)| max),
+        // Serialised as a string, because a sum may exceed the integer range of JSON parsers.
         "sum": column.sum.to_string(),
-        "values": column.values.iter().take(VALUES_IN_JSON).collect::<Vec<_>>(),
+        "values": column.values.iter().take(MAX_JSON_VALUES).collect::<Vec<_>>(),
         "examples": column.examples,
         "strange": column.strange.as_ref().map(|(line, cell)| json!({ "line": line, "cell": cell })),
     })
 }
 
-/// How many values of a column are listed, the most frequent first.
-const VALUES_IN_JSON: usize = 100;
+/// The maximum number of values listed per column, most frequent first.
+const MAX_JSON_VALUES: usize = 100;
 
-fn odd_as_json(rows: &OddRows) -> Value {
+fn odd_rows_to_json(rows: &OddRows) -> Value {
     let first: Vec<Value> =
         rows.first.iter().map(|row| json!({ "file": row.file, "line": row.line, "text": row.text })).collect();
     json!({ "count": rows.count, "first": first })
 }
 
-fn place_as_json((file, line): &(String, u64)) -> Value {
+fn location_to_json((file, line): &(String, u64)) -> Value {
     json!({ "file": file, "line": line })
 }

@@ -1,10 +1,11 @@
-//! The `saylau` command line, with one module for each subcommand. It reads the arguments, the clock and the
-//! environment, calls the crates that do the work, and prints their answers. Begin with [`run`], then read `certify.rs`
-//! for the main command.
+//! The `saylau` command line, with one module per subcommand. This crate reads the arguments, the clock and the
+//! environment, calls the library crates and prints their results. Start with [`run`], then read `certify.rs` for the
+//! main command.
 //!
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 
 #![forbid(unsafe_code)]
+#![warn(clippy::missing_errors_doc)]
 
 mod absences;
 mod advice;
@@ -21,7 +22,7 @@ mod completions;
 mod composition;
 mod decisions;
 mod diff;
-mod drafting;
+mod election_args;
 mod eligibility;
 mod example;
 mod exit;
@@ -35,7 +36,7 @@ mod limits;
 mod messages;
 mod outcome;
 mod output;
-mod own_output;
+mod overwrite;
 mod page;
 mod patterns;
 mod procedure;
@@ -50,7 +51,7 @@ mod rules;
 mod sign;
 mod succession;
 mod tally;
-#[cfg_attr(feature = "pdf", allow(dead_code, reason = "one says that there is no PDF"))]
+#[cfg_attr(feature = "pdf", allow(dead_code, reason = "one message is only used in builds without PDF support"))]
 mod texts;
 mod verify;
 mod vote;
@@ -71,72 +72,73 @@ use saylau_tally::text::Language;
 pub use crate::arguments::command_line;
 use crate::arguments::{Arguments, Command, Lang};
 use crate::exit::{Exit, Failure};
-use crate::messages::{MessageFormat, say_failure};
+use crate::messages::{MessageFormat, print_failure};
 use crate::output::Colour;
 
-/// The language of the locale, in which the desk speaks to its terminal too.
+/// Returns the language of the locale. `saylau-desk` also uses it for terminal output.
 #[doc(hidden)]
 pub fn language_of_locale() -> Language {
-    Lang::of_locale().into()
+    Lang::from_locale().into()
 }
 
-/// Runs the program with the arguments of its command line, its own name first, and returns its exit code.
+/// Runs the program and returns its exit code. The first argument is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
-    let asked_for_json = given(&arguments, "--message-format").is_some_and(|format| format == "json");
-    let colour = given(&arguments, "--color").and_then(|colour| Colour::from_str(&colour, false).ok());
+    let wants_json = option_value(&arguments, "--message-format").is_some_and(|format| format == "json");
+    let colour = option_value(&arguments, "--color").and_then(|colour| Colour::from_str(&colour, false).ok());
     let matches = command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(&arguments);
-    let typed = arguments.get(1..).unwrap_or_default();
-    let read = matches.and_then(|matches| Ok((language(&matches), Arguments::from_arg_matches(&matches)?)));
-    let (language, arguments) = match read {
-        Ok(read) => read,
+    let raw_args = arguments.get(1..).unwrap_or_default();
+    let parsed = matches.and_then(|matches| Ok((message_language(&matches), Arguments::from_arg_matches(&matches)?)));
+    let (language, arguments) = match parsed {
+        Ok(parsed) => parsed,
         Err(mut error) => {
-            suggest_a_count(&mut error);
-            suggest_the_job(&mut error);
-            explain_the_rules(&mut error);
-            let exit = if error.use_stderr() { Exit::BadInput } else { Exit::Done };
-            if asked_for_json && error.use_stderr() {
-                // What clap says is in English, as its help is.
+            suggest_tally(&mut error);
+            suggest_subcommand(&mut error);
+            describe_rules(&mut error);
+            let exit = if error.use_stderr() { Exit::BadInput } else { Exit::Success };
+            if wants_json && error.use_stderr() {
+                // clap's errors, like its help, are only available in English.
                 let failure = Failure::from(Message::same(error.to_string().trim_end()));
-                say_failure(&failure, Language::English, MessageFormat::Json);
+                print_failure(&failure, Language::English, MessageFormat::Json);
                 return exit.into();
             }
-            // Nobody is left to tell where even the error stream is closed.
+            // If stderr is closed, there is nowhere to report the error.
             let _ = error.print();
             return exit.into();
         }
     };
     let format = arguments.message_format;
-    match dispatch(arguments, typed) {
+    match dispatch(arguments, raw_args) {
         Ok(exit) => exit.into(),
-        // A reader that has seen enough closes the pipe: `saylau tally big.csv | head`.
-        Err(failure) if exit::is_broken_pipe(&failure) => Exit::Done.into(),
+        // A closed pipe is not an error, as in `saylau tally big.csv | head`.
+        Err(failure) if exit::is_broken_pipe(&failure) => Exit::Success.into(),
         Err(failure) => {
-            say_failure(&failure, language, format);
-            if let Some(next) = advice::answer(failure.questions(), &advice::typed(typed))
+            print_failure(&failure, language, format);
+            if let Some(next) = advice::for_questions(failure.questions(), &advice::shell_join(raw_args))
                 .filter(|_| format == MessageFormat::Text && !failure.is_undecided())
             {
                 let _ = output::eprint(&format!("{}\n", next.get(language)));
             }
-            Exit::of(&failure).into()
+            Exit::from_failure(&failure).into()
         }
     }
 }
 
-/// Says how a file is counted, where one was named in the place of a command.
-fn suggest_a_count(error: &mut clap::Error) {
+/// Suggests `saylau tally` if a file was given instead of a subcommand.
+fn suggest_tally(error: &mut clap::Error) {
     if let Some(ContextValue::String(file)) = error.get(ContextKind::InvalidSubcommand)
         && Path::new(file).exists()
     {
-        let tip = format!("to count what is in it, use `saylau tally {}`", shell_word(Path::new(file)));
+        let tip = format!("to count this file, use `saylau tally {}`", shell_word(Path::new(file)));
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     }
 }
 
-/// Leads from the name of a job to its command. By spelling alone, `import` and `report` would both lead to `export`.
-fn suggest_the_job(error: &mut clap::Error) {
-    let Some(ContextValue::String(typed)) = error.get(ContextKind::InvalidSubcommand) else { return };
-    let tip = match typed.as_str() {
+/// Suggests the right subcommand for `import`, `count` and `report`. By spelling alone, clap would suggest `export` for
+/// both `import` and `report`.
+fn suggest_subcommand(error: &mut clap::Error) {
+    let Some(ContextValue::String(name)) = error.get(ContextKind::InvalidSubcommand) else { return };
+    let tip = match name.as_str() {
         "import" | "count" => "to import ballots and count them, use `saylau tally FILE`",
         "report" => "to write a certified report, use `saylau certify FILE`",
         _ => return,
@@ -145,32 +147,34 @@ fn suggest_the_job(error: &mut clap::Error) {
     error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
 }
 
-/// Few know the rules by these names.
-fn explain_the_rules(error: &mut clap::Error) {
+/// Adds a description of each rule to an error about `--rule`, because the names are not widely known.
+fn describe_rules(error: &mut clap::Error) {
     if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(option)) if option == "--rule <RULE>") {
-        let tip =
-            |rule: &DraftRule| Some(format!("{}: {}", rule.name(), drafting::meaning(*rule)?.to_lowercase()).into());
+        let tip = |rule: &DraftRule| {
+            Some(format!("{}: {}", rule.name(), election_args::rule_description(*rule)?.to_lowercase()).into())
+        };
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(DraftRule::ALL.iter().filter_map(tip).collect()));
     }
 }
 
-/// The language that was asked for, else that of the locale: a protocol is in Kazakh where nothing is asked, an error about it is not.
-fn language(matches: &ArgMatches) -> Language {
+/// Returns the language for error messages: `--lang` if it was given, otherwise the locale's. The default of `--lang`
+/// is ignored, because `protocol` defaults to Kazakh but its errors should not.
+fn message_language(matches: &ArgMatches) -> Language {
     match (matches.try_get_one::<Lang>("lang"), matches.subcommand()) {
         (Ok(Some(lang)), _) if matches.value_source("lang") == Some(ValueSource::CommandLine) => (*lang).into(),
-        (_, Some((_, matches))) => language(matches),
-        _ => Lang::of_locale().into(),
+        (_, Some((_, matches))) => message_language(matches),
+        _ => Lang::from_locale().into(),
     }
 }
 
-/// The value of an option on a command line that may not be readable as a whole.
-fn given(arguments: &[OsString], option: &str) -> Option<String> {
-    let behind = arguments.iter().position(|argument| argument == option).and_then(|at| arguments.get(at + 1));
-    let joined = || arguments.iter().find_map(|one| one.to_str()?.strip_prefix(option)?.strip_prefix('='));
-    behind.and_then(|value| value.to_str()).or_else(joined).map(str::to_owned)
+/// Returns the value of `option` without parsing the whole command line, which may be invalid.
+fn option_value(arguments: &[OsString], option: &str) -> Option<String> {
+    let separate = arguments.iter().position(|argument| argument == option).and_then(|index| arguments.get(index + 1));
+    let joined = || arguments.iter().find_map(|arg| arg.to_str()?.strip_prefix(option)?.strip_prefix('='));
+    separate.and_then(|value| value.to_str()).or_else(joined).map(str::to_owned)
 }
 
-fn dispatch(mut arguments: Arguments, typed: &[OsString]) -> Result<Exit, Failure> {
+fn dispatch(mut arguments: Arguments, raw_args: &[OsString]) -> Result<Exit, Failure> {
     if let Some(threads) = arguments.threads {
         rayon::ThreadPoolBuilder::new()
             .num_threads(usize::from(threads))
@@ -189,8 +193,8 @@ fn dispatch(mut arguments: Arguments, typed: &[OsString]) -> Result<Exit, Failur
         patterns::expand(files)?;
     }
     match arguments.command {
-        Command::Certify(certify) => certify::run(&certify, typed, arguments.message_format),
-        Command::Tally(tally) => tally::run(&tally, typed, arguments.message_format),
+        Command::Certify(certify) => certify::run(&certify, raw_args, arguments.message_format),
+        Command::Tally(tally) => tally::run(&tally, raw_args, arguments.message_format),
         Command::Inspect(arguments) => inspect::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),
         Command::Verify(verify) => verify::run(&verify, arguments.message_format),

@@ -1,4 +1,4 @@
-//! The program `saylau`.
+//! The `saylau` binary.
 
 use std::process::ExitCode;
 

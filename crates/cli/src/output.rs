@@ -1,4 +1,4 @@
-//! How much is printed, and whether in colour, which every subcommand keeps to.
+//! Global output settings (`--quiet` and `--color`) and printing helpers.
 
 use std::io::{self, IsTerminal, Write};
 use std::sync::OnceLock;
@@ -9,17 +9,17 @@ use terminal_size::{Height, Width, terminal_size_of};
 
 use crate::wrap::wrap;
 
-static ASKED: OnceLock<(bool, Colour)> = OnceLock::new();
+static SETTINGS: OnceLock<(bool, Colour)> = OnceLock::new();
 
-/// When the answer and the errors are coloured.
+/// When to colour output and errors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Colour {
     /// On a terminal, unless `NO_COLOR` is set
     #[default]
     Auto,
-    /// In a pipe, too
+    /// Even when piped
     Always,
-    /// Not at all
+    /// Disable colour
     Never,
 }
 
@@ -33,31 +33,31 @@ impl From<Colour> for clap::ColorChoice {
     }
 }
 
-/// Sets both, once, before anything is printed.
+/// Sets the output settings. Must be called once, before anything is printed.
 pub(crate) fn set(quiet: bool, colour: Colour) {
-    ASKED.get_or_init(|| (quiet, colour));
+    SETTINGS.get_or_init(|| (quiet, colour));
 }
 
-/// Whether only answers, warnings and errors are printed.
+/// Returns `true` if only results, warnings and errors should be printed.
 pub(crate) fn quiet() -> bool {
-    ASKED.get().is_some_and(|(quiet, _)| *quiet)
+    SETTINGS.get().is_some_and(|(quiet, _)| *quiet)
 }
 
-/// Whether what goes to a stream is coloured.
-pub(crate) fn in_colour(stream: &impl IsTerminal) -> bool {
-    match ASKED.get().map(|(_, colour)| *colour).unwrap_or_default() {
+/// Returns `true` if output to `stream` should be coloured.
+pub(crate) fn use_colour(stream: &impl IsTerminal) -> bool {
+    match SETTINGS.get().map(|(_, colour)| *colour).unwrap_or_default() {
         Colour::Auto => stream.is_terminal() && std::env::var_os("NO_COLOR").is_none(),
         Colour::Always => true,
         Colour::Never => false,
     }
 }
 
-/// Prints text for people. On a terminal, prose wraps at its width.
+/// Prints text to stdout, wrapping prose to the width of the terminal, if there is one.
 pub(crate) fn print(text: &str) -> io::Result<()> {
     write_wrapped(io::stdout(), terminal_size_of(io::stdout()), text)
 }
 
-/// Like [`print`], on the error stream.
+/// Like [`print`], but writes to stderr.
 pub(crate) fn eprint(text: &str) -> io::Result<()> {
     write_wrapped(io::stderr(), terminal_size_of(io::stderr()), text)
 }
@@ -76,7 +76,7 @@ fn write_wrapped(mut stream: impl Write, size: Option<(Width, Height)>, text: &s
 
 /// Formats a result: the headline and, unless `--quiet` is given, the figures and the rows.
 pub(crate) fn result_text(Summary { mut headline, figures, rows, .. }: Summary) -> String {
-    if let Some(first) = headline.first_mut().filter(|_| in_colour(&io::stdout())) {
+    if let Some(first) = headline.first_mut().filter(|_| use_colour(&io::stdout())) {
         *first = format!("\u{1b}[1m{first}\u{1b}[0m");
     }
     let rest = figures.into_iter().chain([rows.lines()]).filter(|_| !quiet());

@@ -1,11 +1,11 @@
-//! `saylau page`: the page of a written result, made anew.
+//! `saylau page`: regenerates the HTML report of a result.
 
 use std::path::PathBuf;
 
 use saylau_record::bundle::OUTPUTS;
 use serde_json::json;
 
-use crate::exit::{Exit, Failure, told_as};
+use crate::exit::{Exit, Failure, report_written_files};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -13,15 +13,15 @@ Examples:
   saylau certify majilis-2004 --out result
   saylau page result
 
-Only report.html changes, and its digest in outputs.sha256. The record, the tables and the signatures stay as they are. A result that does not verify \
-gets no page.";
+Only report.html and its digest in outputs.sha256 change. The record, tables and signatures are untouched. The result must \
+pass verification.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The folder of the result, of an election or of a vote
+    /// The result folder of an election or a vote
     result: PathBuf,
-    /// Print JSON instead of text: the files that were written
+    /// Print JSON instead of text: the files written
     #[arg(long)]
     json: bool,
 }
@@ -30,5 +30,5 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let page = saylau_report::write_page(&arguments.result)?;
     let text = format!("{}\n", page.display());
     let digests = page.with_file_name(OUTPUTS);
-    told_as(&[page, digests], arguments.json.then(|| json!({})), &text)
+    report_written_files(&[page, digests], arguments.json.then(|| json!({})), &text)
 }

@@ -1,4 +1,4 @@
-//! Patterns such as `*.csv`, which the shells of Windows leave to the program.
+//! Expands glob patterns such as `*.csv`, which Windows shells pass through unexpanded.
 
 use std::io;
 use std::path::{Component, Path, PathBuf};
@@ -8,30 +8,31 @@ use saylau_tally::message::say;
 
 use crate::exit::Failure;
 
-/// Puts the files that fit a pattern in its place, in the order of their names.
+/// Replaces each pattern with the files that match it, sorted by name.
 pub(crate) fn expand(files: &mut Vec<PathBuf>) -> Result<(), Failure> {
-    for given in std::mem::take(files) {
-        if !is_pattern(&given) {
-            files.push(given);
+    for argument in std::mem::take(files) {
+        if !is_pattern(&argument) {
+            files.push(argument);
             continue;
         }
-        let mut found = fitting(&given.to_string_lossy())?;
+        let mut found = glob_matches(&argument.to_string_lossy())?;
         found.retain(|path| !is_clutter(&path.file_name().unwrap_or_default().to_string_lossy()));
         if found.is_empty() {
-            return Err(say!("no file fits the pattern {}", given.display()).into());
+            return Err(say!("no file matches the pattern {}", argument.display()).into());
         }
         files.append(&mut found);
     }
     Ok(())
 }
 
-/// No name on Windows holds `*` or `?`, but a whole path may begin with `\\?\`.
+/// Returns `true` if a path component contains `*` or `?`. Windows forbids both in file names, but a path may start
+/// with the prefix `\\?\`.
 fn is_pattern(path: &Path) -> bool {
     path.components().any(|part| matches!(part, Component::Normal(name) if name.to_string_lossy().contains(['*', '?'])))
 }
 
-fn fitting(pattern: &str) -> io::Result<Vec<PathBuf>> {
-    // Brackets are part of a name, as in `votes[1].csv`.
+fn glob_matches(pattern: &str) -> io::Result<Vec<PathBuf>> {
+    // Treat brackets literally, as in `votes[1].csv`.
     let pattern = pattern.replace('[', "[[]");
     let options = glob::MatchOptions { case_sensitive: false, ..glob::MatchOptions::new() };
     let found = glob::glob_with(&pattern, options).map_err(io::Error::other)?;
@@ -43,18 +44,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pattern_stands_for_its_files_and_a_name_for_itself() {
+    fn expands_patterns_and_keeps_plain_names() {
         let folder = tempfile::tempdir().unwrap();
-        let at = |names: &[&str]| names.iter().map(|name| folder.path().join(name)).collect::<Vec<_>>();
-        for file in at(&["b.CSV", "a1.csv", "a[1].csv", ".a.csv", "~$a.csv", "a.txt"]) {
+        let paths = |names: &[&str]| names.iter().map(|name| folder.path().join(name)).collect::<Vec<_>>();
+        for file in paths(&["b.CSV", "a1.csv", "a[1].csv", ".a.csv", "~$a.csv", "a.txt"]) {
             std::fs::write(file, "").unwrap();
         }
         let expanded = |names: &[&str]| {
-            let mut files = at(names);
+            let mut files = paths(names);
             expand(&mut files).ok().map(|()| files)
         };
-        assert_eq!(expanded(&["z", "*.csv"]), Some(at(&["z", "a1.csv", "a[1].csv", "b.CSV"])));
-        assert_eq!(expanded(&["a[1].*", "a[1].csv", "?.txt"]), Some(at(&["a[1].csv", "a[1].csv", "a.txt"])));
+        assert_eq!(expanded(&["z", "*.csv"]), Some(paths(&["z", "a1.csv", "a[1].csv", "b.CSV"])));
+        assert_eq!(expanded(&["a[1].*", "a[1].csv", "?.txt"]), Some(paths(&["a[1].csv", "a[1].csv", "a.txt"])));
         assert_eq!(expanded(&["a.txt", "*.xlsx"]), None);
     }
 }

@@ -1,4 +1,4 @@
-//! `saylau procedure`: walk a case through a procedure of the Constitution, state by state.
+//! `saylau procedure`: traces a case through a constitutional procedure, state by state.
 
 use std::cell::RefCell;
 use std::io::{self, Write};
@@ -14,7 +14,7 @@ use saylau_words::render_case;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
-use crate::messages::readable_json;
+use crate::messages::to_pretty_json;
 use crate::output::print;
 use crate::vote::Format;
 
@@ -25,25 +25,25 @@ Examples:
   saylau procedure bill/case.toml --lang ru
   saylau procedure --diagram bill
 
-The exit code is 3 if an event was refused, if a fact that it needs is missing, or if a term ran out and the Constitution does not say what follows.";
+The exit code is 3 if an event was rejected, a required fact is missing, or a deadline passed and the Constitution does not say what follows.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The file of the case
+    /// The case file
     #[arg(required_unless_present = "diagram", conflicts_with = "diagram")]
     file: Option<PathBuf>,
-    /// Print the diagram of a procedure in the language of Mermaid
+    /// Print a procedure as a Mermaid diagram
     #[arg(long, value_name = "PROCEDURE")]
     diagram: Option<String>,
     /// The output format
     #[arg(long, value_enum, default_value = "text")]
     format: Format,
-    /// Print JSON instead of text: what happened, what may follow, and by when
+    /// Print JSON instead of text: past events, possible next steps and deadlines
     #[arg(long, conflicts_with = "format")]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
@@ -52,36 +52,37 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if let Some(name) = &arguments.diagram {
         let names: Vec<&str> = PROCEDURES.iter().map(|table| table.name).collect();
         let table = procedures::find(name)
-            .ok_or_else(|| say!("there is no procedure `{name}`; there are: {}", names.join(", ")))?;
+            .ok_or_else(|| say!("unknown procedure `{name}`; expected one of: {}", names.join(", ")))?;
         write!(out, "{}", (table.diagram)())?;
     }
-    let Some(file) = &arguments.file else { return Ok(Exit::Done) };
+    let Some(file) = &arguments.file else { return Ok(Exit::Success) };
     let loaded = load_case(file)?;
-    let account = walk(&loaded)?;
+    let account = run_case(&loaded)?;
     match if arguments.json { Format::Json } else { arguments.format } {
         Format::Json => {
             let json = serde_json::json!({ "title": loaded.title, "account": account, "source": loaded.source });
-            write!(out, "{}", readable_json(&json)?)?;
+            write!(out, "{}", to_pretty_json(&json)?)?;
         }
         Format::Text => {
             print(&render_case(loaded.title.as_ref(), &account, arguments.lang.into()))?;
         }
     }
-    let refused = account.entries.iter().any(|entry| entry.refused || entry.open);
-    Ok(if refused || account.open_question.is_some() { Exit::Undecided } else { Exit::Done })
+    let has_problem = account.entries.iter().any(|entry| entry.refused || entry.open);
+    Ok(if has_problem || account.open_question.is_some() { Exit::Undecided } else { Exit::Success })
 }
 
-/// Walks the case. A year whose holidays nobody knows is an error, and not a year without holidays.
-fn walk(loaded: &LoadedCase) -> Result<Account, Failure> {
-    let unknown: RefCell<Option<HolidaysError>> = RefCell::new(None);
-    let working = |day: Date| {
+/// Runs the case through its procedure. A year with unknown holidays is an error, rather than being treated as having
+/// none.
+fn run_case(loaded: &LoadedCase) -> Result<Account, Failure> {
+    let first_error: RefCell<Option<HolidaysError>> = RefCell::new(None);
+    let is_working_day = |day: Date| {
         loaded.holidays.is_working_day(day).unwrap_or_else(|error| {
-            unknown.borrow_mut().get_or_insert(error);
+            first_error.borrow_mut().get_or_insert(error);
             true
         })
     };
-    let account = loaded.procedure.run(&loaded.case, &working)?;
-    match unknown.into_inner() {
+    let account = loaded.procedure.run(&loaded.case, &is_working_day)?;
+    match first_error.into_inner() {
         Some(error) => Err(error.into()),
         None => Ok(account),
     }

@@ -1,4 +1,4 @@
-//! A progress bar for long work, on a terminal only.
+//! A progress bar for long-running work, shown only on a terminal.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,27 +7,27 @@ use std::time::{Duration, Instant};
 use crate::output::quiet;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-/// Work that is over sooner than this would only make the terminal flicker.
-const PATIENCE: Duration = Duration::from_millis(700);
+/// The delay before the bar appears, which avoids flicker on short runs.
+const DRAW_DELAY: Duration = Duration::from_millis(700);
 
-/// Shows how many bytes have been read, how fast, and how long the rest will take.
+/// A progress bar that shows the bytes read, the throughput and the remaining time.
 ///
-/// Nothing is drawn in a pipe, and nothing for work that is over before a person could read it.
+/// The bar is hidden if stderr is not a terminal or the work finishes quickly.
 pub(crate) struct Progress {
     bar: ProgressBar,
     start: Instant,
 }
 
 impl Progress {
-    /// A bar for files, and for those in folders.
-    pub(crate) fn of_files(paths: &[PathBuf]) -> Self {
+    /// Creates a bar for the total size of `paths`, including the contents of folders.
+    pub(crate) fn from_paths(paths: &[PathBuf]) -> Self {
         let bytes = |path: &PathBuf| {
-            if path.is_dir() { bytes_below(path) } else { path.metadata().map_or(0, |file| file.len()) }
+            if path.is_dir() { folder_size(path) } else { path.metadata().map_or(0, |file| file.len()) }
         };
         Self::new(paths.iter().map(bytes).sum())
     }
 
-    /// A bar for `bytes` of input.
+    /// Creates a bar for `bytes` of input.
     pub(crate) fn new(bytes: u64) -> Self {
         let bar = ProgressBar::with_draw_target(Some(bytes), ProgressDrawTarget::hidden());
         if let Ok(style) = ProgressStyle::with_template("{bar:30} {bytes}/{total_bytes} {bytes_per_sec} {eta} left") {
@@ -36,9 +36,9 @@ impl Progress {
         Self { bar, start: Instant::now() }
     }
 
-    /// Tells the bar that `bytes` more have been read.
+    /// Advances the bar by `bytes`.
     pub(crate) fn advance(&self, bytes: u64) {
-        if self.bar.is_hidden() && !quiet() && self.start.elapsed() > PATIENCE {
+        if self.bar.is_hidden() && !quiet() && self.start.elapsed() > DRAW_DELAY {
             self.bar.set_draw_target(ProgressDrawTarget::stderr_with_hz(8));
         }
         self.bar.inc(bytes);
@@ -51,12 +51,13 @@ impl Drop for Progress {
     }
 }
 
-/// The length of all files in a folder and the folders in it; what cannot be read counts as nothing, for reading it will say why.
-fn bytes_below(folder: &Path) -> u64 {
+/// Returns the total size of the files under `folder`, recursively. Unreadable entries count as zero, because the error
+/// is reported when they are read.
+fn folder_size(folder: &Path) -> u64 {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     entries
         .map(|entry| match entry.file_type() {
-            Ok(kind) if kind.is_dir() => bytes_below(&entry.path()),
+            Ok(kind) if kind.is_dir() => folder_size(&entry.path()),
             Ok(kind) if kind.is_file() => entry.metadata().map_or(0, |metadata| metadata.len()),
             _ => 0,
         })

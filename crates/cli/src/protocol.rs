@@ -1,4 +1,4 @@
-//! `saylau protocol`: the protocol of a written result, for the commission to print and sign.
+//! `saylau protocol`: writes a result's protocol for the commission to print and sign.
 
 use std::path::{Path, PathBuf};
 
@@ -8,9 +8,9 @@ use saylau_report::protocol_page;
 use saylau_tally::message::say;
 use serde_json::json;
 
-use crate::arguments::{Lang, beside};
-use crate::exit::{Exit, Failure, told_as};
-use crate::own_output::OwnOutput;
+use crate::arguments::{Lang, sibling_path};
+use crate::exit::{Exit, Failure, report_written_files};
+use crate::overwrite::OutputKind;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -28,18 +28,18 @@ not verify is not printed.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The folder of the result
+    /// The result folder
     result: PathBuf,
-    /// The page to write; by default beside the result, named NAME-protocol.html. A file of that name is replaced
+    /// The output page; defaults to NAME-protocol.html, next to the result. An existing protocol is replaced
     #[arg(short, long, value_name = "FILE.html")]
     out: Option<PathBuf>,
-    /// Write it as PDF/A-2b instead; a file of that name is replaced
+    /// Write PDF/A-2b instead; an existing protocol is replaced
     #[arg(long, value_name = "FILE.pdf", conflicts_with = "out")]
     pdf: Option<PathBuf>,
-    /// Print JSON instead of text: the file that was written
+    /// Print JSON instead of text: the file written
     #[arg(long)]
     json: bool,
-    /// The language of the protocol; by default Kazakh, the state language
+    /// The language of the protocol; defaults to Kazakh, the state language
     #[arg(long, value_enum, default_value = "kk")]
     lang: Lang,
 }
@@ -47,42 +47,40 @@ pub(crate) struct Arguments {
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let file = match arguments.pdf.as_ref().or(arguments.out.as_ref()) {
         Some(file) => file.clone(),
-        None => beside(&arguments.result, "-protocol.html").ok_or_else(nameless)?,
+        None => sibling_path(&arguments.result, "-protocol.html").ok_or_else(nameless)?,
     };
     let folder = match file.parent() {
         Some(parent) if parent != Path::new("") => parent,
         _ => Path::new("."),
     };
-    let same = |a: &Path, b: &Path| Some(a.canonicalize().ok()? == b.canonicalize().ok()?);
-    if same(folder, &arguments.result) == Some(true) {
-        return Err(
-            say!("nothing else may be written into a result's folder; write the protocol somewhere else").into()
-        );
+    let is_same_path = |a: &Path, b: &Path| Some(a.canonicalize().ok()? == b.canonicalize().ok()?);
+    if is_same_path(folder, &arguments.result) == Some(true) {
+        return Err(say!("cannot write into a result folder; write the protocol somewhere else").into());
     }
-    // Setting the pages takes a while, so what keeps them from being written is said before.
+    // Typesetting is slow, so check the destination first.
     if !folder.is_dir() {
-        return Err(say!("there is no folder {}; make it, or name another file", folder.display()).into());
+        return Err(say!("folder {} does not exist; create it, or choose another file", folder.display()).into());
     }
     if file.is_dir() {
-        return Err(say!("{} is a folder; name a file in it", file.display()).into());
+        return Err(say!("{} is a folder; specify a file", file.display()).into());
     }
-    OwnOutput::Protocol.may_replace(&file)?;
+    OutputKind::Protocol.check_overwrite(&file)?;
     let bytes = match &arguments.pdf {
-        Some(_) => pdf(arguments)?,
+        Some(_) => render_pdf(arguments)?,
         None => protocol_page(&arguments.result, arguments.lang.into())?,
     };
     put_files(&[(&file, &bytes)])?;
     let text = format!("{}\n", file.display());
-    told_as(&[file], arguments.json.then(|| json!({})), &text)
+    report_written_files(&[file], arguments.json.then(|| json!({})), &text)
 }
 
 #[cfg(feature = "pdf")]
-fn pdf(arguments: &Arguments) -> Result<Vec<u8>, Failure> {
+fn render_pdf(arguments: &Arguments) -> Result<Vec<u8>, Failure> {
     Ok(saylau_report::protocol_pdf(&arguments.result, arguments.lang.into())?)
 }
 
 #[cfg(not(feature = "pdf"))]
-fn pdf(_arguments: &Arguments) -> Result<Vec<u8>, Failure> {
-    Err(say!("this program was built without PDF, and nothing was written; without --pdf it writes a page that any browser prints. To have the PDF, \
+fn render_pdf(_arguments: &Arguments) -> Result<Vec<u8>, Failure> {
+    Err(say!("this program was built without PDF support, and nothing was written; omit --pdf to write a page that any browser can print. For PDF output, \
          build it with `cargo install --git URL --locked --features full saylau`, which needs Rust 1.92 or later").into())
 }

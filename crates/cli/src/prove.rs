@@ -1,4 +1,4 @@
-//! `saylau prove`: show that a station's figures are in the result.
+//! `saylau prove`: proves that a station's figures are included in a result.
 
 use std::path::{Path, PathBuf};
 
@@ -11,8 +11,8 @@ use saylau_tally::text::Id;
 use serde_json::json;
 
 use crate::arguments::Lang;
-use crate::exit::{Exit, Failure, told_as};
-use crate::own_output::OwnOutput;
+use crate::exit::{Exit, Failure, report_written_files};
+use crate::overwrite::OutputKind;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -28,61 +28,62 @@ either with `saylau verify --root`. The commission publishes that root; it is in
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The folder of the result
+    /// The result folder
     result: PathBuf,
-    /// The station as results.csv names it; without it, the sums of a region or constituency
+    /// The station, as named in results.csv; if omitted, the totals of a region or constituency
     #[arg(required_unless_present_any = ["region", "constituency"])]
     station: Option<Id>,
-    /// The contest, where the election has several
+    /// The contest, if the election has several
     #[arg(long)]
     contest: Option<Id>,
-    /// The constituency, where the station has several
+    /// The constituency, if the station has several
     #[arg(long)]
     constituency: Option<Id>,
     /// The region
     #[arg(long)]
     region: Option<Id>,
-    /// The file to write; a page for readers goes beside it, with the ending .html
+    /// The output file; a readable .html page is written next to it
     #[arg(short, long, value_name = "FILE.json", default_value = "proof.json")]
     out: PathBuf,
-    /// Print JSON instead of text: the files that were written, the root, and the figures that are proved
+    /// Print JSON instead of text: the files written, the root, and the proved figures
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale; the page has all three
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale; the page has all three
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let page_path = arguments.out.with_extension("html");
     if page_path == arguments.out {
-        return Err(say!("the proof and its page cannot be one file; give --out a name that ends in .json").into());
+        return Err(say!("the proof and its page cannot be the same file; give --out a name that ends in .json").into());
     }
-    let inside = |path: &Path| Some(path.parent()?.canonicalize().ok()? == arguments.result.canonicalize().ok()?);
+    let is_inside_result =
+        |path: &Path| Some(path.parent()?.canonicalize().ok()? == arguments.result.canonicalize().ok()?);
     let parent = if arguments.out.parent() == Some(Path::new("")) {
         Path::new(".").join(&arguments.out)
     } else {
         arguments.out.clone()
     };
-    if inside(&parent) == Some(true) {
-        return Err(say!("nothing else may be written into a result's folder; write the proof somewhere else").into());
+    if is_inside_result(&parent) == Some(true) {
+        return Err(say!("cannot write into a result folder; write the proof somewhere else").into());
     }
     let record = record_at(&arguments.result)?;
     let read = |name: &str| result_file(&arguments.result.join(name));
     let bytes = read("record.json")?;
-    let wanted = Wanted {
+    let selection = Wanted {
         contest: arguments.contest.clone(),
         constituency: arguments.constituency.clone(),
         station: arguments.station.clone(),
         region: arguments.region.clone(),
     };
-    let proof = prove(&record, &bytes, &read("results.csv")?, &wanted)?;
-    let held = proof.holds_for_record(&record, &bytes).map_err(|refusal| Message::same(refusal.to_string()))?;
-    OwnOutput::Proof.may_replace(&arguments.out)?;
-    OwnOutput::Page.may_replace(&page_path)?;
+    let proof = prove(&record, &bytes, &read("results.csv")?, &selection)?;
+    let proved = proof.holds_for_record(&record, &bytes).map_err(|refusal| Message::same(refusal.to_string()))?;
+    OutputKind::Proof.check_overwrite(&arguments.out)?;
+    OutputKind::Page.check_overwrite(&page_path)?;
     put_files(&[(&arguments.out, &proof.to_bytes()?), (&page_path, &proof_page(&proof, &record)?)])?;
-    let text = render_proved(&proof, &held, arguments.lang.into());
+    let text = render_proved(&proof, &proved, arguments.lang.into());
     let text = format!("{text}\n{}\n{}\n", arguments.out.display(), page_path.display());
-    let object = || json!({ "record_sha256": proof.record_sha256, "root": held.root, "subject": proof.subject });
-    told_as(&[arguments.out.clone(), page_path], arguments.json.then(object), &text)
+    let object = || json!({ "record_sha256": proof.record_sha256, "root": proved.root, "subject": proof.subject });
+    report_written_files(&[arguments.out.clone(), page_path], arguments.json.then(object), &text)
 }

@@ -1,4 +1,4 @@
-//! The options of the rules for ranked ballots.
+//! Options for ranked ballots.
 
 use std::io::Write;
 
@@ -7,41 +7,37 @@ use saylau_record::record::Record;
 use saylau_report::rctab_summaries;
 use saylau_tally::message::say;
 
-use crate::drafting::WithOptions;
+use crate::election_args::WithOptions;
 use crate::exit::Failure;
 
-/// How ranked ballots are read and counted.
+/// Options that control how ranked ballots are read and counted.
 #[derive(Clone, Debug, clap::Args)]
-pub(crate) struct Ranked {
+pub(crate) struct RankedArgs {
     /// Whether a rank with several marks ends the ballot (the default) or is ignored
     #[arg(long, value_parser = ["ends", "ignored"])]
     overvote: Option<String>,
-    /// How many empty ranks in a row are passed over, or `any`; 1 by default, and 0 for --method scotland
-    #[arg(long, value_name = "N", value_parser = number_or_any)]
+    /// How many consecutive empty ranks are skipped, or `any`; defaults to 1, or 0 for --method scotland
+    #[arg(long, value_name = "N", value_parser = parse_number_or_any)]
     skipped_ranks: Option<String>,
-    /// Whether a name that is marked again is ignored (the default) or ends the ballot
+    /// Whether a repeated name is ignored (the default) or ends the ballot
     #[arg(long, value_parser = ["ends", "ignored"])]
     repeated: Option<String>,
-    /// What decides a tie; by default a lot, and earlier rounds for --method scotland
+    /// How to break ties; defaults to lot, or earlier rounds for --method scotland
     #[arg(long, value_parser = ["lot", "earlier-rounds"])]
     ties: Option<String>,
-    /// Instant runoff: eliminate together all who cannot catch up
+    /// Instant runoff: eliminate all hopeless candidates at once
     #[arg(long)]
     batch: bool,
-    /// Instant runoff: go on after a majority, until two candidates are left
+    /// Instant runoff: continue after a majority until two candidates remain
     #[arg(long)]
     until_two: bool,
 }
 
-fn number_or_any(given: &str) -> Result<String, &'static str> {
-    if given == "any" || given.parse::<u32>().is_ok() {
-        Ok(given.to_owned())
-    } else {
-        Err("write a whole number, or any")
-    }
+fn parse_number_or_any(text: &str) -> Result<String, &'static str> {
+    if text == "any" || text.parse::<u32>().is_ok() { Ok(text.to_owned()) } else { Err("write a whole number, or any") }
 }
 
-impl Ranked {
+impl RankedArgs {
     pub(crate) fn add_to(&self, election: Election) -> Election {
         election
             .with("overvote", &self.overvote)
@@ -53,13 +49,14 @@ impl Ranked {
     }
 }
 
-/// Prints RCTab's summary of the one ranked count; whether it has come to an end, and so has one.
+/// Prints the RCTab summary of the record's only ranked count. Returns `false` if the count is unfinished and has no
+/// summary.
 pub(crate) fn print_rctab(record: &Record, mut out: impl Write) -> Result<bool, Failure> {
     match &rctab_summaries(record)[..] {
         [Some(summary)] => Ok(writeln!(out, "{summary:#}").map(|()| true)?),
         [None] => Ok(false),
         _ => Err(say!(
-            "--format rctab is for one count; name it with --contest, or certify the election and use `saylau export`"
+            "--format rctab requires a single count; select it with --contest, or certify the election and use `saylau export`"
         )
         .into()),
     }

@@ -1,29 +1,29 @@
-//! The rules that a person can name.
+//! The parser for `--rule`.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use saylau_inspect::DraftRule;
 
-use crate::drafting::meaning;
+use crate::election_args::rule_description;
 
-/// Rules that people ask for, by their usual names, and why there is none of them.
-const NOT_OFFERED: [(&[&str], &str); 5] = [
+/// Commonly requested rules that `--rule` does not accept, each with an explanation or alternative.
+const UNSUPPORTED_RULES: [(&[&str], &str); 5] = [
     (&["condorcet", "schulze", "ranked-pairs", "minimax", "copeland"], "Condorcet methods are not offered"),
-    (
-        &["borda", "star", "majority-judgment"],
-        "nothing is made of ranks or points beyond first preferences, runoffs and sums",
-    ),
-    (&["budget", "equal-shares", "knapsack"], "no rule spends a budget on projects"),
+    (&["borda", "star", "majority-judgment"], "ranks and points are only used for first preferences, runoffs and sums"),
+    (&["budget", "equal-shares", "knapsack"], "participatory budgeting rules are not offered"),
     (&["approval"], "approval voting is --rule plurality --votes-each any"),
-    (&["score", "range"], "the most points win by --rule plurality --column score=N-N"),
+    (&["score", "range"], "score voting is --rule plurality --column score=N-N"),
 ];
 
-/// Takes the name of a rule.
-pub(crate) fn named() -> impl TypedValueParser<Value = DraftRule> {
-    let offered =
-        DraftRule::ALL.iter().map(|rule| PossibleValue::new(rule.name()).help(meaning(*rule).unwrap_or_default()));
-    let others = NOT_OFFERED.iter().flat_map(|(names, _)| *names).map(|name| PossibleValue::new(name).hide(true));
-    PossibleValuesParser::new(offered.chain(others)).try_map(|given: String| {
-        let why = NOT_OFFERED.iter().find(|(names, _)| names.contains(&given.as_str())).map_or("", |(_, why)| why);
-        DraftRule::ALL.iter().copied().find(|rule| rule.name() == given).ok_or(why)
+/// Returns a parser for rule names.
+pub(crate) fn rule_parser() -> impl TypedValueParser<Value = DraftRule> {
+    let supported = DraftRule::ALL
+        .iter()
+        .map(|rule| PossibleValue::new(rule.name()).help(rule_description(*rule).unwrap_or_default()));
+    let unsupported =
+        UNSUPPORTED_RULES.iter().flat_map(|(names, _)| *names).map(|name| PossibleValue::new(name).hide(true));
+    PossibleValuesParser::new(supported.chain(unsupported)).try_map(|text: String| {
+        let reason =
+            UNSUPPORTED_RULES.iter().find(|(names, _)| names.contains(&text.as_str())).map_or("", |(_, reason)| reason);
+        DraftRule::ALL.iter().copied().find(|rule| rule.name() == text).ok_or(reason)
     })
 }

@@ -1,4 +1,4 @@
-//! `saylau sign`: a member of the commission signs a written result, or dissents.
+//! `saylau sign`: adds a commission member's signature or dissenting opinion to a result.
 
 use std::io::{self, IsTerminal as _, Write};
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ use saylau_words::Phrases;
 use serde_json::json;
 
 use crate::arguments::Lang;
-use crate::exit::{Exit, Failure, told_as};
+use crate::exit::{Exit, Failure, report_written_files};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -29,40 +29,40 @@ Examples:
   saylau sign result --key president/deputy --dissent opinion.txt
   saylau verify result --require-signatures --commission president/members.csv
 
-Verify the result with --inputs before you sign it. The signature is written to `signatures` in the result, and the report says who has signed. The folder above \
-the result must be writable. On a terminal, you are asked to confirm.
+Verify the result with --inputs before you sign it. The signature is written to `signatures` in the result, and the report shows who has signed. The result's parent \
+folder must be writable. On a terminal, you are asked to confirm.
 
-For a key with a passphrase, in an agent or in a hardware token, `ssh-keygen` is called. Where saylau is not installed, sign with `ssh-keygen` and use \
+For a key with a passphrase, in an agent or in a hardware token, `ssh-keygen` is called. If saylau is not installed, sign with `ssh-keygen` and use \
 --add, as above. An opinion signed that way must contain the SHA-256 digest of record.json and use the namespace saylau-dissent.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The folder of the result, or of its audit, which lies beside it
+    /// The result folder, or the audit folder next to it
     result: PathBuf,
     #[command(flatten)]
-    with: With,
+    with: SignatureArgs,
     /// Sign only if record.json or audit.json has this SHA-256 digest
     #[arg(long, value_name = "HEX")]
     digest: Option<String>,
-    /// Attach this opinion, signed, instead of signing the result
+    /// Attach this signed opinion instead of signing the result
     #[arg(long, value_name = "FILE")]
     dissent: Option<PathBuf>,
-    /// Print JSON instead of text: the files that were written, what was signed, and who has signed so far
+    /// Print JSON instead of text: the files written, what was signed, and who has signed so far
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
 #[derive(Debug, clap::Args)]
 #[group(required = true, multiple = false)]
-struct With {
+struct SignatureArgs {
     /// Sign with this OpenSSH private key, or with the public key of one in your SSH agent
     #[arg(long, value_name = "FILE")]
     key: Option<PathBuf>,
-    /// Add the signature that `ssh-keygen -Y sign` made
+    /// Add a signature made by `ssh-keygen -Y sign`
     #[arg(long, value_name = "FILE.sig")]
     add: Option<PathBuf>,
 }
@@ -75,19 +75,19 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     };
     let lang = arguments.lang.into();
     let to_sign = ToSign::read(&arguments.result)?;
-    let mut shown = render_to_sign(&to_sign, lang);
-    // The answer for programs stands alone on its stream.
-    let (mut out, asks): (Box<dyn Write>, bool) = if arguments.json {
+    let mut summary = render_to_sign(&to_sign, lang);
+    // With `--json`, prompt on stderr so that stdout contains only JSON.
+    let (mut out, can_prompt): (Box<dyn Write>, bool) = if arguments.json {
         (Box::new(io::stderr()), io::stderr().is_terminal())
     } else {
         (Box::new(io::stdout()), io::stdout().is_terminal())
     };
     match &arguments.digest {
         Some(digest) => to_sign.is_what_was_looked_at(digest)?,
-        None if io::stdin().is_terminal() && asks => {
-            write!(out, "{shown}{} ", Phrases::of(lang).plain("signatures-ask"))?;
+        None if io::stdin().is_terminal() && can_prompt => {
+            write!(out, "{summary}{} ", Phrases::of(lang).plain("signatures-ask"))?;
             out.flush()?;
-            shown.clear();
+            summary.clear();
             let mut answer = String::new();
             io::stdin().read_line(&mut answer)?;
             if !["yes", "да", "иә"].contains(&answer.trim().to_lowercase().as_str()) {
@@ -112,7 +112,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             "must_sign": signatures.commission.as_ref().map(|commission| commission.must_sign),
         })
     };
-    told_as(&files, arguments.json.then(object), &format!("{shown}\n{}", render_signed(&signed, lang)))
+    report_written_files(&files, arguments.json.then(object), &format!("{summary}\n{}", render_signed(&signed, lang)))
 }
 
 fn ids<'m>(members: impl IntoIterator<Item = &'m Member>) -> Vec<&'m Id> {

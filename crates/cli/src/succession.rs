@@ -1,4 +1,4 @@
-//! `saylau succession`: who takes over the powers of a President who leaves office before the end of the term (Art. 48).
+//! `saylau succession`: determines who takes over from a President who leaves office early (Art. 48).
 
 use clap::ValueEnum;
 use jiff::civil::Date;
@@ -8,7 +8,7 @@ use saylau_words::render_succession;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
-use crate::messages::readable_json;
+use crate::messages::to_pretty_json;
 use crate::output::print_as;
 
 const EXAMPLE: &str = "\
@@ -18,7 +18,7 @@ Examples:
   saylau succession --cause death --on 2004-03-20 --senate-chair unable \\
       --majilis-chair able --lang ru
 
-Say of each whether they are able to take over; `unable` also stands for an office that nobody holds. Without it nobody is named.
+State whether each official can take over; `unable` also covers a vacant office. Without this, no successor is named.
 
 Exit codes: 0 the successor is named, or the article does not apply; 3 it cannot be established, or the Constitution does not say.";
 
@@ -26,12 +26,12 @@ Exit codes: 0 the successor is named, or the article does not apply; 3 it cannot
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Why the President leaves: release (for illness), discharge (for high treason), death or resignation
-    #[arg(long, value_parser = cause)]
+    #[arg(long, value_parser = parse_cause)]
     cause: Cause,
-    /// The day on which the powers pass
+    /// The date on which the powers pass
     #[arg(long, value_name = "DATE")]
     on: Date,
-    /// The last day of the President's term, to which the successor serves
+    /// The last day of the President's term, until which the successor serves
     #[arg(long, value_name = "DATE")]
     term_end: Option<Date>,
     /// Whether the Chairperson of the Senate is able to take over
@@ -43,48 +43,48 @@ pub(crate) struct Arguments {
     /// Whether the Prime Minister is able to take over
     #[arg(long, value_enum)]
     prime_minister: Option<Ability>,
-    /// Print JSON instead of text: who takes over, and the steps to it
+    /// Print JSON instead of text: the successor and the reasoning
     #[arg(long)]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
-/// Whether somebody called to succeed can.
+/// Whether an official in the line of succession can take over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Ability {
     /// Can take over the powers
     Able,
-    /// Cannot, or nobody holds the office
+    /// Cannot, or the office is vacant
     Unable,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if arguments.term_end.is_some_and(|end| end < arguments.on) {
         return Err(
-            say!("the term ends before the day on which the powers pass; give the end of the current term").into()
+            say!("the term ends before the date on which the powers pass; give the end of the current term").into()
         );
     }
-    let known = |ability: Option<Ability>| ability.map(|ability| ability == Ability::Able);
+    let is_able = |ability: Option<Ability>| ability.map(|ability| ability == Ability::Able);
     let able = Able {
-        senate_chair: known(arguments.senate_chair),
-        majilis_chair: known(arguments.majilis_chair),
-        prime_minister: known(arguments.prime_minister),
+        senate_chair: is_able(arguments.senate_chair),
+        majilis_chair: is_able(arguments.majilis_chair),
+        prime_minister: is_able(arguments.prime_minister),
     };
     let succession = succession(arguments.cause, arguments.on, arguments.term_end, able)?;
     let text = if arguments.json {
-        readable_json(&succession)?
+        to_pretty_json(&succession)?
     } else {
         render_succession(&succession, arguments.lang.into())
     };
     print_as(arguments.json, &text)?;
     Ok(match succession.outcome {
-        Outcome::Successor { .. } | Outcome::NotApplicable => Exit::Done,
+        Outcome::Successor { .. } | Outcome::NotApplicable => Exit::Success,
         Outcome::CannotBeEstablished { .. } | Outcome::Unresolved => Exit::Undecided,
     })
 }
 
-fn cause(name: &str) -> Result<Cause, &'static str> {
+fn parse_cause(name: &str) -> Result<Cause, &'static str> {
     Cause::from_name(name).ok_or("expected release, discharge, death or resignation")
 }

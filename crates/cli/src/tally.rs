@@ -1,4 +1,4 @@
-//! `saylau tally`: count any file of ballots or protocols, without an election.toml.
+//! `saylau tally`: counts files of ballots or protocols without an `election.toml`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
@@ -23,10 +23,10 @@ use serde_json::json;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure};
-use crate::messages::{MessageFormat, say_rows};
-use crate::outcome::Wanted;
+use crate::messages::{MessageFormat, print_row_findings};
+use crate::outcome::OutcomeArgs;
 use crate::output::{eprint, print, quiet};
-use crate::reading::{assumptions, counted, lines, reading_json};
+use crate::reading::{assumptions, input_summary, plan_lines, reading_json};
 use crate::{advice, ranked};
 use saylau_job::guards::{ask_about_numbers, has_every_day, is_complete};
 use saylau_job::{Question, Reading};
@@ -50,17 +50,18 @@ pub(crate) struct Arguments {
     /// Files, or folders of files; `-` is standard input
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
     /// The output format; csv and json include every station, and rctab the rounds of a ranked count
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
-    /// Print JSON instead of text: the sums, the figures of every station, the assumptions and warnings and, by a rule that you name, the results as in record.json
+    /// Print JSON instead of text: the totals, every station's figures, the assumptions and warnings and, with a rule,
+    /// the results as in record.json
     #[arg(long, conflicts_with = "format")]
     json: bool,
     #[command(flatten)]
-    wanted: Wanted,
+    wanted: OutcomeArgs,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -71,67 +72,76 @@ enum Format {
     Rctab,
 }
 
-pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
-    let Arguments { files, wanted, lang, .. } = arguments;
-    wanted.lacks(matches!(arguments.format, Format::Rctab))?;
-    let (words, printed) = (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
-    if matches!(printed, Format::Rctab) && !wanted.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
+pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
+    let Arguments { files, wanted: outcome, lang, .. } = arguments;
+    outcome.validate(matches!(arguments.format, Format::Rctab))?;
+    let (words, output_format) =
+        (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
+    if matches!(output_format, Format::Rctab) && !outcome.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
         return Err(say!("--format rctab needs --rule instant-runoff or --rule stv").into());
     }
-    let purpose = if wanted.asks() { Purpose::Outcome } else { Purpose::Sums };
-    let digests = if wanted.asks() || matches!(printed, Format::Json) { Digests::Wanted } else { Digests::Unseen };
-    let mut plan = wanted.drafting.with_progress(files, |election| election.plan(purpose, digests))?.plan;
-    if wanted.page.is_some() {
+    let purpose = if outcome.wants_outcome() { Purpose::Outcome } else { Purpose::Sums };
+    let digests = if outcome.wants_outcome() || matches!(output_format, Format::Json) {
+        Digests::Wanted
+    } else {
+        Digests::Unseen
+    };
+    let mut plan = outcome.drafting.with_progress(files, |election| election.plan(purpose, digests))?.plan;
+    if outcome.page.is_some() {
         has_every_day(&plan)?;
     }
-    let to_decide = plan.count.as_ref().ok().filter(|_| wanted.asks()).cloned();
-    let read = if wanted.asks() || matches!(printed, Format::Json) { Reading::of(&plan) } else { Reading::default() };
+    let to_decide = plan.count.as_ref().ok().filter(|_| outcome.wants_outcome()).cloned();
+    let reading = if outcome.wants_outcome() || matches!(output_format, Format::Json) {
+        Reading::of(&plan)
+    } else {
+        Reading::default()
+    };
     let loaded = plan.sums()?;
     ask_about_numbers(&loaded)?;
-    let all_files = wanted.drafting.ballots.with_second_round(files);
+    let all_files = outcome.drafting.ballots.with_second_round(files);
     let decide = |loaded| {
         is_complete(&plan.draft)?;
-        wanted.decide(&all_files, loaded)
+        outcome.decide(&all_files, loaded)
     };
     let decided = to_decide.map(decide).transpose();
     match format {
         MessageFormat::Text => {
             if let (Ok(Some(decided)), false) = (&decided, quiet()) {
-                eprint(&(counted(&all_files, &read, decided.record(), words.language()) + "\n"))?;
+                eprint(&(input_summary(&all_files, &reading, decided.record(), words.language()) + "\n"))?;
             }
-            say_what_was_read(&plan, &loaded, wanted.asks(), &words)?;
+            print_input_report(&plan, &loaded, outcome.wants_outcome(), &words)?;
         }
-        MessageFormat::Json => say_rows(&loaded.findings, &loaded.set_aside, words.language(), format)?,
+        MessageFormat::Json => print_row_findings(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
     let decided = decided?;
-    let (mut out, mut exit) = (io::stdout().lock(), Exit::Done);
-    match (printed, &decided) {
-        // A result has the sums, too.
+    let (mut out, mut exit) = (io::stdout().lock(), Exit::Success);
+    match (output_format, &decided) {
+        // The outcome summary already includes the totals.
         (Format::Table, Some(decided)) => {
-            let next = advice::after_the_runoff(decided.record(), &advice::typed(typed));
-            print(&wanted.text(decided, next, *lang))?;
+            let next = advice::runoff_command(decided.record(), &advice::shell_join(raw_args));
+            print(&outcome.render(decided, next, *lang))?;
         }
-        (Format::Table, None) => table(&mut out, &loaded, &words)?,
+        (Format::Table, None) => write_table(&mut out, &loaded, &words)?,
         (Format::Csv, decided) => {
-            csv(&mut out, &loaded)?;
-            // Whoever takes the sums into a program gets nothing else on that stream.
-            decided.iter().try_for_each(|decided| eprint(&wanted.text(decided, None, *lang)))?;
+            write_csv(&mut out, &loaded)?;
+            // Print the outcome to stderr so that stdout contains only CSV.
+            decided.iter().try_for_each(|decided| eprint(&outcome.render(decided, None, *lang)))?;
         }
-        (Format::Json, decided) => as_json(&mut out, &plan, &read, &loaded, decided.as_ref())?,
+        (Format::Json, decided) => write_json(&mut out, &plan, &reading, &loaded, decided.as_ref())?,
         (Format::Rctab, decided) => {
             if let Some(decided) = decided
                 && !ranked::print_rctab(decided.record(), &mut out)?
             {
-                eprint(&wanted.text(decided, None, *lang))?;
+                eprint(&outcome.render(decided, None, *lang))?;
                 exit = Exit::Undecided;
             }
         }
     }
     let record = decided.as_ref().map(Documents::record);
     if let Some(next) = record.and_then(|record| {
-        advice::answer(&Question::of_results(&record.election, &record.results), &advice::typed(typed))
+        advice::for_questions(&Question::of_results(&record.election, &record.results), &advice::shell_join(raw_args))
     }) {
-        match (printed, format) {
+        match (output_format, format) {
             (Format::Table, _) => print(&format!("\n{}\n", next.get(words.language())))?,
             (_, MessageFormat::Text) => eprint(&format!("\n{}\n", next.get(words.language())))?,
             (_, MessageFormat::Json) => {}
@@ -140,51 +150,54 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     if let (Some(profile), MessageFormat::Text, false) = (&plan.profile, format, quiet()) {
         writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.as_str())))?;
     }
-    // The program ends here, and giving back the memory station by station takes long.
+    // The process is about to exit, and freeing the counts station by station is slow.
     std::mem::forget(loaded);
     Ok(exit)
 }
 
-/// A text of a file as it may be shown: a name must not steer the terminal, and write other figures over the true ones.
-fn shown(text: &str) -> String {
+/// Replaces control characters, so that text from a file cannot manipulate the terminal and overwrite the real figures.
+fn sanitise(text: &str) -> String {
     text.replace(is_control, "\u{fffd}")
 }
 
-/// What was read and assumed, and what is doubtful; on the error stream, so that a pipe gets the figures alone. What was assumed for a result that
-/// is `decided` is said with it.
-pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words) -> io::Result<()> {
+/// Prints the files read, the assumptions and the warnings to stderr, so that stdout contains only the figures. If
+/// `decided` is `true`, omits the assumptions, because the outcome summary lists them.
+pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words) -> io::Result<()> {
     let mut err = Vec::new();
     let Loaded { sources, findings, set_aside, election, .. } = loaded;
     let mut paths = BTreeSet::new();
-    let twice: BTreeSet<&String> =
+    let repeated: BTreeSet<&String> =
         sources.iter().map(|source| &source.path).filter(|path| !paths.insert(*path)).collect();
-    // A result has the number of ballots.
+    // The outcome summary already includes the number of ballots.
     for source in sources.iter().filter(|source| source.path != "election.toml" && !quiet() && !decided) {
-        let again = twice.contains(&source.path);
-        let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_ref()).filter(|_| again);
+        let is_repeated = repeated.contains(&source.path);
+        let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_ref()).filter(|_| is_repeated);
         let path = sheet.map_or_else(|| source.path.clone(), |sheet| format!("{}, {sheet}", source.path));
-        let values = Values::default().text("file", shown(&path)).number("rows", source.rows_counted, words);
+        let values = Values::default().text("file", sanitise(&path)).number("rows", source.rows_counted, words);
         writeln!(err, "{}", words.say("tally-read", &values.number("aside", source.rows_set_aside, words)))?;
     }
-    let read = if decided { &plan.reading.in_short() } else { &plan.reading.lines };
-    read.iter().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{}", visible(line.get(words.language()))))?;
+    let description = if decided { &plan.reading.in_short() } else { &plan.reading.lines };
+    description
+        .iter()
+        .filter(|_| !quiet())
+        .try_for_each(|line| writeln!(err, "{}", visible(line.get(words.language()))))?;
     let assumed = assumptions(&plan.draft, words.language());
     if !assumed.is_empty() && !decided && !quiet() {
         writeln!(err, "{}", words.plain("init-check"))?;
-        assumed.iter().take(SHOWN).try_for_each(|line| writeln!(err, "  {line}"))?;
+        assumed.iter().take(MAX_LISTED).try_for_each(|line| writeln!(err, "  {line}"))?;
     }
     let messages = finding_messages(findings, &[], Some(election), words.language());
     let may_be_votes = findings.iter().any(|finding| finding.code == Code::ColumnsMayBeVotes);
-    let is_doubt = |finding: &Finding| match finding.severity {
-        // What nobody counts is told where the figures stand.
+    let is_warning = |finding: &Finding| match finding.severity {
+        // Report unused columns along with the figures, although this is only a note.
         Severity::Note => finding.code == Code::ColumnsUnused && !may_be_votes,
         Severity::Warning | Severity::Blocking => !finding.is_caused_by(findings.iter()),
     };
-    let doubts: Vec<_> = messages.iter().filter(|message| is_doubt(message.finding)).collect();
-    let aside: BTreeSet<&Place> = set_aside.iter().map(|row| &row.place).collect();
-    for FindingMessage { finding, message, .. } in doubts.iter().take(SHOWN) {
+    let warnings: Vec<_> = messages.iter().filter(|message| is_warning(message.finding)).collect();
+    let uncounted: BTreeSet<&Place> = set_aside.iter().map(|row| &row.place).collect();
+    for FindingMessage { finding, message, .. } in warnings.iter().take(MAX_LISTED) {
         let place = finding.place.as_ref();
-        let message = match place.filter(|place| aside.contains(place)) {
+        let message = match place.filter(|place| uncounted.contains(place)) {
             Some(_) => words.say("tally-aside", &Values::default().text("message", message.as_str())),
             None => message.clone(),
         };
@@ -192,9 +205,9 @@ pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, wor
         let is_error = finding.severity == Severity::Blocking && decided;
         let severity = words.plain(if is_error { "severity-error" } else { "severity-warning" });
         let code = finding.check().unwrap_or(&finding.code);
-        writeln!(err, "{severity}[{code}]: {}{}", shown(&place.unwrap_or_default()), shown(&message))?;
+        writeln!(err, "{severity}[{code}]: {}{}", sanitise(&place.unwrap_or_default()), sanitise(&message))?;
     }
-    if let Some(more) = doubts.len().checked_sub(SHOWN).filter(|more| *more > 0) {
+    if let Some(more) = warnings.len().checked_sub(MAX_LISTED).filter(|more| *more > 0) {
         let more = u64::try_from(more).unwrap_or(u64::MAX);
         writeln!(err, "{}", words.say("tally-more", &Values::default().number("more", more, words)))?;
     }
@@ -204,11 +217,11 @@ pub(crate) fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, wor
     eprint(&String::from_utf8_lossy(&err))
 }
 
-/// How many doubts are told one by one.
-const SHOWN: usize = 20;
+/// The maximum number of warnings or assumptions listed individually.
+const MAX_LISTED: usize = 20;
 
-/// The sums of each contest, in each of its constituencies.
-fn sums(loaded: &Loaded) -> Result<Vec<(&Contest, &Constituency, Count)>, Failure> {
+/// Returns the totals for each constituency of each contest.
+fn constituency_totals(loaded: &Loaded) -> Result<Vec<(&Contest, &Constituency, Count)>, Failure> {
     let mut all = Vec::new();
     let sums: Vec<_> = loaded.counts.par_iter().map(ContestCount::sums).collect::<Result<_, _>>()?;
     for (contest, mut sums) in loaded.election.contests.iter().zip(sums) {
@@ -228,30 +241,34 @@ fn title(contest: &Contest, constituency: &Constituency, language: Language) -> 
     title.to_owned()
 }
 
-fn table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<(), Failure> {
-    let (sums, language) = (sums(loaded)?, words.language());
-    let all_in = loaded
+fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<(), Failure> {
+    let (sums, language) = (constituency_totals(loaded)?, words.language());
+    let complete_stations = loaded
         .expected
         .iter()
         .find_map(|expected| expected.reported.filter(|_| expected.reported == expected.stations));
-    for (at, (contest, constituency, count)) in sums.iter().enumerate() {
+    for (index, (contest, constituency, count)) in sums.iter().enumerate() {
         if sums.len() > 1 {
-            let only = loaded.election.contests.len() == 1;
-            let title = if only { constituency.name.get(language) } else { &title(contest, constituency, language) };
-            writeln!(out, "{}{}", if at > 0 { "\n" } else { "" }, shown(title))?;
+            let is_single_contest = loaded.election.contests.len() == 1;
+            let title = if is_single_contest {
+                constituency.name.get(language)
+            } else {
+                &title(contest, constituency, language)
+            };
+            writeln!(out, "{}{}", if index > 0 { "\n" } else { "" }, sanitise(title))?;
         }
         let all = count.votes_cast()?;
         let mut options: Vec<_> = constituency.options.iter().zip(&count.votes).collect();
         options.sort_by_key(|(_, votes)| std::cmp::Reverse(**votes));
-        // Numbers first: names may be long, and numbers are compared with each other.
+        // Print numbers first, so that they line up however long the names are.
         for (option, votes) in &options {
             let share = if all > 0 { numbers::percent(**votes, all, language) } else { String::new() };
-            let name = shown(option.name.get(language));
+            let name = sanitise(option.name.get(language));
             writeln!(out, "{:>15} {share:>9}  {name}", numbers::whole(**votes, language))?;
         }
         for (account, figure) in accounts(count) {
             let account = match account {
-                // They stand below the invalid ones only where somebody counts these.
+                // These are labelled as parts of the invalid ballots only if invalid ballots are reported.
                 Account::Blank if count.account(Account::Invalid).is_none() => words.plain("tally-blank"),
                 Account::Overvoted if count.account(Account::Invalid).is_none() => words.plain("tally-overvoted"),
                 _ => words.plain(&format!("account-{}", account.name())),
@@ -259,54 +276,55 @@ fn table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<(), Fail
             writeln!(out, "{:>15} {:9}  ({account})", numbers::whole(figure, language), "")?;
         }
         let base = (all > 0).then(|| words.say("base-of-votes", &Values::default().number("base", all, words)));
-        if let Some(said) =
-            ahead(&options, words).into_iter().chain(base).reduce(|ahead, base| format!("{ahead} {base}"))
+        if let Some(note) =
+            describe_lead(&options, words).into_iter().chain(base).reduce(|ahead, base| format!("{ahead} {base}"))
         {
-            writeln!(out, "{said}")?;
+            writeln!(out, "{note}")?;
         }
-        // Of the stations of one constituency among several nobody may know how many are missing.
+        // The expected number of stations is known per contest, not per constituency.
         let expected = loaded.expected.iter().find(|expected| expected.contest == contest.id);
-        // Of several contests that are all complete, each may have other stations.
-        let expected = expected.filter(|_| contest.constituencies.len() == 1 && (sums.len() == 1 || all_in.is_none()));
+        // If several contests are all complete, the station count is printed once, after the loop.
+        let expected =
+            expected.filter(|_| contest.constituencies.len() == 1 && (sums.len() == 1 || complete_stations.is_none()));
         let all = expected.and_then(|expected| expected.stations);
         let stations = expected.and_then(|expected| expected.reported).unwrap_or(count.stations);
         let counted = Values::default().number("counted", stations, words);
         match all.filter(|all| *all > stations) {
             Some(all) => writeln!(out, "{}", words.say("state-counting", &counted.number("stations", all, words)))?,
-            // One row may be the sum of all stations.
+            // A single row may be the total of all stations, so do not report it as one station.
             None if stations < 2 => {}
             None => {
                 writeln!(out, "{}", words.say("tally-stations", &counted.number("stations", stations, words)))?;
             }
         }
     }
-    if let Some(stations) = all_in.filter(|_| sums.len() > 1) {
+    if let Some(stations) = complete_stations.filter(|_| sums.len() > 1) {
         writeln!(out, "\n{}", words.say("expected-all-in", &Values::default().number("stations", stations, words)))?;
     }
     Ok(())
 }
 
-/// How far the first is ahead of the second; the options stand by their votes.
-fn ahead(options: &[(&BallotOption, &u64)], words: &Words) -> Option<String> {
-    let [(first, most), (second, next), ..] = options else { return None };
-    let name = |option: &BallotOption| shown(option.name.get(words.language()));
+/// Describes the lead of the first option over the second. `options` must be sorted by descending votes.
+fn describe_lead(options: &[(&BallotOption, &u64)], words: &Words) -> Option<String> {
+    let [(first, first_votes), (second, second_votes), ..] = options else { return None };
+    let name = |option: &BallotOption| sanitise(option.name.get(words.language()));
     let values = Values::default().text("first", name(first)).text("second", name(second));
-    let said = match **most - **next {
-        0 if **most == 0 => return None,
+    let text = match **first_votes - **second_votes {
+        0 if **first_votes == 0 => return None,
         0 => words.say("tally-equal", &values),
-        more => words.say("close-ahead", &values.number("votes", more, words)),
+        margin => words.say("close-ahead", &values.number("votes", margin, words)),
     };
-    Some(words.say("sentence", &Values::default().text("text", said)))
+    Some(words.say("sentence", &Values::default().text("text", text)))
 }
 
-/// The accounts that all stations report, and hold anything.
+/// Returns the non-zero accounts that every station reports.
 fn accounts(count: &Count) -> impl Iterator<Item = (Account, u64)> {
     let reported = |account: Account| Some((account, count.account(account)?));
     Account::ALL.into_iter().filter_map(reported).filter(|(_, figure)| *figure > 0)
 }
 
-/// A row a station and option or account.
-fn csv(out: impl Write, loaded: &Loaded) -> io::Result<()> {
+/// Writes CSV with one row per station and option or account.
+fn write_csv(out: impl Write, loaded: &Loaded) -> io::Result<()> {
     let mut writer = csv::Writer::from_writer(out);
     writer.write_record(["contest", "constituency", "station", "option", "votes"])?;
     for (contest, counted) in loaded.election.contests.iter().zip(&loaded.counts) {
@@ -319,7 +337,7 @@ fn csv(out: impl Write, loaded: &Loaded) -> io::Result<()> {
             let accounts =
                 accounts.map(|(account, figure)| (format!("({})", account.name().replace('_', " ")), figure));
             for (name, figure) in options.chain(accounts) {
-                let cells = place.into_iter().chain([name.as_str()]).map(|cell| shown(&defuse(cell)));
+                let cells = place.into_iter().chain([name.as_str()]).map(|cell| sanitise(&defuse(cell)));
                 writer.write_record(cells.chain([figure.to_string()]))?;
             }
         }
@@ -327,41 +345,41 @@ fn csv(out: impl Write, loaded: &Loaded) -> io::Result<()> {
     writer.flush()
 }
 
-/// What a contest comes to, for other programs.
+/// The totals of a contest in JSON output.
 #[derive(Serialize)]
-struct Counted<'l, S> {
+struct ContestJson<'l, S> {
     accounts: BTreeMap<&'static str, u64>,
-    options: Vec<Votes<'l>>,
+    options: Vec<OptionJson<'l>>,
     stations: S,
     title: String,
 }
 
 #[derive(Serialize)]
-struct Votes<'l> {
+struct OptionJson<'l> {
     name: &'l str,
     votes: u64,
 }
 
 #[derive(Serialize)]
-struct OfStation<'l> {
+struct StationJson<'l> {
     accounts: BTreeMap<&'static str, u64>,
     station: &'l Id,
     votes: &'l [u64],
 }
 
-/// A list whose values are made while they are written, for there may be millions.
-struct Each<F>(F);
+/// A sequence that is generated during serialisation, because it may have millions of items.
+struct LazySeq<F>(F);
 
-impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for Each<F> {
+impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for LazySeq<F> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq((self.0)())
     }
 }
 
-fn as_json(
+fn write_json(
     out: impl Write,
     plan: &Plan,
-    read: &Reading,
+    reading: &Reading,
     loaded: &Loaded,
     decided: Option<&Documents>,
 ) -> Result<(), Failure> {
@@ -369,27 +387,27 @@ fn as_json(
         let reported = Account::ALL.into_iter().filter_map(|account| Some((account.name(), count.account(account)?)));
         reported.collect()
     };
-    let sums = sums(loaded)?;
-    let contests = Each(|| {
+    let sums = constituency_totals(loaded)?;
+    let contests = LazySeq(|| {
         sums.iter().map(|(contest, constituency, count)| {
             let options = constituency.options.iter().zip(&count.votes);
-            Counted {
+            ContestJson {
                 accounts: accounts(count),
                 options: options
-                    .map(|(option, votes)| Votes { name: option.name.get(Language::English), votes: *votes })
+                    .map(|(option, votes)| OptionJson { name: option.name.get(Language::English), votes: *votes })
                     .collect(),
-                stations: Each(|| {
+                stations: LazySeq(|| {
                     let counted = loaded.counts.iter().filter(|counted| counted.contest == contest.id);
                     let stations = counted.flat_map(|counted| &counted.stations);
                     let stations = stations.filter(|station| station.constituency == constituency.id);
-                    stations.map(|StationCount { station, count, .. }| OfStation {
+                    stations.map(|StationCount { station, count, .. }| StationJson {
                         accounts: accounts(count),
                         station,
                         votes: &count.votes,
                     })
                 }),
                 title: match &loaded.election.contests[..] {
-                    // The districts of a table have the same titles, whether or not a rule makes them parts of one contest.
+                    // Give a table's districts the same titles whether or not a rule combines them into one contest.
                     [only] if plan.are_tables && only.constituencies.len() > 1 => {
                         constituency.name.get(Language::English).to_owned()
                     }
@@ -398,23 +416,23 @@ fn as_json(
             }
         })
     });
-    let mut more = json!({
+    let mut fields = json!({
         "assumed": assumptions(&plan.draft, Language::English),
         "expected": loaded.expected,
         "findings": loaded.findings,
-        "read": reading_json(read, Language::English),
-        "reading": lines(plan, Language::English),
+        "read": reading_json(reading, Language::English),
+        "reading": plan_lines(plan, Language::English),
         "set_aside": loaded.set_aside,
         "sources": loaded.sources,
     });
     if let Some(record) = decided.map(Documents::record) {
-        more["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
-        more["provisional"] = record.provisional.into();
+        fields["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
+        fields["provisional"] = record.provisional.into();
     }
     let mut out = BufWriter::with_capacity(1 << 16, out);
     write!(out, "{{\"contests\":")?;
     serde_json::to_writer(&mut out, &contests).map_err(io::Error::from)?;
-    for (name, value) in more.as_object().into_iter().flatten() {
+    for (name, value) in fields.as_object().into_iter().flatten() {
         write!(out, ",\"{name}\":{value}")?;
     }
     writeln!(out, "}}")?;

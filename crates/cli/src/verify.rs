@@ -1,4 +1,4 @@
-//! `saylau verify`: check a written result, alone or against the files it was made from.
+//! `saylau verify`: checks a result, alone or against its input files.
 
 use std::fs::{self, File};
 use std::io::{self, Read as _, Write};
@@ -23,7 +23,7 @@ use serde_json::{Value, json};
 use crate::arguments::{Lang, certify_command};
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
-use crate::messages::{MessageFormat, say_failure};
+use crate::messages::{MessageFormat, print_failure};
 use crate::output::{print, print_as, quiet};
 use crate::progress::Progress;
 use crate::vote::DecidedVote;
@@ -48,62 +48,64 @@ Anyone can write keys into a result, so take --commission from where it was publ
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The folder of a result or an audit, or the file or page of a proof; without it, --commission is shown
+    /// A result or audit folder, or a proof's file or page; if omitted, --commission is shown
     #[arg(required_unless_present = "commission")]
     result: Option<PathBuf>,
-    /// Check a proof against this root, published by those who certified the result
+    /// Check a proof against this root, as published by the certifying commission
     #[arg(long, value_name = "HEX", conflicts_with_all = ["inputs", "require_signatures"])]
     root: Option<String>,
     /// Check a proof against the record of this result
     #[arg(long, value_name = "RESULT", conflicts_with_all = ["inputs", "require_signatures"])]
     record: Option<PathBuf>,
-    /// The folder that the result was made from
+    /// The result's input folder
     #[arg(long, value_name = "FOLDER", requires = "result")]
     inputs: Option<PathBuf>,
-    /// The commission as it was published before the vote: a table of its members, an election.toml, its digest, or a file allowed_signers
+    /// The commission as published before the vote: a table of its members, an election.toml, its digest, or an
+    /// allowed_signers file
     #[arg(long, value_name = "FILE|HEX", conflicts_with_all = ["root", "record"])]
     commission: Option<PathBuf>,
-    /// How many members the commission has, which a file allowed_signers does not say
+    /// The number of commission members; required with an allowed_signers file
     #[arg(long, value_name = "N", requires = "commission")]
     members: Option<u64>,
-    /// The folder of the result that this one replaces, then of the one before it, and so on
+    /// The result folder that this one replaces; repeat for earlier ones, newest first
     #[arg(long, value_name = "RESULT", requires = "result", conflicts_with_all = ["root", "record"])]
     former: Vec<PathBuf>,
     /// Fail unless enough members of that commission signed
     #[arg(long, requires = "result")]
     require_signatures: bool,
-    /// Fail unless the result is certified: reproduced from --inputs, decided by the law in force, final, and signed by enough members
+    /// Fail unless the result is certified: reproduced from --inputs, decided by the law in force, final, and signed by
+    /// enough members
     #[arg(long, requires = "result", conflicts_with_all = ["root", "record"])]
     require_certified: bool,
-    /// Print JSON instead of text: whether all is well, and every check
+    /// Print JSON instead of text: whether verification passed, and every check
     #[arg(long, requires = "result")]
     json: bool,
-    /// The language to print in; by default that of the locale
-    #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
+    /// The output language; defaults to the locale
+    #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
     lang: Lang,
 }
 
 pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
-    let known = arguments.commission.as_ref().map(|from| known(from, arguments)).transpose()?;
+    let known = arguments.commission.as_ref().map(|source| load_commission(source, arguments)).transpose()?;
     let Some(result) = &arguments.result else {
         let Some(Known::Announced(Announced { commission, .. })) = known else {
-            return Err(say!("name the result whose signatures should be checked against these keys").into());
+            return Err(say!("specify the result whose signatures should be checked against these keys").into());
         };
         write!(io::stdout(), "{}", render_commission(&commission, arguments.lang.into()))?;
-        return Ok(Exit::Done);
+        return Ok(Exit::Success);
     };
     if result.is_file() || arguments.root.is_some() || arguments.record.is_some() {
-        return proof(result, arguments);
+        return run_proof(result, arguments);
     }
     if is_audit(result) {
-        return audit(result, arguments, known.as_ref());
+        return run_audit(result, arguments, known.as_ref());
     }
     if result.join("election.toml").is_file() && !result.join("record.json").exists() {
-        let (shown, command) = (result.display(), certify_command(result));
-        return Err(say!("{shown} is the folder of an election and not a result; `{command}` writes one").into());
+        let (path, command) = (result.display(), certify_command(result));
+        return Err(say!("{path} is an election folder, not a result; run `{command}` to write one").into());
     }
-    let checked = if is_vote(result) { vote(result, arguments)? } else { election(result, arguments)? };
-    let (mut verification, failure, gone_on) = checked;
+    let checked = if is_vote(result) { check_vote(result, arguments)? } else { check_election(result, arguments)? };
+    let (mut verification, failure, changed) = checked;
     if let Some(known) = &known {
         verification.hold_against(known);
     }
@@ -116,24 +118,24 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     if arguments.require_certified {
         verification.require_certified();
     }
-    say(&verification, arguments, &gone_on.text(arguments.lang.into()), &gone_on.0)?;
+    print_verification(&verification, arguments, &changed.text(arguments.lang.into()), &changed.0)?;
     if let Some(failure) = failure {
-        // Inputs that cannot be read are not the inputs of this result.
+        // Unreadable inputs cannot have produced this result, so verification fails.
         if format == MessageFormat::Text {
-            let said = say!("the inputs cannot be read, so this result does not follow from them:");
-            writeln!(io::stderr(), "{}", said.get(arguments.lang.into()))?;
+            let message = say!("the inputs cannot be read, so this result cannot be reproduced from them:");
+            writeln!(io::stderr(), "{}", message.get(arguments.lang.into()))?;
         }
-        say_failure(&failure, arguments.lang.into(), format);
-        return Ok(Exit::Differs);
+        print_failure(&failure, arguments.lang.into(), format);
+        return Ok(Exit::CheckFailed);
     }
-    Ok(if verification.passed() { Exit::Done } else { Exit::Differs })
+    Ok(if verification.passed() { Exit::Success } else { Exit::CheckFailed })
 }
 
-fn audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<Exit, Failure> {
+fn run_audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<Exit, Failure> {
     if !arguments.former.is_empty() || arguments.require_certified {
         let folder = folder.display();
         return Err(say!(
-            "{folder} is an audit, and --former and --require-certified are about a result: verify that one with them"
+            "{folder} is an audit, but --former and --require-certified apply to a result: use them when verifying the result"
         )
         .into());
     }
@@ -145,35 +147,40 @@ fn audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<
         verification.require_signatures();
     }
     let audit = audit.filter(|_| verification.passed());
-    let found = audit.map(|(record, audit)| format!("\n{}", render_audit(&record, &audit, arguments.lang.into())));
-    say(&verification, arguments, &found.unwrap_or_default(), &[])?;
-    Ok(if verification.passed() { Exit::Done } else { Exit::Differs })
+    let summary = audit.map(|(record, audit)| format!("\n{}", render_audit(&record, &audit, arguments.lang.into())));
+    print_verification(&verification, arguments, &summary.unwrap_or_default(), &[])?;
+    Ok(if verification.passed() { Exit::Success } else { Exit::CheckFailed })
 }
 
-/// Says what was found, and then `after`; where the person asked for quiet, the exit code is the answer.
-fn say(verification: &Verification, arguments: &Arguments, after: &str, changed_since: &[String]) -> io::Result<()> {
+/// Prints the verification followed by `suffix`. With `--quiet` and without `--json`, prints nothing.
+fn print_verification(
+    verification: &Verification,
+    arguments: &Arguments,
+    suffix: &str,
+    changed_since: &[String],
+) -> io::Result<()> {
     let mut out = io::stdout().lock();
-    let not_read = arguments.result.as_deref().map(left_behind).unwrap_or_default();
+    let ignored = arguments.result.as_deref().map(left_behind).unwrap_or_default();
     if arguments.json {
-        return writeln!(out, "{}", as_json(verification, &not_read, changed_since));
+        return writeln!(out, "{}", to_json(verification, &ignored, changed_since));
     }
     if quiet() {
         return Ok(());
     }
-    print(&(render_verification(verification, arguments.lang.into()) + after))?;
-    if !not_read.is_empty() {
-        let said = say!("Left behind by a file manager, and not read: {}", not_read.join(", "));
-        writeln!(out, "\n{}", said.get(arguments.lang.into()))?;
+    print(&(render_verification(verification, arguments.lang.into()) + suffix))?;
+    if !ignored.is_empty() {
+        let message = say!("Ignored files created by a file manager: {}", ignored.join(", "));
+        writeln!(out, "\n{}", message.get(arguments.lang.into()))?;
     }
     Ok(())
 }
 
-fn as_json(verification: &Verification, not_read: &[String], changed_since: &[String]) -> Value {
+fn to_json(verification: &Verification, ignored: &[String], changed_since: &[String]) -> Value {
     let check = |check: &Check| {
         let difference = check
             .difference
             .as_ref()
-            .map(|one| json!({ "file": one.file, "at": one.at.to_string(), "expected": one.expected.to_string(), "found": one.found.to_string() }));
+            .map(|diff| json!({ "file": diff.file, "at": diff.at.to_string(), "expected": diff.expected.to_string(), "found": diff.found.to_string() }));
         let status = match check.status {
             Status::Passed => "passed",
             Status::Failed => "failed",
@@ -186,80 +193,84 @@ fn as_json(verification: &Verification, not_read: &[String], changed_since: &[St
         "provisional": verification.provisional,
         "record_sha256": verification.record_sha256,
         "checks": verification.checks.iter().map(check).collect::<Vec<_>>(),
-        "not_read": not_read,
+        "not_read": ignored,
         "changed_since": changed_since,
     })
 }
 
-/// The commission that the person who checks knows from elsewhere than the result.
-fn known(from: &Path, arguments: &Arguments) -> Result<Known, Failure> {
-    let shown = from.display();
-    let digest: String = from.to_string_lossy().to_ascii_lowercase();
+/// Loads the commission given by `--commission`, which must come from outside the result.
+fn load_commission(source: &Path, arguments: &Arguments) -> Result<Known, Failure> {
+    let path = source.display();
+    let digest: String = source.to_string_lossy().to_ascii_lowercase();
     if digest.len() == 64 && digest.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return Ok(Known::Digest(digest));
     }
     let is_result = |folder: &Path| ["record.json", "audit.json"].iter().any(|file| folder.join(file).is_file());
-    if from.canonicalize().is_ok_and(|from| from.ancestors().skip(1).any(is_result)) {
+    if source.canonicalize().is_ok_and(|source| source.ancestors().skip(1).any(is_result)) {
         return Err(say!(
-            "{shown} lies in a result itself, and whoever made the result wrote it: take the keys from where the commission published them"
+            "{path} is inside a result, so the result's author controls it: use the keys that the commission published"
         )
         .into());
     }
-    let bytes = read(from)?;
+    let bytes = read_limited(source)?;
     let text = String::from_utf8_lossy(&bytes);
     if text.lines().any(|line| line.trim_start().trim_start_matches('[').starts_with("commission")) {
-        let announced = announced(&from.to_string_lossy(), &bytes)?;
-        return announced.map(Known::Announced).ok_or_else(|| say!("{shown} names no commission").into());
+        let announced = announced(&source.to_string_lossy(), &bytes)?;
+        return announced.map(Known::Announced).ok_or_else(|| say!("{path} does not define a commission").into());
     }
     let (text, members) = match arguments.members {
         Some(members) => (text.into_owned(), members),
-        None if is_table(from) => Members::read(&InputPath::on_disk(from))?.allowed_signers(),
+        None if is_table(source) => Members::read(&InputPath::on_disk(source))?.allowed_signers(),
         None => return Err(say!(
-            "{shown} has no [commission], and a list of keys does not say how many members there are: add their number, as in --members 7, those without a key included"
+            "{path} has no [commission], and a key list does not give the number of members: add it, as in --members 7, including members without a key"
         )
         .into()),
     };
     let signers = AllowedSigners::read(&text, members);
-    signers.map(Known::Signers).map_err(|reason| say!("{shown} is not a list of signers: {reason}").into())
+    signers.map(Known::Signers).map_err(|reason| say!("{path} is not a list of signers: {reason}").into())
 }
 
 fn is_table(file: &Path) -> bool {
-    file.extension()
-        .is_some_and(|ending| ["csv", "tsv", "xlsx", "xls", "ods"].iter().any(|one| ending.eq_ignore_ascii_case(one)))
+    file.extension().is_some_and(|extension| {
+        ["csv", "tsv", "xlsx", "xls", "ods"].iter().any(|known| extension.eq_ignore_ascii_case(known))
+    })
 }
 
-/// Checks a proof. Against nothing it cannot be checked: everybody can make a tree of their own.
-fn proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
+/// Verifies a proof. Requires a trusted root or record, because anyone can build a self-consistent Merkle tree.
+fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     if path.is_dir() {
         let path = path.display();
-        return Err(
-            say!("--root and --record check a proof, and {path} is a folder; name the file of the proof").into()
-        );
+        return Err(say!("--root and --record check a proof, but {path} is a folder; specify the proof file").into());
     }
     if arguments.root.is_none() && arguments.record.is_none() {
         let outputs = fs::read_to_string(path.with_file_name("outputs.sha256")).unwrap_or_default();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         if outputs.lines().any(|line| line.split_once("  ").is_some_and(|(_, listed)| listed == name)) {
             let (path, folder) = (path.display(), shell_word(parent(path)));
-            return Err(say!("{path} is one file of a result; `saylau verify {folder}` checks the whole").into());
-        }
-        if Proof::read(&read(path)?).is_err() {
-            let path = path.display();
             return Err(
-                say!("{path} is neither a result nor a proof; name the folder that `saylau certify` wrote").into()
+                say!("{path} is only one file of a result; `saylau verify {folder}` checks the whole result").into()
             );
         }
-        return Err(say!("a proof is checked against a root: name it with --root, or the result with --record").into());
+        if Proof::read(&read_limited(path)?).is_err() {
+            let path = path.display();
+            return Err(
+                say!("{path} is neither a result nor a proof; specify the folder that `saylau certify` wrote").into()
+            );
+        }
+        return Err(say!(
+            "a proof is checked against a root: specify the root with --root, or the result with --record"
+        )
+        .into());
     }
-    let bytes = read(path)?;
+    let bytes = read_limited(path)?;
     let record = match &arguments.record {
         Some(result) => Some((record_at(result)?, result_file(&result.join("record.json"))?)),
         None => None,
     };
     let checked = Proof::read(&bytes).and_then(|proof| {
-        let of_root = arguments.root.as_ref().map(|root| proof.holds_for_root(root)).transpose()?;
-        let of_record = record.map(|(record, bytes)| proof.holds_for_record(&record, &bytes)).transpose()?;
-        Ok((proof, of_record.or(of_root)))
+        let by_root = arguments.root.as_ref().map(|root| proof.holds_for_root(root)).transpose()?;
+        let by_record = record.map(|(record, bytes)| proof.holds_for_record(&record, &bytes)).transpose()?;
+        Ok((proof, by_record.or(by_root)))
     });
     let (passed, text) = match checked {
         Ok((proof, Some(proved))) => (true, render_proved(&proof, &proved, arguments.lang.into())),
@@ -270,46 +281,50 @@ fn proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     if arguments.json || !quiet() {
         print_as(arguments.json, &text)?;
     }
-    Ok(if passed { Exit::Done } else { Exit::Differs })
+    Ok(if passed { Exit::Success } else { Exit::CheckFailed })
 }
 
-/// The most bytes that a proof may have; one of a nation has some kilobytes.
-const MOST: u64 = 16 << 20;
+/// The maximum size of a proof or key list. A proof for a national election is a few kilobytes.
+const MAX_FILE_BYTES: u64 = 16 << 20;
 
-/// Reads a proof, from a pipe too.
-fn read(path: &Path) -> Result<Vec<u8>, Failure> {
+/// Reads a proof or key list of at most [`MAX_FILE_BYTES`], from a file or a pipe.
+fn read_limited(path: &Path) -> Result<Vec<u8>, Failure> {
     let mut bytes = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(MOST + 1).read_to_end(&mut bytes));
+    let read = File::open(path).and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes));
     read.map_err(|error| say!("cannot read {given}: {error}", given = path.display()))?;
-    if u64::try_from(bytes.len()).is_ok_and(|length| length > MOST) {
-        return Err(say!("{} is larger than {MOST} bytes, and no proof or list of keys is", path.display()).into());
+    if u64::try_from(bytes.len()).is_ok_and(|length| length > MAX_FILE_BYTES) {
+        return Err(say!(
+            "{} is larger than {MAX_FILE_BYTES} bytes, which is too large for a proof or key list",
+            path.display()
+        )
+        .into());
     }
     Ok(bytes)
 }
 
-/// The checks, and why the inputs could not be read where that is so.
+/// The verification, the error if the inputs could not be read, and the inputs that changed since certification.
 type Checked = (Verification, Option<Failure>, GoneOn);
 
-fn vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
-    let (decided, failure) = apart(arguments.inputs.as_deref().map(DecidedVote::of_folder));
-    // Whether it is provisional is the record's own statement, and what it allows is checked apart.
+fn check_vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
+    let (decided, failure) = split_result(arguments.inputs.as_deref().map(DecidedVote::from_folder));
+    // The record itself states whether it is provisional, and a separate check validates that.
     let vote = decided.as_ref().map(|decided| decided.vote(false));
     Ok((verify_vote(result, vote.as_ref())?, failure, GoneOn::default()))
 }
 
-fn election(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
+fn check_election(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
     let inputs = arguments.inputs.as_deref();
-    let progress = Progress::of_files(arguments.inputs.as_slice());
+    let progress = Progress::from_paths(arguments.inputs.as_slice());
     let options =
         Options { progress: Some(&|bytes| progress.advance(bytes)), max_bytes: max_bytes(), ..Options::default() };
     recount(&Unverified::at(result)?, inputs.map(InputPath::on_disk).as_ref(), &options)
 }
 
-/// What was read, or else why it could not be.
-fn apart<T>(read: Option<Result<T, Failure>>) -> (Option<T>, Option<Failure>) {
-    match read {
+/// Splits an optional result into its value and its error.
+fn split_result<T>(result: Option<Result<T, Failure>>) -> (Option<T>, Option<Failure>) {
+    match result {
         None => (None, None),
-        Some(Ok(read)) => (Some(read), None),
+        Some(Ok(result)) => (Some(result), None),
         Some(Err(failure)) => (None, Some(failure)),
     }
 }

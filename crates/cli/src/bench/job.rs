@@ -1,4 +1,5 @@
-//! The whole job, by the code of the commands themselves: from files to a written result, or to their sums where nothing says who is elected.
+//! Times the full job using the commands' own code: from input files to a written result, or to vote totals if no kind
+//! or rule is given.
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -14,21 +15,21 @@ use saylau_tally::text::Language;
 use saylau_words::{Phrases, numbers};
 use serde_json::{Value, json};
 
-use super::import::Import;
-use super::measure::{Rounds, quotient, seconds, whole};
-use crate::drafting::Drafting;
+use super::import::ImportStages;
+use super::measure::{Timings, format_quotient, format_seconds, saturating_u64};
+use crate::election_args::ElectionArgs;
 use crate::exit::Failure;
 
-/// What a job ends with.
+/// The kind of output that a job produced.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum End {
+enum JobOutput {
     Sums,
     Provisional,
     Certified,
 }
 
-/// What was counted.
-struct Size {
+/// The size of the counted input.
+struct InputSize {
     rows: u64,
     are_ballots: bool,
     stations: usize,
@@ -38,64 +39,68 @@ struct Size {
 
 pub(super) struct Job {
     files: Vec<PathBuf>,
-    drafting: Drafting,
+    drafting: ElectionArgs,
     threads: usize,
-    /// Nothing until a round has come to its end.
-    done: Option<(Size, End)>,
-    import: Rounds,
-    /// Only where files are certified: an election's folder is not copied, and sums need no digest.
-    stages: Option<Import>,
-    report: Rounds,
-    write: Rounds,
-    read: Rounds,
+    /// The input size and output kind, or `None` until a round has completed.
+    completed: Option<(InputSize, JobOutput)>,
+    import: Timings,
+    /// Import timings, present only when files are certified: an election folder is not copied, and totals need no
+    /// digest.
+    stages: Option<ImportStages>,
+    report: Timings,
+    write: Timings,
+    read: Timings,
 }
 
 impl Job {
-    pub(super) fn new(files: Vec<PathBuf>, drafting: Drafting, threads: usize) -> Self {
+    pub(super) fn new(files: Vec<PathBuf>, drafting: ElectionArgs, threads: usize) -> Self {
         let [import, report, write, read] = Default::default();
-        Self { files, drafting, threads, done: None, import, stages: None, report, write, read }
+        Self { files, drafting, threads, completed: None, import, stages: None, report, write, read }
     }
 
-    pub(super) fn run(&mut self, counts: bool) -> Result<(), Failure> {
+    pub(super) fn run(&mut self, record: bool) -> Result<(), Failure> {
         if self.files.iter().any(|path| path.as_os_str() == "-") {
             return Err(say!("standard input can be read only once; save it to a file first").into());
         }
         let is_election = self.files.iter().any(|path| path.join("election.toml").exists());
-        // The result's folder holds the files that are read below. It lies beside them, on the disk that `certify` would write to.
-        let scratch = Staging::of(&self.files[0]).or_else(|_| super::temporary())?;
-        let (files, size, end) = if is_election || self.drafting.by.elects() {
+        // The scratch folder holds the copies that are read below. It is created next to the input, on the disk that
+        // `certify` would write to.
+        let scratch = Staging::of(&self.files[0]).or_else(|_| super::temp_folder())?;
+        let (files, size, kind) = if is_election || self.drafting.by.has_kind_or_rule() {
             let mut stages = self.stages.take().unwrap_or_default();
-            let done = self.certify(&scratch.join("result"), counts)?;
-            // A fresh copy is not kept in memory, and the bare operations are to find it there.
-            done.0.iter().try_for_each(|file| read_and_add(file, self.threads).map(drop))?;
+            let output = self.certify(&scratch.join("result"), record)?;
+            // A fresh copy is not in the page cache, so read it once before timing the baselines.
+            output.0.iter().try_for_each(|file| read_and_add(file, self.threads).map(drop))?;
             if !is_election {
                 let election = self.drafting.election(&self.files).option("provisional", true);
-                stages.without_digest.time(counts, || election.plan(Purpose::Result, Digests::Unseen))?;
-                stages.with_digest.time(counts, || election.count())?;
-                stages.run_bare(&done.0, &scratch.join("copies"), counts)?;
+                stages.without_digest.time(record, || election.plan(Purpose::Result, Digests::Unseen))?;
+                stages.with_digest.time(record, || election.count())?;
+                stages.run_baselines(&output.0, &scratch.join("copies"), record)?;
                 self.stages = Some(stages);
             }
-            done
+            output
         } else {
-            self.tally(counts)?
+            self.tally(record)?
         };
-        self.read.of(counts, || {
+        self.read.measure(record, || {
             files.iter().try_for_each(|file| read_and_add(file, self.threads).map(std::hint::black_box).map(drop))
         })?;
         let bytes = files.iter().map(|file| Ok(file.metadata()?.len())).sum::<io::Result<u64>>()?;
-        self.done = Some((Size { bytes, ..size }, end));
+        self.completed = Some((InputSize { bytes, ..size }, kind));
         Ok(())
     }
 
-    fn tally(&mut self, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
-        let plan =
-            self.import.of(counts, || self.drafting.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?.plan;
-        let size = Size::of(&plan.count?, plan.is_closed.is_some());
-        Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, End::Sums))
+    fn tally(&mut self, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
+        let plan = self
+            .import
+            .measure(record, || self.drafting.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?
+            .plan;
+        let size = InputSize::new(&plan.count?, plan.is_closed.is_some());
+        Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, JobOutput::Sums))
     }
 
-    fn certify(&mut self, out: &Path, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
-        let (counted, folder) = self.import.of(counts, || {
+    fn certify(&mut self, out: &Path, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
+        let (counted, folder) = self.import.measure(record, || {
             let election = self.drafting.election(&self.files).option("provisional", true);
             let counted = election.count_to_write(Some(out))?;
             let folder = counted.keep_undecided(out)?;
@@ -105,19 +110,19 @@ impl Job {
             (&counted.decided, counted.drafted().is_some_and(|planned| planned.plan.are_ballots()));
         let is_provisional = !decided.certification(false)?.can_be_certified();
         let certification = decided.certification(is_provisional)?;
-        let documents = self.report.of(counts, || Documents::sharing(&certification, Some(decided.clone())))?;
-        self.write.of(counts, || documents.write(out))?;
+        let documents = self.report.measure(record, || Documents::sharing(&certification, Some(decided.clone())))?;
+        self.write.measure(record, || documents.write(out))?;
         let files = decided.loaded.sources.iter().map(|source| folder.join(&source.path)).collect();
         Ok((
             files,
-            Size::of(&decided.loaded, are_ballots),
-            if is_provisional { End::Provisional } else { End::Certified },
+            InputSize::new(&decided.loaded, are_ballots),
+            if is_provisional { JobOutput::Provisional } else { JobOutput::Certified },
         ))
     }
 
-    /// Each part of the job with its name in JSON and its words.
-    fn parts(&self, end: End) -> Vec<(&'static str, &'static str, &Rounds)> {
-        if end == End::Sums {
+    /// Returns the JSON name, description and timings of each part of the job.
+    fn parts(&self, kind: JobOutput) -> Vec<(&'static str, &'static str, &Timings)> {
+        if kind == JobOutput::Sums {
             return vec![("import", "finding the columns, checking and counting every row", &self.import)];
         }
         vec![
@@ -127,9 +132,9 @@ impl Job {
         ]
     }
 
-    /// The nanoseconds and the bytes of memory of all parts.
-    fn whole(&self, end: End) -> (u128, Option<u64>) {
-        let parts = self.parts(end);
+    /// Returns the total nanoseconds and the peak memory in bytes across all parts.
+    fn totals(&self, kind: JobOutput) -> (u128, Option<u64>) {
+        let parts = self.parts(kind);
         (
             parts.iter().map(|(.., rounds)| rounds.median()).sum(),
             parts.iter().filter_map(|(.., rounds)| rounds.memory()).max(),
@@ -137,64 +142,68 @@ impl Job {
     }
 
     pub(super) fn bytes(&self) -> u64 {
-        self.done.as_ref().map_or(0, |(size, _)| size.bytes)
+        self.completed.as_ref().map_or(0, |(size, _)| size.bytes)
     }
 
     pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
-        let Some((size, end)) = &self.done else {
-            return writeln!(out, "These ballots make no election that could be decided.");
+        let Some((size, kind)) = &self.completed else {
+            return writeln!(out, "No election can be decided from these ballots.");
         };
-        let (all, memory) = self.whole(*end);
-        let goal = match end {
-            End::Sums => "the sums",
-            End::Provisional => "provisional result",
-            End::Certified => "certified result",
+        let (total, memory) = self.totals(*kind);
+        let goal = match kind {
+            JobOutput::Sums => "the sums",
+            JobOutput::Provisional => "provisional result",
+            JobOutput::Certified => "certified result",
         };
-        let used = memory.map(|bytes| format!(", {} MiB", bytes >> 20)).unwrap_or_default();
-        writeln!(out, "{}, from file to {goal}: {} seconds{used}.", size.in_words(), seconds(all))?;
-        for (_, words, rounds) in self.parts(*end) {
-            writeln!(out, "{:>10} s  {words}", seconds(rounds.median()))?;
+        let memory_note = memory.map(|bytes| format!(", {} MiB", bytes >> 20)).unwrap_or_default();
+        writeln!(out, "{}, from file to {goal}: {} seconds{memory_note}.", size.describe(), format_seconds(total))?;
+        for (_, description, rounds) in self.parts(*kind) {
+            writeln!(out, "{:>10} s  {description}", format_seconds(rounds.median()))?;
         }
-        let (read, rate) = (self.read.median(), u128::from(size.rows) * 1_000_000_000 / all.max(1));
+        let (read, rate) = (self.read.median(), u128::from(size.rows) * 1_000_000_000 / total.max(1));
         let rate = if rate < 1_000_000 {
             numbers::whole(rate, Language::English)
         } else {
-            format!("{} million", quotient(rate, 1_000_000))
+            format!("{} million", format_quotient(rate, 1_000_000))
         };
         let threads = if self.threads == 1 { "1 thread".to_owned() } else { format!("{} threads", self.threads) };
         writeln!(out, "That is {rate} {} a second, on {threads}.", size.unit())?;
         if memory.is_none() {
             writeln!(out, "Memory is not measured: Saylau reads it from /proc of Linux, and cannot do so here.")?;
         }
-        let megabytes = quotient(u128::from(size.bytes), 1_000_000);
-        writeln!(out, "Only reading the {megabytes} MB takes {} seconds: no count can be faster.", seconds(read))?;
+        let megabytes = format_quotient(u128::from(size.bytes), 1_000_000);
+        writeln!(
+            out,
+            "Only reading the {megabytes} MB takes {} seconds: no count can be faster.",
+            format_seconds(read)
+        )?;
         self.stages.iter().try_for_each(|stages| stages.print(&self.import, &self.read, out))
     }
 
     pub(super) fn json(&self) -> Option<Value> {
-        let (size, end) = self.done.as_ref()?;
-        let (all, memory) = self.whole(*end);
-        let parts: Vec<Value> = self.parts(*end).iter().map(|(name, _, rounds)| rounds.json(name)).collect();
+        let (size, kind) = self.completed.as_ref()?;
+        let (total, memory) = self.totals(*kind);
+        let parts: Vec<Value> = self.parts(*kind).iter().map(|(name, _, rounds)| rounds.json(name)).collect();
         Some(json!({
-            "ends_with": match end {
-                End::Sums => "sums",
-                End::Provisional => "provisional",
-                End::Certified => "certified",
+            "ends_with": match kind {
+                JobOutput::Sums => "sums",
+                JobOutput::Provisional => "provisional",
+                JobOutput::Certified => "certified",
             },
             "rows": size.rows,
             "stations": size.stations,
             "constituencies": size.constituencies,
-            "nanoseconds": whole(all),
+            "nanoseconds": saturating_u64(total),
             "memory_bytes": memory,
-            "read_nanoseconds": whole(self.read.median()),
+            "read_nanoseconds": saturating_u64(self.read.median()),
             "parts": parts,
             "import": self.stages.as_ref().map(|stages| stages.json(&self.import, &self.read)).unwrap_or_default(),
         }))
     }
 }
 
-impl Size {
-    fn of(loaded: &Loaded, are_ballots: bool) -> Self {
+impl InputSize {
+    fn new(loaded: &Loaded, are_ballots: bool) -> Self {
         let contests = loaded.election.contests.iter();
         Self {
             rows: loaded.sources.iter().map(|source| source.rows_read).sum(),
@@ -209,7 +218,7 @@ impl Size {
         if self.are_ballots { "ballots" } else { "rows" }
     }
 
-    fn in_words(&self) -> String {
+    fn describe(&self) -> String {
         let number = |number: u64| Phrases::of(Language::English).number(number);
         let rows = format!("{} {}", number(self.rows), self.unit());
         match (self.constituencies as u64, self.stations as u64) {

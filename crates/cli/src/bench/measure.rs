@@ -1,39 +1,39 @@
-//! Times of several rounds, and the memory that the process uses.
+//! Measures time and peak memory over several rounds.
 
 use std::fs;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-/// The rounds of something that is timed.
+/// The measurements of one operation over several rounds.
 #[derive(Default)]
-pub(super) struct Rounds {
+pub(super) struct Timings {
     times: Vec<Duration>,
-    /// The highest memory in bytes, where the system tells it.
+    /// The peak memory in bytes, if the system reports it.
     memory: Option<u64>,
 }
 
-impl Rounds {
-    /// Does some work, and keeps its figures if the round `counts`.
-    pub(super) fn of<T, E>(&mut self, counts: bool, work: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
-        // Linux starts over with the highest memory when it is told so.
-        let is_told = fs::write("/proc/self/clear_refs", "5").is_ok();
-        let done = self.time(counts, work)?;
-        if counts {
-            self.memory = self.memory.max(is_told.then(highest_memory).flatten());
+impl Timings {
+    /// Runs `work` and, if `record` is `true`, records its time and peak memory.
+    pub(super) fn measure<T, E>(&mut self, record: bool, work: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
+        // Writing 5 to `clear_refs` makes Linux reset the peak resident set size.
+        let was_reset = fs::write("/proc/self/clear_refs", "5").is_ok();
+        let output = self.time(record, work)?;
+        if record {
+            self.memory = self.memory.max(was_reset.then(peak_memory).flatten());
         }
-        Ok(done)
+        Ok(output)
     }
 
-    /// The same without the memory, so that the work may be a part of other work.
-    pub(super) fn time<T, E>(&mut self, counts: bool, work: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
+    /// Like [`Self::measure`], but leaves the peak memory alone, so it can be nested in another measurement.
+    pub(super) fn time<T, E>(&mut self, record: bool, work: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
         let start = Instant::now();
-        let done = work()?;
-        self.times.extend(counts.then(|| start.elapsed()));
-        Ok(done)
+        let output = work()?;
+        self.times.extend(record.then(|| start.elapsed()));
+        Ok(output)
     }
 
-    /// The nanoseconds of the median round.
+    /// Returns the median time in nanoseconds.
     pub(super) fn median(&self) -> u128 {
         let mut times = self.times.clone();
         times.sort_unstable();
@@ -45,28 +45,28 @@ impl Rounds {
     }
 
     pub(super) fn json(&self, stage: &str) -> Value {
-        let rounds: Vec<u64> = self.times.iter().map(|time| whole(time.as_nanos())).collect();
-        json!({ "stage": stage, "nanoseconds": whole(self.median()), "rounds": rounds, "memory_bytes": self.memory })
+        let rounds: Vec<u64> = self.times.iter().map(|time| saturating_u64(time.as_nanos())).collect();
+        json!({ "stage": stage, "nanoseconds": saturating_u64(self.median()), "rounds": rounds, "memory_bytes": self.memory })
     }
 }
 
-pub(super) fn whole(nanoseconds: u128) -> u64 {
+pub(super) fn saturating_u64(nanoseconds: u128) -> u64 {
     u64::try_from(nanoseconds).unwrap_or(u64::MAX)
 }
 
-fn highest_memory() -> Option<u64> {
+fn peak_memory() -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
     Some(line.trim().strip_suffix("kB")?.trim().parse::<u64>().ok()? * 1024)
 }
 
-pub(super) fn seconds(nanoseconds: u128) -> String {
+pub(super) fn format_seconds(nanoseconds: u128) -> String {
     format!("{}.{:03}", nanoseconds / 1_000_000_000, nanoseconds / 1_000_000 % 1000)
 }
 
-/// A quotient with two decimals.
-pub(super) fn quotient(part: u128, whole: u128) -> String {
-    let hundredths = (part * 100 + whole / 2) / whole.max(1);
+/// Formats a quotient, rounded to two decimal places.
+pub(super) fn format_quotient(dividend: u128, divisor: u128) -> String {
+    let hundredths = (dividend * 100 + divisor / 2) / divisor.max(1);
     format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }
 
@@ -75,9 +75,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quotients_are_rounded_to_two_decimals() {
-        assert_eq!(quotient(1, 3), "0.33");
-        assert_eq!(quotient(2, 3), "0.67");
-        assert_eq!(quotient(300, 2), "150.00");
+    fn rounds_quotient_to_two_decimals() {
+        assert_eq!(format_quotient(1, 3), "0.33");
+        assert_eq!(format_quotient(2, 3), "0.67");
+        assert_eq!(format_quotient(300, 2), "150.00");
     }
 }

@@ -1,4 +1,4 @@
-//! The scanner by itself, told beforehand what the columns and the names are: what each of its checks costs.
+//! Times the scanner alone, with columns and names known in advance, to show the cost of each check.
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -9,14 +9,14 @@ use saylau_rehearsal::sample::Sample;
 use saylau_tally::message::Message;
 use serde_json::Value;
 
-use super::measure::{Rounds, quotient, seconds};
+use super::measure::{Timings, format_quotient, format_seconds};
 use crate::exit::Failure;
 
 struct Stage {
     name: &'static str,
-    /// The plan to count with; none only reads.
+    /// The plan to count with, or `None` to only read the file.
     plan: Option<Plan>,
-    rounds: Rounds,
+    rounds: Timings,
 }
 
 pub(super) struct Stages {
@@ -27,18 +27,18 @@ pub(super) struct Stages {
 }
 
 impl Stages {
-    /// The `reference` is the `csv` crate.
+    /// Creates the stages. If `reference` is `true`, adds a stage that uses the `csv` crate.
     pub(super) fn new(sample: Sample, file: &Path, threads: usize, reference: bool) -> Self {
         let stage = |name, numbered, digest, scanner| {
             let settings = Settings { threads, digest, scanner, ..Settings::default() };
             Some(Stage {
                 name,
                 plan: Some(Plan { settings, ..sample.plan(numbered, true) }),
-                rounds: Rounds::default(),
+                rounds: Timings::default(),
             })
         };
         let all = [
-            Some(Stage { name: "read", plan: None, rounds: Rounds::default() }),
+            Some(Stage { name: "read", plan: None, rounds: Timings::default() }),
             stage("count", false, false, Scanner::Fastest),
             stage("count, numbers", true, false, Scanner::Fastest).filter(|_| sample.wide),
             stage("count, digest", false, true, Scanner::Fastest),
@@ -49,11 +49,11 @@ impl Stages {
         Self { sample, file: file.to_owned(), threads, all: all.into_iter().flatten().collect() }
     }
 
-    /// Runs every stage once, so that a machine that is busy for a while is busy for all of them.
-    pub(super) fn run(&mut self, counts: bool) -> Result<(), Failure> {
+    /// Runs every stage once. Interleaving the stages spreads temporary system load across all of them.
+    pub(super) fn run(&mut self, record: bool) -> Result<(), Failure> {
         for Stage { plan, rounds, .. } in &mut self.all {
-            rounds.of(counts, || match plan {
-                Some(plan) => check(&self.sample, plan, &self.file),
+            rounds.measure(record, || match plan {
+                Some(plan) => count_and_check(&self.sample, plan, &self.file),
                 None => Ok(read_and_add(&self.file, self.threads).map(std::hint::black_box).map(drop)?),
             })?;
         }
@@ -62,19 +62,20 @@ impl Stages {
 
     pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
         let bytes = self.file.metadata()?.len();
-        writeln!(out, "\nThe scanner alone, told what the columns and the names are:")?;
+        writeln!(out, "\nThe scanner alone, with columns and names known in advance:")?;
         writeln!(
             out,
             "{:<24}{:>10}{:>18}{:>8}{:>10}{:>8}",
             "stage", "seconds", "million rows/s", "GB/s", "x read", "MiB"
         )?;
-        let reading = self.all.first().map_or(0, |stage| stage.rounds.median());
+        let read_time = self.all.first().map_or(0, |stage| stage.rounds.median());
         for Stage { name, rounds, .. } in &self.all {
             let nanoseconds = rounds.median();
-            let rows = quotient(u128::from(self.sample.ballots) * 1000, nanoseconds);
-            let (rate, times) = (quotient(u128::from(bytes), nanoseconds), quotient(nanoseconds, reading));
+            let rows = format_quotient(u128::from(self.sample.ballots) * 1000, nanoseconds);
+            let (rate, ratio) =
+                (format_quotient(u128::from(bytes), nanoseconds), format_quotient(nanoseconds, read_time));
             let memory = rounds.memory().map_or_else(|| "-".to_owned(), |bytes| (bytes >> 20).to_string());
-            writeln!(out, "{name:<24}{:>10}{rows:>18}{rate:>8}{times:>10}{memory:>8}", seconds(nanoseconds))?;
+            writeln!(out, "{name:<24}{:>10}{rows:>18}{rate:>8}{ratio:>10}{memory:>8}", format_seconds(nanoseconds))?;
         }
         Ok(())
     }
@@ -84,16 +85,16 @@ impl Stages {
     }
 }
 
-/// Counts the file and makes sure that every ballot of it was counted.
-fn check(sample: &Sample, plan: &Plan, file: &Path) -> Result<(), Failure> {
+/// Counts the file and checks that no ballot was missed.
+fn count_and_check(sample: &Sample, plan: &Plan, file: &Path) -> Result<(), Failure> {
     let input = Input { name: "ballots.csv".to_owned(), content: Content::File(file.to_owned()) };
     let tallied = count(vec![input], plan, &|_| {})?;
     let counted: u64 = tallied.sources.iter().map(|source| source.rows_counted).sum();
     if counted == sample.ballots {
         Ok(())
     } else {
-        let why = format!("counted {counted} of {} ballots: this is a fault of the program", sample.ballots);
-        Err(Message::same(why).into())
+        let message = format!("counted {counted} of {} ballots: this is a bug", sample.ballots);
+        Err(Message::same(message).into())
     }
 }
 
@@ -104,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reading_reads_every_byte_whatever_the_threads() {
+    fn reads_with_any_thread_count() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("file");
         fs::write(&file, vec![7; 1000]).unwrap();

@@ -1,4 +1,5 @@
-//! A file that a command writes replaces only an earlier one of its kind, so that a mistyped name costs nobody their ballots.
+//! Overwrite protection. A command only replaces an earlier file of the same kind, so that a mistyped name cannot
+//! destroy ballots.
 
 use std::fs::File;
 use std::io::Read;
@@ -12,42 +13,42 @@ use saylau_job::paths::cannot;
 
 /// A kind of file that this program writes.
 #[derive(Clone, Copy)]
-pub(crate) enum OwnOutput {
+pub(crate) enum OutputKind {
     Calendar,
-    MadeUpBallots,
+    GeneratedBallots,
     Page,
     Proof,
     Protocol,
 }
 
-/// So much of a file tells its kind. A PDF names its maker at its end.
-const ENOUGH: u64 = 32 << 20;
+/// The maximum number of bytes read to identify a file. It is large because a PDF names its producer at the end.
+const MAX_SNIFF_BYTES: u64 = 32 << 20;
 
-impl OwnOutput {
-    /// Refuses where `path` is a file with anything else in it.
-    pub(crate) fn may_replace(self, path: &Path) -> Result<(), Failure> {
-        if !path.metadata().is_ok_and(|there| there.is_file() && there.len() > 0) {
+impl OutputKind {
+    /// Returns an error if `path` is a non-empty file of any other kind.
+    pub(crate) fn check_overwrite(self, path: &Path) -> Result<(), Failure> {
+        if !path.metadata().is_ok_and(|metadata| metadata.is_file() && metadata.len() > 0) {
             return Ok(());
         }
         let mut bytes = Vec::new();
         File::open(path)
-            .and_then(|file| file.take(ENOUGH).read_to_end(&mut bytes))
+            .and_then(|file| file.take(MAX_SNIFF_BYTES).read_to_end(&mut bytes))
             .map_err(|error| cannot(&say!("read"), path, &error))?;
-        if self.is(&String::from_utf8_lossy(&bytes)) {
+        if self.matches(&String::from_utf8_lossy(&bytes)) {
             return Ok(());
         }
         Err(say!(
-            "{} exists already and was not written by this command; name another file, or move that one away",
+            "{} already exists and was not written by this command; choose another file, or move the existing one",
             path.display()
         )
         .into())
     }
 
-    fn is(self, text: &str) -> bool {
-        let is_page_with = |mark: &str| text.starts_with("<!doctype html>\n<html lang=") && text.contains(mark);
+    fn matches(self, text: &str) -> bool {
+        let is_page_with = |marker: &str| text.starts_with("<!doctype html>\n<html lang=") && text.contains(marker);
         match self {
             Self::Calendar => text.contains("PRODID:-//Saylau//"),
-            Self::MadeUpBallots => are_made_up(text),
+            Self::GeneratedBallots => is_generated_ballots(text),
             Self::Page => is_page_with("content=\"default-src &#39;none&#39;; style-src &#39;sha256-"),
             Self::Proof => text.starts_with('{') && text.contains("\"saylau-proof-"),
             Self::Protocol => {
@@ -58,12 +59,12 @@ impl OwnOutput {
     }
 }
 
-/// Whether the first rows have the stations and the choices that `bench` makes up.
-fn are_made_up(text: &str) -> bool {
+/// Returns `true` if the first rows have the stations and choices that `bench` generates.
+fn is_generated_ballots(text: &str) -> bool {
     let plan = Sample::default().plan(false, false);
     let papers = plan.contests.iter().flat_map(|contest| &contest.ballots);
     let choices: Vec<&str> = papers.flat_map(|paper| &paper.spellings).map(|(choice, _)| choice.as_str()).collect();
-    let is_station = |cell: &str| cell.replace(|letter: char| letter.is_ascii_digit(), "0") == "00-0000";
+    let is_station = |cell: &str| cell.replace(|character: char| character.is_ascii_digit(), "0") == "00-0000";
     let is_row = |line: &str| {
         let mut cells = line.split(',').map(|cell| cell.trim_matches('"'));
         let choice = cells.next_back().and_then(|cell| cell.split(" candidate ").next());

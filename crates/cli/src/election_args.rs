@@ -1,0 +1,219 @@
+//! Options that turn input files into an election, shared by `tally`, `init` and `certify`.
+
+use std::fmt::Display;
+use std::path::PathBuf;
+
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use jiff::civil::Date;
+use saylau_inspect::{DraftKind, DraftRule};
+use saylau_job::{Election, Input};
+
+use crate::arguments::{parse_date, parse_positive};
+use crate::ballots::BallotArgs;
+use crate::decisions::DecisionArgs;
+use crate::inspect::{ColumnArgs, InputArgs};
+use crate::limits::max_bytes;
+use crate::progress::Progress;
+use crate::ranked::RankedArgs;
+
+/// Options that describe an election and its input files.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct ElectionArgs {
+    #[command(flatten)]
+    pub(crate) by: RuleArgs,
+    /// The voting date, such as 2004-09-19
+    // A question may suggest appending another date or kind to the same command, so the last value wins.
+    #[arg(long, value_parser = parse_date, overrides_with = "date")]
+    pub(crate) date: Option<Date>,
+    /// Use this edition of the law instead of the one then in force: 1998 has the 7% threshold and the Senate
+    #[arg(long, value_name = "EDITION")]
+    pub(crate) law: Option<String>,
+    /// The election's identifier; defaults to its kind and date, or the first file's name
+    #[arg(long)]
+    pub(crate) id: Option<String>,
+    /// The election's title; defaults to its kind
+    #[arg(long)]
+    pub(crate) title: Option<String>,
+    #[command(flatten)]
+    pub(crate) told: ColumnArgs,
+    /// Count only the rows with this value in a column, such as status=cast; may be repeated
+    #[arg(long, value_name = "COLUMN=VALUE", value_parser = parse_filter, allow_hyphen_values = true)]
+    only: Vec<String>,
+    /// Skip the rows with this value in a column, such as mode=test; the result reports their number
+    #[arg(long, value_name = "COLUMN=VALUE", value_parser = parse_filter, allow_hyphen_values = true)]
+    skip: Vec<String>,
+    /// Disable guessing: every column needs a documented header or a --column, and --candidates must give the ballot
+    /// paper. Unexplained input is an error
+    #[arg(long)]
+    strict: bool,
+    #[command(flatten)]
+    pub(crate) opening: InputArgs,
+    /// A description of the files: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading", "only", "skip", "strict", "BallotArgs"])]
+    pub(crate) profile: Option<String>,
+    /// Choose one of the readings listed in a question, by number
+    #[arg(long, value_name = "N")]
+    pub(crate) reading: Option<usize>,
+    #[command(flatten)]
+    pub(crate) ballots: BallotArgs,
+    #[command(flatten)]
+    pub(crate) ranked: RankedArgs,
+    #[command(flatten)]
+    pub(crate) decisions: DecisionArgs,
+}
+
+fn parse_filter(text: &str) -> Result<String, &'static str> {
+    let pair = text.split_once('=').filter(|(column, _)| !column.trim().is_empty());
+    pair.map(|_| text.to_owned()).ok_or("write the column and the value with = between them, such as status=cancelled")
+}
+
+/// Options that select the law or voting rule.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct RuleArgs {
+    /// The kind of election in Kazakhstan; `custom` uses --rule
+    #[arg(long, value_parser = enum_parser(DraftKind::ALL, DraftKind::name, |_| None), default_value = "custom", overrides_with = "kind")]
+    pub(crate) kind: DraftKind,
+    /// The voting rule, for an election outside the law of Kazakhstan
+    #[arg(long, value_parser = crate::rules::rule_parser())]
+    pub(crate) rule: Option<DraftRule>,
+    /// The number of seats per contest, unless given in its title. Lists may instead have a `seats` column next to
+    /// `constituency`
+    #[arg(long, value_name = "N", value_parser = parse_positive)]
+    pub(crate) seats: Option<u64>,
+    /// The required share: `7` for at least 7 per cent, `>50` for more than half, `>2/3`. `--bar` is an alias
+    #[arg(long = "threshold", alias = "bar", value_name = "SHARE")]
+    pub(crate) bar: Option<String>,
+    /// Where the list threshold is applied; defaults to each constituency
+    #[arg(long, value_parser = ["constituency", "nation"])]
+    pub(crate) threshold_in: Option<String>,
+    /// Another threshold for one list, such as `Unity=8`; 0 exempts it. Repeatable
+    #[arg(long, value_name = "NAME=SHARE")]
+    pub(crate) list_threshold: Vec<String>,
+    /// The label of valid votes for unnamed lists or candidates. They count towards the base but win no seat
+    #[arg(long, value_name = "NAME")]
+    pub(crate) others: Vec<String>,
+    /// The share of --voters who must cast a ballot, valid or not, in each round of a --rule: `>50`, `2/3`
+    #[arg(long, value_name = "SHARE")]
+    pub(crate) quorum: Option<String>,
+    /// Whether shares under --rule are of all ballots or of valid votes (the default). The law of 1998 uses all ballots
+    #[arg(long, value_parser = ["ballots", "valid"])]
+    pub(crate) base: Option<String>,
+    /// How seats are allocated among lists; for stv, scotland or portland
+    #[arg(long, value_parser = ["largest-remainders", "d-hondt", "sainte-lague", "scotland", "portland"])]
+    pub(crate) method: Option<String>,
+}
+
+impl RuleArgs {
+    /// Returns `true` if a kind or a rule was given.
+    pub(crate) fn has_kind_or_rule(&self) -> bool {
+        self.kind != DraftKind::Custom || self.rule.is_some()
+    }
+}
+
+/// Returns a parser that accepts the `name` of any value in `all`.
+pub(crate) fn enum_parser<T: Copy + Send + Sync + 'static>(
+    all: &'static [T],
+    name: fn(T) -> &'static str,
+    help: fn(T) -> Option<&'static str>,
+) -> impl TypedValueParser<Value = T> {
+    let value = |item: &T| {
+        let value = PossibleValue::new(name(*item));
+        match help(*item) {
+            Some(text) => value.help(text),
+            None => value,
+        }
+    };
+    let find = move |input: String| all.iter().copied().find(|item| name(*item) == input).ok_or("unknown value");
+    PossibleValuesParser::new(all.iter().map(value)).try_map(find)
+}
+
+/// Returns a one-line description of a rule.
+pub(crate) fn rule_description(rule: DraftRule) -> Option<&'static str> {
+    Some(match rule {
+        DraftRule::PartyList => "Party lists share the seats",
+        DraftRule::Majority => "More than half of the votes win; otherwise there is a runoff",
+        DraftRule::Plurality => "The most votes win",
+        DraftRule::Question => "Yes or no",
+        DraftRule::InstantRunoff => "Ranked ballots fill one seat",
+        DraftRule::Stv => "Ranked ballots fill several seats",
+        _ => return None,
+    })
+}
+
+/// Builder methods that set an election option once per value, which may be zero times.
+pub(crate) trait WithOptions {
+    fn with(self, name: &str, values: impl IntoIterator<Item = impl Display>) -> Election;
+
+    fn with_files(
+        self,
+        add: fn(Election, Input) -> Election,
+        paths: impl IntoIterator<Item = impl Into<PathBuf>>,
+    ) -> Election;
+}
+
+impl WithOptions for Election {
+    fn with(self, name: &str, values: impl IntoIterator<Item = impl Display>) -> Election {
+        values.into_iter().fold(self, |election, value| election.option(name, value))
+    }
+
+    fn with_files(
+        self,
+        add: fn(Election, Input) -> Election,
+        paths: impl IntoIterator<Item = impl Into<PathBuf>>,
+    ) -> Election {
+        paths.into_iter().map(Input::path).fold(self, add)
+    }
+}
+
+/// Creates an election from `files` and the options that control how they are read.
+pub(crate) fn election_from_files(
+    files: &[PathBuf],
+    columns: &ColumnArgs,
+    input: &InputArgs,
+    profile: Option<&str>,
+    reading: Option<usize>,
+) -> Election {
+    Election::default()
+        .with_files(Election::ballots, files)
+        .with("contest", &columns.contest)
+        .with("column", &columns.columns)
+        .with("votes-each", columns.votes_each)
+        .with("encoding", &input.encoding)
+        .with("member", &input.member)
+        .with("sheet", &input.sheet)
+        .with("profile", profile)
+        .with("reading", reading)
+        .with("max-bytes", max_bytes())
+}
+
+impl ElectionArgs {
+    /// Builds the library's [`Election`] from `files` and these options.
+    pub(crate) fn election(&self, files: &[PathBuf]) -> Election {
+        let RuleArgs { kind, rule, seats, bar, threshold_in, list_threshold, others, quorum, base, method } = &self.by;
+        let election = election_from_files(files, &self.told, &self.opening, self.profile.as_deref(), self.reading)
+            .option("kind", kind.name())
+            .with("rule", rule.map(DraftRule::name))
+            .with("seats", seats)
+            .with("threshold", bar)
+            .with("base", base)
+            .with("method", method)
+            .with("threshold-in", threshold_in)
+            .with("list-threshold", list_threshold)
+            .with("others", others)
+            .with("quorum", quorum)
+            .with("law", &self.law)
+            .with("date", self.date)
+            .with("id", &self.id)
+            .with("title", &self.title)
+            .with("only", &self.only)
+            .with("skip", &self.skip)
+            .option("strict", self.strict);
+        self.decisions.add_to(self.ranked.add_to(self.ballots.add_to(election)))
+    }
+
+    /// Runs `work` on the election built from `files`, showing a progress bar until it returns.
+    pub(crate) fn with_progress<T>(&self, files: &[PathBuf], work: impl FnOnce(Election) -> T) -> T {
+        let progress = Progress::from_paths(&self.ballots.with_second_round(files));
+        work(self.election(files).progress(move |bytes| progress.advance(bytes)))
+    }
+}
