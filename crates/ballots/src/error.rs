@@ -1,10 +1,10 @@
-//! Why a count could not be made at all. A row that cannot be counted is no error: it is set aside.
+//! Errors that abort a count. A row that cannot be counted is set aside and is not an error.
 
 use std::io;
 
 use saylau_tally::message::ToMessage;
 
-/// Why a count could not be made.
+/// An error that aborts a count.
 #[derive(Debug, ToMessage, thiserror::Error)]
 #[non_exhaustive]
 pub enum Error {
@@ -13,50 +13,52 @@ pub enum Error {
     Read {
         /// The name of the input.
         input: String,
-        /// What the system says.
+        /// The underlying I/O error.
         source: io::Error,
     },
-    /// A temporary file could not be made, written or read.
+    /// A temporary file could not be created, written or read.
     #[error("cannot use a temporary file: {0}")]
     Scratch(#[source] io::Error),
-    /// The plan contradicts itself; the text says how.
+    /// The plan is inconsistent. The string describes the problem.
     #[error("{0}")]
     Plan(String),
-    /// A row is longer than any row of ballots: a quote is opened and not closed.
-    #[error("`{input}` line {line}: a row is longer than {limit} bytes; expected a quote that is opened to be closed")]
+    /// A row exceeds the length limit, usually because of an unclosed quote.
+    #[error("`{input}` line {line}: a row is longer than {limit} bytes; check for an unclosed quote")]
     RowTooLong {
         /// The name of the input.
         input: String,
         /// The line the row starts on.
         line: u64,
-        /// The longest row that is read, in bytes.
+        /// The maximum length of a row in bytes.
         limit: usize,
     },
-    /// The rows name more stations than a count without a register can hold.
-    #[error("the files name more than {limit} stations; give a register of stations, or check the station column")]
+    /// The inputs contain too many stations to count without a register.
+    #[error(
+        "the files contain more than {limit} stations; provide a register of stations, or check the station column"
+    )]
     TooManyStations {
-        /// The largest number of stations.
+        /// The maximum number of stations.
         limit: usize,
     },
-    /// The rows fall into more groups than ballots do.
-    #[error("the rows say more than {limit} different things; a column that is read differs in nearly every row")]
+    /// The inputs contain too many distinct rows to group.
+    #[error("there are more than {limit} distinct rows; one of the columns being read differs in nearly every row")]
     TooManyGroups {
-        /// The largest number of groups.
+        /// The maximum number of groups.
         limit: usize,
     },
-    /// More rows would have to be looked at one by one than may be held.
-    #[error("too many rows have a repeated number or cannot be counted to list them all; the first are in `{input}`")]
+    /// The rows that must be examined individually exceed the memory limit.
+    #[error("too many rows with duplicate numbers or errors to list them all; the first are in `{input}`")]
     TooManyPicked {
-        /// The name of the first input that has one.
+        /// The name of the first input that contains such a row.
         input: String,
     },
-    /// An input changed while it was read.
-    #[error("`{input}` changed while it was counted; count it again when nobody writes to it")]
+    /// An input changed while it was being read.
+    #[error("`{input}` changed while it was being counted; try again when it is no longer being written to")]
     Changed {
         /// The name of the input.
         input: String,
     },
-    /// A figure is larger than 64 bits hold.
+    /// A count overflowed 64 bits.
     #[error("a count is larger than {}", u64::MAX)]
     Overflow,
 }

@@ -1,6 +1,6 @@
-//! Ballot numbers that do not count up, such as UUIDs: eight bytes of a hash for each, however long it is.
+//! Duplicate detection for non-sequential ballot numbers, such as UUIDs, using an eight-byte hash per number.
 //!
-//! A hash that comes twice decides nothing. It only says which numbers a second reading has to compare in full.
+//! Equal hashes do not prove a duplicate. They only select the numbers that the second pass compares in full.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, Write};
@@ -11,81 +11,82 @@ use super::names::{Key, seed};
 use super::plan::Settings;
 use super::scratch_file;
 
-/// The hashes are shared out by their last bits, so that each share is sorted within the cache.
-pub(super) const SHARES: usize = 64;
+/// The number of shards. Hashes are sharded by their low bits so that each shard can be sorted in cache.
+pub(super) const SHARD_COUNT: usize = 64;
 
-/// The hash of a number of a contest.
+/// Hashes a ballot number together with its contest.
 #[inline]
 pub(super) fn hash(contest: usize, number: &[u8]) -> u64 {
-    Key::of(number).hash(seed(contest as u64))
+    Key::new(number).hash(seed(contest as u64))
 }
 
-/// The share of a hash.
-#[expect(clippy::cast_possible_truncation, reason = "only the last bits are wanted")]
-pub(super) fn share_of(hash: u64) -> usize {
-    hash as usize % SHARES
+/// Returns the shard index of a hash.
+#[expect(clippy::cast_possible_truncation, reason = "only the low bits are used")]
+pub(super) fn shard_index(hash: u64) -> usize {
+    hash as usize % SHARD_COUNT
 }
 
 #[derive(Default)]
-struct Share {
-    held: Vec<u64>,
-    /// Those for which there was no room.
+struct Shard {
+    in_memory: Vec<u64>,
+    /// The hashes that did not fit in memory.
     spilled: Option<File>,
 }
 
-impl Share {
-    fn sorted(self) -> io::Result<Vec<u64>> {
-        let Self { mut held, spilled } = self;
+impl Shard {
+    fn into_sorted(self) -> io::Result<Vec<u64>> {
+        let Self { mut in_memory, spilled } = self;
         if let Some(mut file) = spilled {
             let mut bytes = Vec::new();
             file.rewind()?;
             file.read_to_end(&mut bytes)?;
-            held.extend(bytes.as_chunks().0.iter().copied().map(u64::from_le_bytes));
+            in_memory.extend(bytes.as_chunks().0.iter().copied().map(u64::from_le_bytes));
         }
-        held.sort_unstable();
-        Ok(held)
+        in_memory.sort_unstable();
+        Ok(in_memory)
     }
 }
 
-/// The hashes that all threads have met.
+/// The hashes recorded by all threads.
 pub(super) struct Hashes {
-    shares: Vec<Mutex<Share>>,
-    /// So many of a share stay in memory.
-    most: usize,
+    shards: Vec<Mutex<Shard>>,
+    /// The maximum number of hashes per shard to keep in memory.
+    max_in_memory: usize,
     settings: Settings,
 }
 
 impl Hashes {
-    /// None yet. Beyond `limit` bytes they go to temporary files.
+    /// Creates an empty set that spills to temporary files above `limit` bytes.
     pub(super) fn new(limit: usize, settings: &Settings) -> Self {
-        let shares = (0..SHARES).map(|_| Mutex::default()).collect();
-        Self { shares, most: limit / SHARES / size_of::<u64>(), settings: settings.clone() }
+        let shards = (0..SHARD_COUNT).map(|_| Mutex::default()).collect();
+        Self { shards, max_in_memory: limit / SHARD_COUNT / size_of::<u64>(), settings: settings.clone() }
     }
 
-    /// Moves hashes into their share.
-    pub(super) fn add(&self, share: usize, hashes: &mut Vec<u64>) -> Result<(), Error> {
-        let Share { held, spilled } = &mut *self.shares[share].lock().unwrap_or_else(PoisonError::into_inner);
-        held.append(hashes);
-        if held.len() <= self.most {
+    /// Moves `hashes` into the given shard.
+    pub(super) fn add(&self, shard: usize, hashes: &mut Vec<u64>) -> Result<(), Error> {
+        let Shard { in_memory, spilled } = &mut *self.shards[shard].lock().unwrap_or_else(PoisonError::into_inner);
+        in_memory.append(hashes);
+        if in_memory.len() <= self.max_in_memory {
             return Ok(());
         }
         let file = match spilled {
             Some(file) => file,
             None => spilled.insert(scratch_file(&self.settings)?),
         };
-        let bytes: Vec<u8> = held.drain(..).flat_map(u64::to_le_bytes).collect();
+        let bytes: Vec<u8> = in_memory.drain(..).flat_map(u64::to_le_bytes).collect();
         file.write_all(&bytes).map_err(Error::Scratch)
     }
 
-    /// Those that were added more than once, in their order.
-    pub(super) fn repeated(self) -> Result<Vec<u64>, Error> {
-        let mut repeated = Vec::new();
-        for share in self.shares {
-            let all = share.into_inner().unwrap_or_else(PoisonError::into_inner).sorted().map_err(Error::Scratch)?;
-            repeated.extend(all.chunk_by(u64::eq).filter(|same| same.len() > 1).map(|same| same[0]));
+    /// Returns the hashes that were added more than once, in ascending order.
+    pub(super) fn into_duplicates(self) -> Result<Vec<u64>, Error> {
+        let mut duplicates = Vec::new();
+        for shard in self.shards {
+            let all =
+                shard.into_inner().unwrap_or_else(PoisonError::into_inner).into_sorted().map_err(Error::Scratch)?;
+            duplicates.extend(all.chunk_by(u64::eq).filter(|same| same.len() > 1).map(|same| same[0]));
         }
-        repeated.sort_unstable();
-        Ok(repeated)
+        duplicates.sort_unstable();
+        Ok(duplicates)
     }
 }
 
@@ -94,13 +95,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hashes_met_again_are_found_in_memory_and_on_disk_alike() {
+    fn finds_duplicates_in_memory_and_on_disk() {
         for limit in [0, 8 * 1024, 64 * 1024 * 1024] {
             let hashes = Hashes::new(limit, &Settings::default());
             for hash in (0..5000).chain(100..110).chain([105]) {
-                hashes.add(share_of(hash), &mut vec![hash]).unwrap();
+                hashes.add(shard_index(hash), &mut vec![hash]).unwrap();
             }
-            assert_eq!(hashes.repeated().unwrap(), (100..110).collect::<Vec<_>>(), "limit {limit}");
+            assert_eq!(hashes.into_duplicates().unwrap(), (100..110).collect::<Vec<_>>(), "limit {limit}");
         }
     }
 }

@@ -1,6 +1,6 @@
-//! The fast, multi-threaded counter of CSV files with one ballot in each row. It adds up votes by contest and station,
-//! finds repeated ballot numbers, and lists each rejected row with its line and reason. Begin with [`count`] and its
-//! [`Plan`], which names the columns, stations, contests and spellings of each choice.
+//! A fast, multi-threaded counter for CSV files with one ballot per row. It adds up votes by contest and station, finds
+//! duplicate ballot numbers, and lists each rejected ("set aside") row with its line and reason. Start with [`count`]
+//! and its [`Plan`], which specifies the columns, stations, contests and spellings of each choice.
 //!
 //! This crate is internal to Saylau. Use `saylau-ingest`, `saylau-tally` and `saylau-report`, or `saylau`.
 //!
@@ -31,70 +31,76 @@
 //! # Ok::<(), saylau_ballots::Error>(())
 //! ```
 //!
-//! The result, [`Tallied`], also has the blank, invalid and overvoted ballots, and each input's digest and row counts.
+//! The result, [`Tallied`], also contains the blank, invalid and overvoted ballots, and each input's digest and row
+//! counts.
 //!
 //! # CSV syntax
 //!
-//! Rows are read as RFC 4180 and the `csv` crate read them. Quoted cells may hold delimiters, line ends and doubled
-//! quotes. A row ends in LF, CRLF, CR or the end of the file. Empty lines and a byte order mark are skipped. Names are
-//! compared byte by byte, so a spelling that is not UTF-8 matches none. A row is set aside at its first fault, checked
-//! in this order: quotes, number of cells, station, contest, choice, ballot number.
+//! Parsing follows RFC 4180 and the `csv` crate. Quoted cells may contain delimiters, line endings and doubled quotes.
+//! A row ends with LF, CRLF, CR or the end of the file. Empty lines and a byte order mark are skipped. Names are
+//! compared byte by byte, so a name that is not UTF-8 never matches. A row is rejected at its first error, checked in
+//! this order: quotes, number of cells, station, contest, choice, ballot number.
 //!
 //! # Ballot numbers
 //!
-//! A number counts once in each contest, over all inputs together: the first row by input and line counts. Only rows
-//! that are otherwise valid use up a number. Numbers are compared exactly: in a bitmap, or in full where two hashes
-//! collide.
+//! Each ballot number is counted once per contest across all inputs: the first row, by input and line, wins. Only rows
+//! that are otherwise valid use up a number. Duplicate detection is exact: numbers are recorded in a bitmap or hashed,
+//! and compared in full if their hashes are equal.
 //!
 //! # Memory
 //!
-//! Each thread holds a few blocks, and four bytes for each station, contest and option. Beside these come the names,
-//! the rows set aside up to [`Settings::set_aside_limit`], and the ballot numbers: see [`Settings::memory_limit`]. For
-//! unordered numbers, each thread takes 272 bytes more for every 65,536 of them that it gathers, 17 MiB at most.
+//! Each thread holds a few blocks, and four bytes for each station, contest and option. Memory is also needed for the
+//! names, the rejected rows (up to [`Settings::set_aside_limit`]) and the ballot numbers (see
+//! [`Settings::memory_limit`]). If the numbers are unordered, each thread uses an additional 272 bytes per range of
+//! 65,536 numbers that it buffers, up to 17 MiB.
 //!
 //! # Modules
 //!
-//! - `bytes` reads the inputs and `blocks` cuts them into whole rows. `schedule` and `pipeline` share out the work.
-//! - `scanner` finds line ends and separators with SIMD instructions.
-//! - `pattern` and `known_rows` count rows shaped like an earlier one, `rows` the other regular ones, `plain` the rest.
-//! - `reference` is the same count by the `csv` crate, against which all of this is tested.
-//! - `groups` counts equal rows without a plan, for files with unknown names or several choices in a row.
-//! - `lines` and `seen` lend the scanner and the duplicate check to the readers of cast vote records.
+//! - `source` reads the inputs and `blocks` splits them at row boundaries. `schedule` and `pipeline` distribute the
+//!   work.
+//! - `scanner` finds line endings and separators with SIMD instructions.
+//! - `pattern` and `pattern_cache` count rows with the same layout as an earlier row, `rows` counts other well-formed
+//!   rows, and `slow_path` handles the rest.
+//! - `reference` implements the same count with the `csv` crate. The fast engine is tested against it.
+//! - `groups` counts identical rows without a plan, for files with unknown names or several choices per row.
+//! - `lines` and `seen` expose the scanner and the duplicate check to the readers of cast vote records.
 
-mod aside;
+#![warn(clippy::missing_errors_doc)]
+
 mod bitmap;
 mod blocks;
-mod bytes;
+mod choice_cache;
 #[cfg(test)]
 mod differential;
+mod duplicates;
 mod error;
 #[doc(hidden)]
 pub mod groups;
 mod hashed;
-mod known_rows;
 mod layout;
 pub mod limit;
 #[doc(hidden)]
 pub mod lines;
-mod memo;
 mod names;
-mod numbering;
+mod number_check;
 mod numbers;
+mod output;
+mod page_buffers;
 mod pass;
 mod pattern;
+mod pattern_cache;
 mod pipeline;
-mod plain;
 pub mod plan;
 mod records;
 mod reference;
-mod repeated;
+mod rejected;
 mod rows;
 mod scanner;
-mod scattered;
 mod schedule;
 pub mod seen;
+mod slow_path;
+mod source;
 mod sums;
-mod tallied;
 mod texts;
 mod view;
 #[doc(hidden)]
@@ -104,99 +110,103 @@ use std::fs::File;
 use std::sync::{Mutex, PoisonError};
 
 pub use error::Error;
+pub use output::{ContestTally, ROW_TEXT_LIMIT, Reason, SetAsideRow, SourceFigures, StationTally, Tallied};
 pub use plan::{
     Again, BallotPlan, Columns, Content, ContestPlan, Input, KnownStation, Marks, Open, Plan, SEEN, Scanner, Settings,
     Stations,
 };
-pub use tallied::{ContestTally, ROW_TEXT_LIMIT, Reason, SetAsideRow, SourceFigures, StationTally, Tallied};
 
-use aside::Aside;
+use duplicates::DuplicateFinder;
 use layout::Layout;
-use numbering::{Numbers, Unnumbered};
-use numbers::{Ledger, Marker};
-use pass::{Pass, starts};
-use repeated::Finder;
+use number_check::{NumberCheck, Unnumbered};
+use numbers::{Marker, NumberSet};
+use pass::{Pass, first_line_numbers};
+use rejected::RejectedRows;
 use rows::Counter;
-use schedule::Done;
+use schedule::InputStats;
 use sums::Sums;
 
 /// Counts the rows of all inputs.
 ///
-/// `progress` is told how many bytes have been read so far, from any thread. The result depends on the bytes of the inputs,
-/// their order and the plan alone.
+/// `progress` may be called from any thread with the number of bytes read so far. The result depends only on the bytes
+/// of the inputs, their order and the plan.
 ///
 /// # Errors
-/// Where an input or a temporary file cannot be read or written, the plan contradicts itself, a row is longer than 16 MiB,
-/// or a figure does not fit. Rows that cannot be counted are no error.
+///
+/// Returns an error if an input or a temporary file cannot be read or written, an input changes during the count, the
+/// plan is inconsistent, a row is longer than 16 MiB, there are too many stations, or a count overflows. A row that
+/// cannot be counted is set aside and is not an error.
 pub fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + Sync)) -> Result<Tallied, Error> {
     if plan.settings.scanner == Scanner::Csv {
         return reference::count(inputs, plan, progress);
     }
     let layout = Layout::new(plan)?;
-    let shapes = vec![(plan.delimiter, plan.header_rows); inputs.len()];
-    let pass = Pass::new(inputs, shapes, &plan.settings, plan.columns.ballot.is_some());
+    let formats = vec![(plan.delimiter, plan.header_rows); inputs.len()];
+    let pass = Pass::new(inputs, formats, &plan.settings, plan.columns.ballot.is_some());
     if plan.columns.ballot.is_none() {
-        let (done, counters) = pass.run(false, progress, |_| Counter::new(&layout, Unnumbered), Counter::block)?;
-        let mut total = Total::default();
+        let (stats, counters) =
+            pass.run(false, progress, |_| Counter::new(&layout, Unnumbered), Counter::count_block)?;
+        let mut total = Totals::default();
         total.add(&layout, counters)?;
-        return Ok(total.tallied(&layout, &pass.names, done));
+        return Ok(total.into_tallied(&layout, &pass.names, stats));
     }
-    let ledger = Ledger::new(&plan.settings);
-    let (done, mut counters) =
-        pass.run(false, progress, |_| Counter::new(&layout, Marker::new(&ledger)), Counter::block)?;
+    let number_set = NumberSet::new(&plan.settings);
+    let (stats, mut counters) =
+        pass.run(false, progress, |_| Counter::new(&layout, Marker::new(&number_set)), Counter::count_block)?;
     counters.iter_mut().try_for_each(|counter| counter.numbers.finish())?;
-    let mut total = Total::default();
+    let mut total = Totals::default();
     total.add(&layout, counters)?;
-    let repeated = ledger.repeated()?;
-    if repeated.is_empty() {
-        return Ok(total.tallied(&layout, &pass.names, done));
+    let duplicates = number_set.into_duplicates()?;
+    if duplicates.is_empty() {
+        return Ok(total.into_tallied(&layout, &pass.names, stats));
     }
-    let lines = done.iter().map(|done| starts(&done.lines)).collect::<Vec<_>>();
-    let again = pass.again(&done)?;
-    let found = Mutex::new(Some(repeated));
-    let take = || found.lock().unwrap_or_else(PoisonError::into_inner).take();
-    let finder = |worker| Counter::new(&layout, Finder::new(if worker == 0 { take() } else { None }, &lines));
-    let (second, counters) = again.run(true, &|_| {}, finder, Counter::block)?;
-    total.take_away(&layout, counters, &done, &second, &pass.names)?;
-    Ok(total.tallied(&layout, &pass.names, done))
+    let first_lines = stats.iter().map(|stats| first_line_numbers(&stats.lines)).collect::<Vec<_>>();
+    let second_pass = pass.reopen(&stats)?;
+    let unclaimed = Mutex::new(Some(duplicates));
+    let take = || unclaimed.lock().unwrap_or_else(PoisonError::into_inner).take();
+    let finder =
+        |worker| Counter::new(&layout, DuplicateFinder::new(if worker == 0 { take() } else { None }, &first_lines));
+    let (second, counters) = second_pass.run(true, &|_| {}, finder, Counter::count_block)?;
+    total.subtract_duplicates(&layout, counters, &stats, &second, &pass.names)?;
+    Ok(total.into_tallied(&layout, &pass.names, stats))
 }
 
-/// A temporary file without a name.
+/// Creates an unnamed temporary file.
 fn scratch_file(settings: &Settings) -> Result<File, Error> {
     let file = match &settings.scratch {
         Some(directory) => tempfile::tempfile_in(directory),
-        // A browser has no folder for them, and asking for its name would panic.
+        // Browsers have no temporary directory, and asking for its path would panic.
         None if cfg!(all(target_family = "wasm", target_os = "unknown")) => Err(std::io::ErrorKind::Unsupported.into()),
         None => tempfile::tempfile(),
     };
     file.map_err(Error::Scratch)
 }
 
-/// What all threads counted together.
+/// The combined results of all threads.
 #[derive(Default)]
-struct Total {
+struct Totals {
     sums: Sums,
-    aside: Vec<Aside>,
-    /// Rows counted in the first pass that turned out to be repeated, by input.
-    repeated: Vec<u64>,
+    rejected: Vec<RejectedRows>,
+    /// The number of rows per input that were counted in the first pass and turned out to be duplicates.
+    duplicates: Vec<u64>,
 }
 
-impl Total {
-    fn add<N: Numbers>(&mut self, layout: &Layout, counters: Vec<Counter<N>>) -> Result<(), Error> {
+impl Totals {
+    fn add<N: NumberCheck>(&mut self, layout: &Layout, counters: Vec<Counter<N>>) -> Result<(), Error> {
         for counter in counters {
             self.sums.add(layout, &counter)?;
-            self.aside.push(counter.aside);
+            self.rejected.push(counter.rejected);
         }
         Ok(())
     }
 
-    /// Takes away the repeated ballots that a second reading found, after making sure that it read the same bytes.
-    fn take_away(
+    /// Subtracts the duplicate ballots found by the second pass, after checking that both passes read the same bytes.
+    fn subtract_duplicates(
         &mut self,
         layout: &Layout,
-        counters: Vec<Counter<Finder>>,
-        first: &[Done],
-        second: &[Done],
+        counters: Vec<Counter<DuplicateFinder>>,
+        first: &[InputStats],
+        second: &[InputStats],
         names: &[String],
     ) -> Result<(), Error> {
         for ((first, second), name) in first.iter().zip(second).zip(names) {
@@ -205,47 +215,47 @@ impl Total {
                 return Err(Error::Changed { input: name.clone() });
             }
         }
-        self.repeated = vec![0; first.len()];
+        self.duplicates = vec![0; first.len()];
         for counter in counters {
             self.sums.subtract(layout, &counter)?;
-            for (sum, rows) in self.repeated.iter_mut().zip(&counter.numbers.repeated_rows) {
+            for (sum, rows) in self.duplicates.iter_mut().zip(&counter.numbers.duplicate_rows) {
                 *sum += rows;
             }
-            self.aside.push(counter.aside);
+            self.rejected.push(counter.rejected);
         }
         Ok(())
     }
 
-    fn tallied(self, layout: &Layout, names: &[String], done: Vec<Done>) -> Tallied {
-        let mut all = Aside::new(layout.plan.settings.set_aside_limit);
-        self.aside.into_iter().for_each(|aside| all.append(aside));
-        let starts: Vec<Vec<u64>> = done.iter().map(|done| starts(&done.lines)).collect();
-        let line = |input: usize, block: usize| starts.get(input).and_then(|lines| lines.get(block)).unwrap_or(&0);
-        let place = |row: aside::AsideRow| SetAsideRow {
+    fn into_tallied(self, layout: &Layout, names: &[String], stats: Vec<InputStats>) -> Tallied {
+        let mut all = RejectedRows::new(layout.plan.settings.set_aside_limit);
+        self.rejected.into_iter().for_each(|rejected| all.append(rejected));
+        let first_lines: Vec<Vec<u64>> = stats.iter().map(|stats| first_line_numbers(&stats.lines)).collect();
+        let line = |input: usize, block: usize| first_lines.get(input).and_then(|lines| lines.get(block)).unwrap_or(&0);
+        let locate = |row: rejected::RejectedRow| SetAsideRow {
             input: row.input,
             line: line(row.input, row.block) + row.lines + 1,
             column: row.column,
             reason: row.reason,
             row: row.row,
         };
-        let (stations, contests) = self.sums.tallies(layout);
-        let source = |(number, (done, name)): (usize, (Done, &String))| {
-            let repeated = self.repeated.get(number).copied().unwrap_or(0);
-            let rows_counted = done.rows_counted - repeated;
+        let (stations, contests) = self.sums.into_tallies(layout);
+        let source = |(number, (stats, name)): (usize, (InputStats, &String))| {
+            let duplicates = self.duplicates.get(number).copied().unwrap_or(0);
+            let rows_counted = stats.rows_counted - duplicates;
             SourceFigures {
                 name: name.clone(),
-                sha256: done.sha256,
-                bytes: done.bytes,
-                rows_read: done.rows_read,
+                sha256: stats.sha256,
+                bytes: stats.bytes,
+                rows_read: stats.rows_read,
                 rows_counted,
-                rows_set_aside: done.rows_read - rows_counted,
+                rows_set_aside: stats.rows_read - rows_counted,
             }
         };
         Tallied {
             stations,
             contests,
-            sources: done.into_iter().zip(names).enumerate().map(source).collect(),
-            set_aside: all.rows.into_iter().map(place).collect(),
+            sources: stats.into_iter().zip(names).enumerate().map(source).collect(),
+            set_aside: all.rows.into_iter().map(locate).collect(),
             set_aside_by_code: all.by_code,
         }
     }

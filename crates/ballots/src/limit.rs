@@ -1,13 +1,17 @@
-//! What no count can beat: reading a file and adding up its bytes.
+//! A baseline for benchmarks: reading a file and summing its bytes, which no count can outperform.
 //!
-//! Every figure of speed is held against this one, so all that measure use the same.
+//! All speed measurements are compared with this baseline, so they share one implementation.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
 use std::path::Path;
 
-/// Reads a file in blocks, each of `threads` a part of it, and adds up its bytes as 64-bit words, wrapping; bytes after the last whole
-/// word of a block are read and not added.
+/// Reads a file in blocks, split across `threads` threads, and returns the wrapping sum of its 64-bit words. Bytes
+/// after the last whole word of a block are read but not added.
+///
+/// # Errors
+///
+/// Returns an error if the file cannot be opened or read.
 pub fn read_and_add(path: &Path, threads: usize) -> io::Result<u64> {
     let bytes = std::fs::metadata(path)?.len();
     let threads = threads as u64;
@@ -31,7 +35,7 @@ pub fn read_and_add(path: &Path, threads: usize) -> io::Result<u64> {
         let part = &part;
         let parts: Vec<_> = (0..threads).map(|number| scope.spawn(move || part(number))).collect();
         parts.into_iter().try_fold(0_u64, |sum, part| match part.join() {
-            Ok(more) => Ok(sum.wrapping_add(more?)),
+            Ok(part_sum) => Ok(sum.wrapping_add(part_sum?)),
             Err(panic) => std::panic::resume_unwind(panic),
         })
     })
@@ -42,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_words_of_a_file_are_added_up_by_any_number_of_threads() {
+    fn sums_words_with_any_thread_count() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("words");
         let words: Vec<u8> = [1_u64, 2, 40, u64::MAX].iter().flat_map(|word| word.to_le_bytes()).collect();

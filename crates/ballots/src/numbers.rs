@@ -1,433 +1,434 @@
-//! Ballot numbers that come again.
+//! Detects duplicate ballot numbers.
 //!
-//! While the rows are counted the numbers are only marked, in any order and by all threads. Only if one came twice are the
-//! inputs read once more, in order, to find which row was first: so the answer does not depend on threads, and files without
-//! a repeated number, which is nearly all of them, pay nothing for it.
+//! During the count, all threads mark the numbers in any order. Only if a duplicate is detected are the inputs read
+//! again, in order, to find which row came first. The result therefore does not depend on thread scheduling, and the
+//! common case of no duplicates needs no second pass.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use super::bitmap::{Budget, PAGE, Series, Spelled, number_before, two_digits};
+use super::bitmap::{Budget, PAGE_LEN, ParsedNumber, Series, parse_trailing_digits, parse_two_digits};
+use super::duplicates::Duplicates;
 use super::error::Error;
-use super::hashed::{Hashes, SHARES, hash, share_of};
-use super::names::{Start, WHOLE};
-use super::numbering::{Numbers, Place, QuickCheck, Settled};
+use super::hashed::{Hashes, SHARD_COUNT, hash, shard_index};
+use super::names::{MAX_INLINE_LEN, Prefix};
+use super::number_check::{Location, NumberCheck, QuickCheck, Verdict};
+use super::page_buffers::{Batch, PageBuffers};
 use super::plan::Settings;
-use super::repeated::Repeated;
-use super::scattered::{Gathered, Scattered};
 use super::view::Cell;
 
-/// How many series are kept as bits; numbers of further ones are hashed.
-const MOST_SERIES: usize = 256;
+/// The maximum number of series stored as bitmaps. Numbers in additional series are hashed.
+const MAX_SERIES: usize = 256;
 
-/// The series met so far, and where each is found: by contest and number of digits, then by the text before them.
+/// The series seen so far, indexed by contest and digit count and then by prefix.
 #[derive(Default)]
-struct Met {
+struct SeriesRegistry {
     all: Vec<Arc<Series>>,
-    places: HashMap<(usize, usize), HashMap<Vec<u8>, usize>>,
+    indices: HashMap<(usize, usize), HashMap<Vec<u8>, usize>>,
 }
 
-/// The numbers of all ballots, marked by all threads.
-pub(super) struct Ledger {
-    series: Mutex<Met>,
+/// The set of all ballot numbers, shared between threads.
+pub(super) struct NumberSet {
+    series: Mutex<SeriesRegistry>,
     budget: Budget,
     hashes: Hashes,
 }
 
-impl Ledger {
+impl NumberSet {
     pub(super) fn new(settings: &Settings) -> Self {
         let half = settings.memory_limit / 2;
         Self { series: Mutex::default(), budget: Budget::new(half), hashes: Hashes::new(half, settings) }
     }
 
-    /// The series a number belongs to; a new one where there is room.
-    fn series(&self, contest: usize, spelled: &Spelled) -> Option<Arc<Series>> {
-        let Met { all, places } = &mut *self.series.lock().unwrap_or_else(PoisonError::into_inner);
-        let places = places.entry((contest, spelled.digits)).or_default();
-        if let Some(known) = places.get(spelled.prefix) {
-            return all.get(*known).cloned();
+    /// Returns the series of a number, creating it if necessary. Returns `None` if there are too many series.
+    fn series(&self, contest: usize, parsed: &ParsedNumber) -> Option<Arc<Series>> {
+        let SeriesRegistry { all, indices } = &mut *self.series.lock().unwrap_or_else(PoisonError::into_inner);
+        let indices = indices.entry((contest, parsed.digits)).or_default();
+        if let Some(index) = indices.get(parsed.prefix) {
+            return all.get(*index).cloned();
         }
-        if all.len() >= MOST_SERIES {
+        if all.len() >= MAX_SERIES {
             return None;
         }
-        let series = Arc::new(Series::new(contest, spelled));
-        places.insert(spelled.prefix.to_vec(), all.len());
+        let series = Arc::new(Series::new(contest, parsed));
+        indices.insert(parsed.prefix.to_vec(), all.len());
         all.push(Arc::clone(&series));
         Some(series)
     }
 
-    /// The numbers that came more than once.
-    pub(super) fn repeated(self) -> Result<Repeated, Error> {
+    /// Returns the numbers that were marked more than once.
+    pub(super) fn into_duplicates(self) -> Result<Duplicates, Error> {
         let mut series = self.series.into_inner().unwrap_or_else(PoisonError::into_inner).all;
-        series.retain(|series| series.has_repeated());
-        Ok(Repeated { series, hashes: self.hashes.repeated()? })
+        series.retain(|series| series.has_duplicates());
+        Ok(Duplicates { series, hashes: self.hashes.into_duplicates()? })
     }
 }
 
-/// How the numbers around are spelled, so that most are read by a few instructions.
-struct Around {
+/// The cached format of a series, which lets most numbers be parsed in a few instructions.
+struct SeriesCursor {
     series: Option<Arc<Series>>,
     contest: usize,
-    /// The length of the texts, without quotes.
+    /// The length of each number, without quotes.
     length: usize,
     /// The text before the digits.
-    prefix: Start,
+    prefix: Prefix,
     digits: usize,
     stem: Stem,
-    /// The last number read in full, with zeros as its last digits.
-    hundred: u64,
-    /// How many numbers read in full did not follow the one before.
-    apart: u8,
+    /// The last fully parsed number, rounded down to a multiple of 100.
+    base: u64,
+    /// The number of consecutive fully parsed numbers whose `base` differed from the previous one.
+    jumps: u8,
 }
 
-/// The last number but for its last two digits, as its cell stands.
+/// The raw text of the previous number without its last two digits.
 struct Stem {
-    start: Start,
-    /// The number with zeros as its last digits.
-    hundred: u64,
-    /// The length of the cells; no cell has it as long as there is no stem.
+    prefix: Prefix,
+    /// The number rounded down to a multiple of 100.
+    base: u64,
+    /// The length of a matching cell, or `usize::MAX` if the stem is empty.
     length: usize,
-    /// Where the last two digits stand among the last eight bytes, in bits.
+    /// The bit offset of the last two digits within the cell's last eight bytes.
     shift: u32,
 }
 
 impl Stem {
-    fn nothing() -> Self {
-        Self { start: Start::of(&[]), hundred: 0, length: usize::MAX, shift: 0 }
+    fn empty() -> Self {
+        Self { prefix: Prefix::new(&[]), base: 0, length: usize::MAX, shift: 0 }
     }
 
-    /// The stem of a cell of this number, of which `bare` is the text; none where it is too long.
-    fn of(cell: Cell, bare: Cell, number: u64) -> Self {
+    /// Creates the stem of `cell`, whose unquoted text is `unquoted` and whose value is `number`. Returns an empty stem
+    /// if the cell is too long.
+    fn new(cell: Cell, unquoted: Cell, number: u64) -> Self {
         let text = cell.text();
-        // What follows the digits is nothing, or the quote that must follow where one stands before them.
-        let shift = match (cell.length() - bare.length(), text.first()) {
+        // The digits are followed by nothing, or by a closing quote if the cell is quoted.
+        let shift = match (cell.length() - unquoted.length(), text.first()) {
             (0, _) => 48,
             (2, Some(b'"')) => 40,
-            _ => return Self::nothing(),
+            _ => return Self::empty(),
         };
         let after = usize::from(shift == 40);
         match text.get(..text.len().saturating_sub(2 + after)) {
-            Some(stem) if stem.len() <= WHOLE => {
-                Self { start: Start::of(stem), hundred: number - number % 100, length: text.len(), shift }
+            Some(stem) if stem.len() <= MAX_INLINE_LEN => {
+                Self { prefix: Prefix::new(stem), base: number - number % 100, length: text.len(), shift }
             }
-            _ => Self::nothing(),
+            _ => Self::empty(),
         }
     }
 }
 
-impl Around {
-    /// Around which there is nothing.
-    fn nothing() -> Self {
-        let prefix = Start::of(&[]);
+impl SeriesCursor {
+    /// Creates a cursor that matches no number.
+    fn empty() -> Self {
+        let prefix = Prefix::new(&[]);
         Self {
             series: None,
             contest: 0,
             length: usize::MAX,
             prefix,
             digits: 0,
-            stem: Stem::nothing(),
-            hundred: u64::MAX,
-            apart: 0,
+            stem: Stem::empty(),
+            base: u64::MAX,
+            jumps: 0,
         }
     }
 
-    /// The number of a cell that is spelled as the last but for its last two digits.
+    /// Parses a cell that differs from the previous number only in its last two digits.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    fn near(&self, contest: usize, cell: Cell) -> Option<u64> {
-        if self.stem.length != cell.length() || self.contest != contest || !self.stem.start.begins(cell) {
+    fn parse_near(&self, contest: usize, cell: Cell) -> Option<u64> {
+        if self.stem.length != cell.length() || self.contest != contest || !self.stem.prefix.matches(cell) {
             return None;
         }
-        Some(self.stem.hundred + two_digits(cell, self.stem.shift)?)
+        Some(self.stem.base + parse_two_digits(cell, self.stem.shift)?)
     }
 
-    /// Whether a number is spelled as those of the series, but for its digits.
-    fn may_be(&self, contest: usize, bare: Cell) -> bool {
-        self.length == bare.length() && self.contest == contest && self.prefix.begins(bare)
+    /// Returns `true` if the contest, length and prefix match this series. The digits are not checked.
+    fn may_match(&self, contest: usize, unquoted: Cell) -> bool {
+        self.length == unquoted.length() && self.contest == contest && self.prefix.matches(unquoted)
     }
 
-    /// The number of a cell of the series.
+    /// Parses a cell as a number of this series.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of shuffled files")]
-    fn read(&mut self, contest: usize, cell: Cell, bare: Cell) -> Option<u64> {
-        if !self.may_be(contest, bare) {
+    fn parse(&mut self, contest: usize, cell: Cell, unquoted: Cell) -> Option<u64> {
+        if !self.may_match(contest, unquoted) {
             return None;
         }
-        let number = number_before(bare, self.digits)?;
-        // A stem is worth while where numbers follow each other, not where they stand in no order.
-        let hundred = number - number % 100;
-        let follows = hundred == self.hundred;
-        if self.digits > 1 && follows {
-            self.stem = Stem::of(cell, bare, number);
+        let number = parse_trailing_digits(unquoted, self.digits)?;
+        // A stem pays off only if the numbers are sequential.
+        let base = number - number % 100;
+        let is_sequential = base == self.base;
+        if self.digits > 1 && is_sequential {
+            self.stem = Stem::new(cell, unquoted, number);
         }
-        self.hundred = hundred;
-        self.apart = if follows { 0 } else { self.apart.saturating_add(1) };
+        self.base = base;
+        self.jumps = if is_sequential { 0 } else { self.jumps.saturating_add(1) };
         Some(number)
     }
 }
 
-/// How many words of 64 numbers are filled at the same time, so that rows slightly out of order find theirs.
-const WORDS: usize = 8;
+/// The number of 64-bit words buffered at once, so that slightly out-of-order rows still hit a buffered word.
+const BUFFERED_WORDS: usize = 8;
 
-/// A word with fewer numbers is one of a file whose numbers stand in no order.
-const FEW: u32 = 4;
+/// A word with fewer numbers than this indicates that the file is unordered.
+const MIN_DENSE_BITS: u32 = 4;
 
-/// What was met of 64 numbers, and what twice.
+/// Masks of the numbers seen, and seen more than once, in a range of 64.
 #[derive(Clone, Copy, Default)]
 struct Word {
     number: u64,
-    met: u64,
-    twice: u64,
+    seen: u64,
+    duplicates: u64,
 }
 
-/// How many series are at hand beside the one around, for files that go from one to another and back.
-const ASIDE: usize = 3;
+/// The number of series cached in addition to the current one, for files that alternate between series.
+const MAX_RECENT_SERIES: usize = 3;
 
-/// One thread's marks of the numbers it meets.
+/// A per-thread buffer that marks ballot numbers in the shared set.
 pub(super) struct Marker<'l> {
-    ledger: &'l Ledger,
-    around: Around,
-    words: [Word; WORDS],
-    /// Series met before with their words, the last one first.
-    others: Vec<(Around, [Word; WORDS])>,
-    /// Numbers of the series around that stand in no order.
-    scattered: Scattered,
+    number_set: &'l NumberSet,
+    cursor: SeriesCursor,
+    words: [Word; BUFFERED_WORDS],
+    /// Recently used series and their buffered words, most recent first.
+    recent: Vec<(SeriesCursor, [Word; BUFFERED_WORDS])>,
+    /// The unordered numbers of the current series.
+    page_buffers: PageBuffers,
     rows: u64,
-    shares: Vec<Vec<u64>>,
+    shards: Vec<Vec<u64>>,
 }
 
 impl<'l> Marker<'l> {
-    pub(super) fn new(ledger: &'l Ledger) -> Self {
+    pub(super) fn new(number_set: &'l NumberSet) -> Self {
         Self {
-            ledger,
-            around: Around::nothing(),
-            words: [Word::default(); WORDS],
-            others: Vec::new(),
-            scattered: Scattered::default(),
+            number_set,
+            cursor: SeriesCursor::empty(),
+            words: [Word::default(); BUFFERED_WORDS],
+            recent: Vec::new(),
+            page_buffers: PageBuffers::default(),
             rows: 0,
-            shares: vec![Vec::new(); SHARES],
+            shards: vec![Vec::new(); SHARD_COUNT],
         }
     }
 
-    /// The word that a number is in, and its bit.
+    /// Returns the index of the buffered word for `number`, and the mask of its bit.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    fn place(number: u64) -> (usize, u64) {
-        ((number / 64) as usize % WORDS, 1 << (number % 64))
+    fn bit_position(number: u64) -> (usize, u64) {
+        ((number / 64) as usize % BUFFERED_WORDS, 1 << (number % 64))
     }
 
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
     fn mark(&mut self, number: u64) {
-        let (at, bit) = Self::place(number);
+        let (at, bit) = Self::bit_position(number);
         if self.words[at].number != number / 64 {
             self.flush(at);
             self.words[at].number = number / 64;
         }
         let word = &mut self.words[at];
-        word.twice |= word.met & bit;
-        word.met |= bit;
+        word.duplicates |= word.seen & bit;
+        word.seen |= bit;
     }
 
-    /// Takes the numbers out of a word that is being filled.
+    /// Moves the numbers of a buffered word to the shared bitmap, the page buffers or the hashes.
     #[inline(never)]
     fn flush(&mut self, at: usize) {
-        let Word { number, met, twice } = std::mem::take(&mut self.words[at]);
-        let Some(series) = &self.around.series else { return };
-        self.rows += u64::from(met.count_ones());
-        let few = met.count_ones() < FEW;
-        if !few && series.note(number, met, twice, &self.ledger.budget) {
+        let Word { number, seen, duplicates } = std::mem::take(&mut self.words[at]);
+        let Some(series) = &self.cursor.series else { return };
+        self.rows += u64::from(seen.count_ones());
+        let is_sparse = seen.count_ones() < MIN_DENSE_BITS;
+        if !is_sparse && series.mark(number, seen, duplicates, &self.number_set.budget) {
             return;
         }
-        let take = if few { Self::gather } else { Self::keep_number };
-        for mut bits in [met, twice] {
+        let record = if is_sparse { Self::buffer_number } else { Self::hash_number };
+        for mut bits in [seen, duplicates] {
             while bits != 0 {
-                take(self, number * 64 + u64::from(bits.trailing_zeros()));
+                record(self, number * 64 + u64::from(bits.trailing_zeros()));
                 bits &= bits - 1;
             }
         }
     }
 
-    /// Leaves a number to wait for others of its page.
-    fn gather(&mut self, number: u64) {
-        if let Some(gathered) = self.scattered.gather(number) {
-            self.hand_over(&gathered);
+    /// Buffers a number with others of the same page.
+    fn buffer_number(&mut self, number: u64) {
+        if let Some(batch) = self.page_buffers.push(number) {
+            self.flush_batch(&batch);
         }
     }
 
-    /// Hands numbers of a page to the series.
+    /// Marks a batch of numbers in the current series, or hashes them if their page is rejected.
     #[inline(never)]
-    fn hand_over(&mut self, gathered: &Gathered) {
-        let Some(series) = &self.around.series else { return };
-        if !series.note_scattered(gathered.page, gathered.places(), &self.ledger.budget) {
-            gathered.places().iter().for_each(|place| self.keep_number(gathered.page * PAGE + u64::from(*place)));
+    fn flush_batch(&mut self, batch: &Batch) {
+        let Some(series) = &self.cursor.series else { return };
+        if !series.mark_batch(batch.page, batch.offsets(), &self.number_set.budget) {
+            batch.offsets().iter().for_each(|offset| self.hash_number(batch.page * PAGE_LEN + u64::from(*offset)));
         }
     }
 
-    /// Hands over the words of the series around.
+    /// Flushes the buffered words of the current series.
     fn flush_words(&mut self) {
-        (0..WORDS).for_each(|at| self.flush(at));
+        (0..BUFFERED_WORDS).for_each(|at| self.flush(at));
     }
 
-    /// Hands over the numbers of the series around that stand in no order.
-    fn flush_scattered(&mut self) {
-        while let Some(gathered) = self.scattered.next() {
-            self.hand_over(&gathered);
+    /// Flushes the unordered numbers of the current series.
+    fn flush_page_buffers(&mut self) {
+        while let Some(batch) = self.page_buffers.pop() {
+            self.flush_batch(&batch);
         }
     }
 
-    /// Makes a series met before the one around, and the one around one met before.
-    fn exchange(&mut self, at: usize) {
-        self.flush_scattered();
-        if let Some((around, words)) = self.others.get_mut(at) {
-            std::mem::swap(&mut self.around, around);
+    /// Swaps the current series with the recent series at index `at`.
+    fn swap_series(&mut self, at: usize) {
+        self.flush_page_buffers();
+        if let Some((cursor, words)) = self.recent.get_mut(at) {
+            std::mem::swap(&mut self.cursor, cursor);
             std::mem::swap(&mut self.words, words);
         }
     }
 
-    /// Goes back to a series met before if a number may be of it; whether there is one.
-    fn turn(&mut self, contest: usize, bare: Cell) -> bool {
-        let found = self.others.iter().position(|(around, _)| around.may_be(contest, bare));
+    /// Switches to a recent series that may match the number. Returns `false` if there is none.
+    fn select_recent(&mut self, contest: usize, unquoted: Cell) -> bool {
+        let found = self.recent.iter().position(|(cursor, _)| cursor.may_match(contest, unquoted));
         if let Some(at) = found {
-            self.exchange(at);
-            self.others[..=at].rotate_right(1);
+            self.swap_series(at);
+            self.recent[..=at].rotate_right(1);
         }
         found.is_some()
     }
 
-    /// Makes a new series the one around.
-    fn turn_to_new(&mut self, around: Around) {
-        self.others.insert(0, (around, [Word::default(); WORDS]));
-        self.exchange(0);
-        if self.others.len() > ASIDE {
-            self.flush_other(ASIDE);
-            self.others.truncate(ASIDE);
+    /// Makes `cursor` the current series, evicting the least recently used series if necessary.
+    fn push_series(&mut self, cursor: SeriesCursor) {
+        self.recent.insert(0, (cursor, [Word::default(); BUFFERED_WORDS]));
+        self.swap_series(0);
+        if self.recent.len() > MAX_RECENT_SERIES {
+            self.flush_recent(MAX_RECENT_SERIES);
+            self.recent.truncate(MAX_RECENT_SERIES);
         }
     }
 
-    /// Hands over the words of a series met before.
-    fn flush_other(&mut self, at: usize) {
-        self.exchange(at);
+    /// Flushes the buffered words of the recent series at index `at`.
+    fn flush_recent(&mut self, at: usize) {
+        self.swap_series(at);
         self.flush_words();
-        self.exchange(at);
+        self.swap_series(at);
     }
 
-    /// Keeps the hash of a number of the series.
-    fn keep_number(&mut self, number: u64) {
-        let Some(series) = &self.around.series else { return };
+    /// Formats a number of the current series and records its hash.
+    fn hash_number(&mut self, number: u64) {
+        let Some(series) = &self.cursor.series else { return };
         let number = format!("{number:0width$}", width = series.digits);
         let (contest, text) = (series.contest, [series.prefix.as_slice(), number.as_bytes()].concat());
-        self.keep(contest, &text);
+        self.record_hash(contest, &text);
     }
 
-    /// Keeps the hash of a number.
-    fn keep(&mut self, contest: usize, number: &[u8]) {
+    /// Records the hash of a number.
+    fn record_hash(&mut self, contest: usize, number: &[u8]) {
         let hash = hash(contest, number);
-        self.shares[share_of(hash)].push(hash);
+        self.shards[shard_index(hash)].push(hash);
     }
 
-    /// Marks a number that is known to be text, without quotes around it.
+    /// Marks a number that is known to be unquoted UTF-8.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    pub(super) fn note(&mut self, contest: usize, number: Cell) {
-        if number.length() > Spelled::LONGEST {
-            self.keep(contest, number.text());
+    pub(super) fn mark_cell(&mut self, contest: usize, number: Cell) {
+        if number.length() > ParsedNumber::MAX_LEN {
+            self.record_hash(contest, number.text());
         } else if self.quick_check(contest, number) != QuickCheck::Count {
-            self.mark_other(contest, number.text());
+            self.mark_text(contest, number.text());
         }
     }
 
-    /// Looks at a number that is not spelled as the last.
+    /// Checks a number that does not share the stem of the previous one.
     #[inline(never)]
-    fn quick_check_longer(&mut self, contest: usize, cell: Cell) -> QuickCheck {
-        let bare = cell.bare();
-        let mut read = self.around.read(contest, cell, bare);
-        if read.is_none() && self.turn(contest, bare) {
-            read = self.around.read(contest, cell, bare);
+    fn quick_check_slow(&mut self, contest: usize, cell: Cell) -> QuickCheck {
+        let unquoted = cell.unquoted();
+        let mut parsed = self.cursor.parse(contest, cell, unquoted);
+        if parsed.is_none() && self.select_recent(contest, unquoted) {
+            parsed = self.cursor.parse(contest, cell, unquoted);
         }
-        if let Some(number) = read {
-            if self.around.apart > 1 {
+        if let Some(number) = parsed {
+            if self.cursor.jumps > 1 {
                 self.rows += 1;
-                self.gather(number);
+                self.buffer_number(number);
             } else {
                 self.mark(number);
             }
             return QuickCheck::Count;
         }
-        let text = bare.text();
+        let text = unquoted.text();
         if text.is_empty() || text.contains(&b'"') || std::str::from_utf8(text).is_err() {
-            return QuickCheck::Plain;
+            return QuickCheck::SlowPath;
         }
-        self.mark_other(contest, text);
+        self.mark_text(contest, text);
         QuickCheck::Count
     }
 
-    /// Marks a number that is not spelled as those around.
+    /// Marks a number that does not match a cached series.
     #[inline(never)]
-    fn mark_other(&mut self, contest: usize, text: &[u8]) {
-        let Some(spelled) = Spelled::read(text) else { return self.keep(contest, text) };
-        let Some(series) = self.ledger.series(contest, &spelled) else { return self.keep(contest, text) };
-        let Spelled { prefix, digits, number } = spelled;
-        // A cell in quotes is looked at with its inner quotes doubled, so a text with quotes is never taken for the one around.
+    fn mark_text(&mut self, contest: usize, text: &[u8]) {
+        let Some(parsed) = ParsedNumber::parse(text) else { return self.record_hash(contest, text) };
+        let Some(series) = self.number_set.series(contest, &parsed) else { return self.record_hash(contest, text) };
+        let ParsedNumber { prefix, digits, number } = parsed;
+        // Quotes are doubled inside a quoted cell, so a prefix that contains a quote must never match raw text.
         let length = if prefix.contains(&b'"') { usize::MAX } else { text.len() };
-        let (prefix, stem) = (Start::of(prefix), Stem::nothing());
-        self.turn_to_new(Around {
+        let (prefix, stem) = (Prefix::new(prefix), Stem::empty());
+        self.push_series(SeriesCursor {
             series: Some(series),
             contest,
             length,
             prefix,
             digits,
             stem,
-            hundred: u64::MAX,
-            apart: 0,
+            base: u64::MAX,
+            jumps: 0,
         });
         self.mark(number);
     }
 }
 
-impl Numbers for Marker<'_> {
+impl NumberCheck for Marker<'_> {
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    fn note_near(&mut self, contest: usize, cell: Cell) -> bool {
-        let Some(number) = self.around.near(contest, cell) else { return false };
-        let (at, bit) = Self::place(number);
+    fn try_mark_near(&mut self, contest: usize, cell: Cell) -> bool {
+        let Some(number) = self.cursor.parse_near(contest, cell) else { return false };
+        let (at, bit) = Self::bit_position(number);
         let word = &mut self.words[at];
         if word.number != number / 64 {
             return false;
         }
-        word.twice |= word.met & bit;
-        word.met |= bit;
+        word.duplicates |= word.seen & bit;
+        word.seen |= bit;
         true
     }
 
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
     fn quick_check(&mut self, contest: usize, cell: Cell) -> QuickCheck {
-        match self.around.near(contest, cell) {
+        match self.cursor.parse_near(contest, cell) {
             Some(number) => {
                 self.mark(number);
                 QuickCheck::Count
             }
-            None => self.quick_check_longer(contest, cell),
+            None => self.quick_check_slow(contest, cell),
         }
     }
 
-    fn settle(&mut self, contest: usize, number: &[u8], _: Place) -> Settled {
-        self.mark_other(contest, number);
-        Settled::Count
+    fn check(&mut self, contest: usize, number: &[u8], _: Location) -> Verdict {
+        self.mark_text(contest, number);
+        Verdict::Count
     }
 
     fn end_block(&mut self) -> Result<(), Error> {
         self.flush_words();
-        (0..self.others.len()).for_each(|at| self.flush_other(at));
-        self.ledger.budget.rows(std::mem::take(&mut self.rows));
-        let mut shares = self.shares.iter_mut().enumerate().filter(|(_, hashes)| !hashes.is_empty());
-        shares.try_for_each(|(share, hashes)| self.ledger.hashes.add(share, hashes))
+        (0..self.recent.len()).for_each(|at| self.flush_recent(at));
+        self.number_set.budget.add_rows(std::mem::take(&mut self.rows));
+        let mut shards = self.shards.iter_mut().enumerate().filter(|(_, hashes)| !hashes.is_empty());
+        shards.try_for_each(|(shard, hashes)| self.number_set.hashes.add(shard, hashes))
     }
 
     fn finish(&mut self) -> Result<(), Error> {
         self.flush_words();
-        self.flush_scattered();
+        self.flush_page_buffers();
         self.end_block()
     }
 }

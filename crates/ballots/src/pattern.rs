@@ -1,222 +1,233 @@
-//! What a row looks like, so that the next one like it is known at a glance.
+//! Row patterns, which recognise a row with a known layout in a single comparison.
 //!
-//! Where the cells of a row begin and end depends on nothing but its special bytes: delimiters, quotes and line ends. So a row
-//! whose special bytes stand where those of a row stand that was read before has the same cells, and nobody has to look for
-//! them. A pattern tells for each byte what may stand there: in the cells of station and contest the same byte, in others any
-//! that is not special where none was, and the same where one was. Only the choice may be of any length. It is looked up as it
-//! stands, and a row whose choice is not known may be none at all: its cell may go on in the next line.
+//! Cell boundaries depend only on a row's special bytes: delimiters, quotes and line endings. A row whose special bytes
+//! are at the same positions as in an earlier row therefore has the same cells and need not be parsed.
+//!
+//! A pattern specifies the allowed values of each byte. Special bytes and the station and contest cells must match
+//! exactly, and all other bytes must not be special. Only the choice may vary in length. It is looked up as raw text,
+//! and a line with an unknown choice may not be a complete row, because the cell may continue on the next line.
 
 use std::ops::Range;
 
-use super::layout::{Layout, Spot};
+use super::layout::{Bucket, Layout};
 use super::names::Key;
 use super::rows::cell;
 use super::view::{Bounds, Cell, View, WIDTH};
 
-/// For each byte the least of those that may stand in its place, and how many more may.
-pub(super) struct Kinds([(u8, u8); 256]);
+/// For each byte, the range of bytes that may replace it, as a minimum and the distance to the maximum.
+pub(super) struct ByteClasses([(u8, u8); 256]);
 
-/// What may stand in [`WIDTH`] bytes.
+/// The allowed range of each of [`WIDTH`] bytes.
 #[derive(Clone)]
 #[repr(align(64))]
-struct Shape {
-    least: [u8; WIDTH],
-    spread: [u8; WIDTH],
+struct Template {
+    min: [u8; WIDTH],
+    span: [u8; WIDTH],
 }
 
-/// What may stand in a part of a row of the same station, and of any.
-struct Shapes {
-    same: Shape,
-    any: Shape,
+/// The templates for one part of a row: one for the same station and one for any station.
+struct Templates {
+    same: Template,
+    any: Template,
 }
 
-/// Where a cell stands, counted from the line end before its row or, if it follows the choice, from the one after it.
+/// The bounds of a cell relative to the line ending before its row or, if the cell follows the choice, the line ending
+/// after it.
 #[derive(Clone, Copy)]
-struct Piece {
+struct RelativeBounds {
     from_end: bool,
     before: u16,
     after: u16,
 }
 
-/// What rows of one station and contest look like.
+/// The layout of the rows of one station and contest.
 pub(super) struct Pattern {
-    start: Shapes,
-    /// The bytes beyond the first and those after the choice, from where [`Piece`] counts on; usually none.
-    more: Vec<(bool, u16, Shapes)>,
+    start: Templates,
+    /// Templates for the bytes after the first [`WIDTH`] and after the choice, each with whether it is anchored at the
+    /// end of the line and its distance from the anchor. Usually empty.
+    rest: Vec<(bool, u16, Templates)>,
     choice: (u16, u16),
-    station: Option<(Piece, Key)>,
-    ballot: Option<Piece>,
-    /// Where rows of the station are counted.
-    pub spot: Spot,
+    station: Option<(RelativeBounds, Key)>,
+    ballot: Option<RelativeBounds>,
+    /// The bucket in which the station's rows are counted.
+    pub bucket: Bucket,
     pub contest: u32,
 }
 
-impl Kinds {
-    /// Those of a file with this delimiter: a special byte is only like itself, any other like all between the same two.
+impl ByteClasses {
+    /// Builds the classes for a delimiter. Each special byte is its own class, and each range between special bytes is
+    /// one class.
     pub(super) fn new(delimiter: u8) -> Self {
         let special = [delimiter, b'\n', b'\r', b'"'];
-        let kind = |byte: u8| {
-            let least = special.iter().filter(|other| **other < byte).max().map_or(0, |below| below + 1);
-            let most = special.iter().filter(|other| **other > byte).min().map_or(u8::MAX, |above| above - 1);
-            if special.contains(&byte) { (byte, 0) } else { (least, most - least) }
+        let class = |byte: u8| {
+            let min = special.iter().filter(|other| **other < byte).max().map_or(0, |below| below + 1);
+            let max = special.iter().filter(|other| **other > byte).min().map_or(u8::MAX, |above| above - 1);
+            if special.contains(&byte) { (byte, 0) } else { (min, max - min) }
         };
-        let mut kinds = [(0, 0); 256];
-        (0..=u8::MAX).zip(&mut kinds).for_each(|(byte, entry)| *entry = kind(byte));
-        Self(kinds)
+        let mut classes = [(0, 0); 256];
+        (0..=u8::MAX).zip(&mut classes).for_each(|(byte, entry)| *entry = class(byte));
+        Self(classes)
     }
 
-    /// Whether a byte is special.
+    /// Returns `true` if `byte` is special.
     pub(super) fn is_special(&self, byte: u8) -> bool {
         self.0[usize::from(byte)] == (byte, 0)
     }
 }
 
-impl Shape {
-    /// The shape of the bytes of `part` from its start on.
-    fn of(view: View, part: &Range<u16>, kinds: &Kinds) -> Self {
-        let mut shape = Self { least: [0; WIDTH], spread: [u8::MAX; WIDTH] };
-        let bytes = view.from(part.start).iter().take(part.len());
-        for (byte, (least, spread)) in bytes.zip(shape.least.iter_mut().zip(&mut shape.spread)) {
-            (*least, *spread) = kinds.0[usize::from(*byte)];
+impl Template {
+    /// Builds the template for the first [`WIDTH`] bytes of `part`.
+    fn new(view: View, part: &Range<u16>, classes: &ByteClasses) -> Self {
+        let mut template = Self { min: [0; WIDTH], span: [u8::MAX; WIDTH] };
+        let bytes = view.bytes_at(part.start).iter().take(part.len());
+        for (byte, (min, span)) in bytes.zip(template.min.iter_mut().zip(&mut template.span)) {
+            (*min, *span) = classes.0[usize::from(*byte)];
         }
-        shape
+        template
     }
 
-    /// Lets only the same bytes stand in a cell, as far as it is in `part`.
-    fn fix(&mut self, view: View, part: &Range<u16>, cell: Bounds) {
-        let bytes = view.from(part.start);
+    /// Requires an exact match for the bytes of `cell` that are within `part`.
+    fn require_exact(&mut self, view: View, part: &Range<u16>, cell: Bounds) {
+        let bytes = view.bytes_at(part.start);
         for position in cell.before.max(part.start)..cell.after.min(part.end) {
             let at = usize::from(position - part.start);
             if at < WIDTH {
-                (self.least[at], self.spread[at]) = (bytes[at], 0);
+                (self.min[at], self.span[at]) = (bytes[at], 0);
             }
         }
     }
 
-    /// Whether these bytes may stand there. There is no branch in it, so that vector instructions of any width can do it.
+    /// Returns `true` if every byte is in its allowed range. The code is branch-free so that it vectorises at any
+    /// width.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop")]
-    fn fits(&self, bytes: &[u8; WIDTH]) -> bool {
-        let allowed = self.least.iter().zip(&self.spread);
-        let beyond = |(byte, (least, spread)): (&u8, (&u8, &u8))| byte.wrapping_sub(*least).saturating_sub(*spread);
-        bytes.iter().zip(allowed).map(beyond).fold(0, |all, beyond| all | beyond) == 0
+    fn matches(&self, bytes: &[u8; WIDTH]) -> bool {
+        let allowed = self.min.iter().zip(&self.span);
+        let excess = |(byte, (min, span)): (&u8, (&u8, &u8))| byte.wrapping_sub(*min).saturating_sub(*span);
+        bytes.iter().zip(allowed).map(excess).fold(0, |all, excess| all | excess) == 0
     }
 }
 
-impl Piece {
+impl RelativeBounds {
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop")]
-    fn of(self, line: Bounds) -> Bounds {
+    fn resolve(self, line: Bounds) -> Bounds {
         let origin = if self.from_end { line.after } else { line.before };
         Bounds { before: origin.wrapping_add(self.before), after: origin.wrapping_add(self.after) }
     }
 }
 
 impl Pattern {
-    /// The pattern of a row that was counted in `spot` and fills a line. Its separators are `separators`, of which the last is its
-    /// end without a carriage return. `None` where the column of the choice is that of something else too.
-    pub(super) fn of(
+    /// Builds the pattern of a single-line row that was counted in `bucket`. The last of the `separators` is the end of
+    /// the row, excluding any carriage return.
+    ///
+    /// Returns `None` if the choice column also has another role.
+    pub(super) fn new(
         (view, line, separators): (View, Bounds, &[u16]),
-        (layout, kinds): (&Layout, &Kinds),
-        (contest, spot): (u32, Spot),
+        (layout, classes): (&Layout, &ByteClasses),
+        (contest, bucket): (u32, Bucket),
     ) -> Option<Self> {
         let columns = &layout.plan.columns;
-        // A choice that is something else too would have to be the same in every row.
+        // If the choice column had another role, it would have to be identical in every row.
         if [columns.contest, columns.ballot].contains(&Some(columns.choice))
             || columns.station.contains(&columns.choice)
         {
             return None;
         }
         let cell = |column: usize| cell(separators, column);
-        let piece = |column: usize, Bounds { before, after }: Bounds| {
+        let relative = |column: usize, Bounds { before, after }: Bounds| {
             let from_end = column > columns.choice;
             let origin = if from_end { line.after } else { line.before };
-            Piece { from_end, before: before.wrapping_sub(origin), after: after.wrapping_sub(origin) }
+            RelativeBounds { from_end, before: before.wrapping_sub(origin), after: after.wrapping_sub(origin) }
         };
-        // A station in several cells, or one with a quote in its name, is looked up by the longer way.
+        // A station that spans several cells or contains a quote is looked up by a slower path.
         let station = match columns.station.as_slice() {
             [column] => {
-                let name = cell(*column).and_then(|cell| view.text_of(cell));
-                name.map(|name| (piece(*column, name), view.cell(name).key()))
+                let name = cell(*column).and_then(|cell| view.unquoted_bounds(cell));
+                name.map(|name| (relative(*column, name), view.cell(name).key()))
             }
             _ => None,
         };
         let choice = cell(columns.choice)?;
-        let shapes = |part: &Range<u16>| {
-            let mut any = Shape::of(view, part, kinds);
-            let fix = |shape: &mut Shape, columns: &[usize]| {
-                columns.iter().filter_map(|column| cell(*column)).for_each(|cell| shape.fix(view, part, cell));
+        let templates = |part: &Range<u16>| {
+            let mut any = Template::new(view, part, classes);
+            let require_exact = |template: &mut Template, columns: &[usize]| {
+                columns
+                    .iter()
+                    .filter_map(|column| cell(*column))
+                    .for_each(|cell| template.require_exact(view, part, cell));
             };
-            fix(&mut any, columns.contest.as_slice());
+            require_exact(&mut any, columns.contest.as_slice());
             let mut same = any.clone();
-            fix(&mut same, &columns.station);
-            Shapes { same, any }
+            require_exact(&mut same, &columns.station);
+            Templates { same, any }
         };
         let (head, tail) = (line.before + 1..choice.before + 1, choice.after..line.after);
         let parts = |part: Range<u16>| part.clone().step_by(WIDTH).map(move |start| start..part.end);
-        let further = parts(head.clone()).skip(1).map(|part| (false, part.start - line.before, shapes(&part)));
-        let last = parts(tail).map(|part| (true, line.after - part.start, shapes(&part)));
+        let middle = parts(head.clone()).skip(1).map(|part| (false, part.start - line.before, templates(&part)));
+        let last = parts(tail).map(|part| (true, line.after - part.start, templates(&part)));
         Some(Self {
-            start: shapes(&head),
-            more: further.chain(last).collect(),
+            start: templates(&head),
+            rest: middle.chain(last).collect(),
             choice: (choice.before - line.before, line.after - choice.after),
             station,
-            ballot: columns.ballot.and_then(|column| Some(piece(column, cell(column)?))),
-            spot,
+            ballot: columns.ballot.and_then(|column| Some(relative(column, cell(column)?))),
+            bucket,
             contest,
         })
     }
 
-    /// Makes it the pattern of the station of a row that it resembles, whose station stands in this cell; whether that is all there is
-    /// to change.
-    pub(super) fn move_to(&mut self, view: View, line: Bounds, cell: Bounds, spot: Spot) -> bool {
-        let Some((piece, key)) = self.station.as_mut().filter(|_| self.more.is_empty()) else { return false };
+    /// Updates the pattern to the station in `cell`, given a line that differs only in its station. Returns `false` if
+    /// the pattern must be rebuilt instead.
+    pub(super) fn set_station(&mut self, view: View, line: Bounds, cell: Bounds, bucket: Bucket) -> bool {
+        let Some((relative, key)) = self.station.as_mut().filter(|_| self.rest.is_empty()) else { return false };
         let start = line.before + 1;
         self.start.same = self.start.any.clone();
-        self.start.same.fix(view, &(start..start + self.choice.0), cell);
-        (*key, self.spot) = (view.cell(piece.of(line)).key(), spot);
+        self.start.same.require_exact(view, &(start..start + self.choice.0), cell);
+        (*key, self.bucket) = (view.cell(relative.resolve(line)).key(), bucket);
         true
     }
 
-    /// Whether a line is a row of the same station and contest, if its choice is one.
+    /// Returns `true` if `line` is a row of the same station and contest, assuming that its choice is valid.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop")]
-    pub(super) fn fits(&self, view: View, line: Bounds) -> bool {
-        self.starts(view, line) && (!self.is_long() || self.goes_on(view, line, false))
+    pub(super) fn matches(&self, view: View, line: Bounds) -> bool {
+        self.matches_start(view, line) && (!self.is_long() || self.matches_rest(view, line, false))
     }
 
-    /// Whether a line starts like such a row; it is one, unless rows go on beyond.
+    /// Returns `true` if the first [`WIDTH`] bytes of `line` match. This is a full match unless the pattern is long.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop")]
-    pub(super) fn starts(&self, view: View, line: Bounds) -> bool {
-        self.start.same.fits(view.after(line.before))
+    pub(super) fn matches_start(&self, view: View, line: Bounds) -> bool {
+        self.start.same.matches(view.bytes_after(line.before))
     }
 
-    /// Whether the start of a row is not all that there is to compare.
+    /// Returns `true` if the pattern covers more than the start of a row.
     pub(super) fn is_long(&self) -> bool {
-        !self.more.is_empty()
+        !self.rest.is_empty()
     }
 
-    /// Whether a line is a row of the same contest with the same cells, if its choice is one.
+    /// Returns `true` if `line` has the same layout and contest, with any station, assuming that its choice is valid.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop of shuffled files")]
-    pub(super) fn resembles(&self, view: View, line: Bounds) -> bool {
-        self.start.any.fits(view.after(line.before)) && (!self.is_long() || self.goes_on(view, line, true))
+    pub(super) fn matches_any_station(&self, view: View, line: Bounds) -> bool {
+        self.start.any.matches(view.bytes_after(line.before))
+            && (!self.is_long() || self.matches_rest(view, line, true))
     }
 
-    /// Whether a line that starts like such a row, or one of any station, goes on like it.
+    /// Returns `true` if the rest of `line` matches. If `any_station` is set, the station may differ.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop of long rows")]
-    pub(super) fn goes_on(&self, view: View, line: Bounds, any: bool) -> bool {
-        self.more.iter().all(|(from_end, at, shapes)| {
-            let shape = if any { &shapes.any } else { &shapes.same };
+    pub(super) fn matches_rest(&self, view: View, line: Bounds, any_station: bool) -> bool {
+        self.rest.iter().all(|(from_end, at, templates)| {
+            let template = if any_station { &templates.any } else { &templates.same };
             let start = if *from_end { line.after.checked_sub(*at) } else { line.before.checked_add(*at) };
-            // A line may be shorter than the end of such a row.
-            start.is_some_and(|start| shape.fits(view.from(start)))
+            // The line may be shorter than the pattern's suffix.
+            start.is_some_and(|start| template.matches(view.bytes_at(start)))
         })
     }
 
-    /// The choice of a row that looks like this.
+    /// Returns the choice cell of a matching line.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop")]
     pub(super) fn choice<'d>(&self, view: View<'d>, line: Bounds) -> Cell<'d> {
@@ -224,29 +235,29 @@ impl Pattern {
         view.cell(Bounds { before, after })
     }
 
-    /// The number of the ballot of a row that looks like this.
+    /// Returns the bounds of the ballot number in a matching line.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop")]
     pub(super) fn ballot(&self, line: Bounds) -> Option<Bounds> {
-        self.ballot.map(|ballot| ballot.of(line))
+        self.ballot.map(|ballot| ballot.resolve(line))
     }
 
-    /// Whether its station has this key.
-    pub(super) fn is_of(&self, key: Key) -> bool {
-        self.station.is_some_and(|(_, own)| own == key)
+    /// Returns `true` if the pattern's station has the given key.
+    pub(super) fn has_station(&self, key: Key) -> bool {
+        self.station.is_some_and(|(_, station_key)| station_key == key)
     }
 
-    /// The station of a row that looks like this, without its quotes; there is no other quote in it.
+    /// Returns the bounds of the station name in a matching line. The name is unquoted and contains no quotes.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of the hot loop of shuffled files")]
     pub(super) fn station(&self, line: Bounds) -> Option<Bounds> {
-        self.station.map(|(station, _)| station.of(line))
+        self.station.map(|(station, _)| station.resolve(line))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::layout::NOWHERE;
+    use super::super::layout::NO_BASE;
     use super::super::plan::{BallotPlan, Columns, ContestPlan, Marks, Plan, Settings, Stations};
     use super::super::view::PAD;
     use super::*;
@@ -266,9 +277,9 @@ mod tests {
         }
     }
 
-    /// For each line but the first whether it fits and whether it resembles the first, and its choice if it does. No cell of the
-    /// first holds a comma.
-    fn looks(columns: Columns, text: &str) -> Vec<(bool, bool, String)> {
+    /// Matches each later line against the pattern of the first. Returns whether it matches exactly, whether it matches
+    /// for any station, and its choice if so. The cells of the first line must not contain commas.
+    fn match_lines(columns: Columns, text: &str) -> Vec<(bool, bool, String)> {
         let plan = plan(columns);
         let layout = Layout::new(&plan).unwrap();
         let data = [&[b'\n'; 64], text.as_bytes(), &vec![b'x'; PAD]].concat();
@@ -282,44 +293,45 @@ mod tests {
         let first = lines.clone().next().unwrap();
         let mut separators = positions(&[',', '\r', '\n']);
         separators.truncate(text.lines().next().unwrap().split(',').count() + 1);
-        let place = (0, Spot { base: NOWHERE, table: 0 });
-        let pattern = Pattern::of((view, first, &separators), (&layout, &Kinds::new(b',')), place).unwrap();
-        let look = |line: Bounds| {
-            let resembles = pattern.resembles(view, line);
-            let choice = if resembles { pattern.choice(view, line).text() } else { &[] };
-            (pattern.fits(view, line), resembles, String::from_utf8_lossy(choice).into_owned())
+        let target = (0, Bucket { base: NO_BASE, table: 0 });
+        let pattern = Pattern::new((view, first, &separators), (&layout, &ByteClasses::new(b',')), target).unwrap();
+        let check = |line: Bounds| {
+            let any_station = pattern.matches_any_station(view, line);
+            let choice = if any_station { pattern.choice(view, line).text() } else { &[] };
+            (pattern.matches(view, line), any_station, String::from_utf8_lossy(choice).into_owned())
         };
-        assert!(look(first).0);
-        lines.skip(1).map(look).collect()
+        assert!(check(first).0);
+        lines.skip(1).map(check).collect()
     }
 
     fn columns(ballot: usize, station: usize, choice: usize) -> Columns {
         Columns { ballot: Some(ballot), station: vec![station], contest: None, choice }
     }
 
-    fn look(fits: bool, resembles: bool, choice: &str) -> (bool, bool, String) {
-        (fits, resembles, choice.to_owned())
+    fn outcome(exact: bool, any_station: bool, choice: &str) -> (bool, bool, String) {
+        (exact, any_station, choice.to_owned())
     }
 
     #[test]
-    fn a_row_looks_like_another_whose_special_bytes_stand_where_its_own_do() {
+    fn matches_rows_with_same_special_bytes() {
         let text = "0001,s1,A\n0002,s1,Some\n9,,3,s1,A\n0004,s2,B\n0005,s,B\n00\"6,s1,A\n0007,s1,\n\n0008,s1\n";
-        let like = |choice| look(true, true, choice);
-        let other = || look(false, false, "");
-        let expected = [like("Some"), other(), look(false, true, "B"), other(), other(), like(""), other(), other()];
-        assert_eq!(looks(columns(0, 1, 2), text), expected);
+        let matched = |choice| outcome(true, true, choice);
+        let other = || outcome(false, false, "");
+        let expected =
+            [matched("Some"), other(), outcome(false, true, "B"), other(), other(), matched(""), other(), other()];
+        assert_eq!(match_lines(columns(0, 1, 2), text), expected);
     }
 
     #[test]
-    fn what_follows_the_choice_is_compared_from_the_end() {
+    fn suffix_is_matched_from_line_end() {
         let text = "A,s1,0001\r\nB,s1,0002\r\nlonger,s2,0003\r\nA,s1,0004\nA,s1,00,5\r\n1,0006\r\n";
-        let found = looks(columns(2, 1, 0), text);
-        assert_eq!(found[..2], [look(true, true, "B"), look(false, true, "longer")]);
-        assert!(found[2..].iter().all(|(fits, resembles, _)| !fits && !resembles));
+        let found = match_lines(columns(2, 1, 0), text);
+        assert_eq!(found[..2], [outcome(true, true, "B"), outcome(false, true, "longer")]);
+        assert!(found[2..].iter().all(|(exact, any_station, _)| !exact && !any_station));
     }
 
     #[test]
-    fn rows_longer_than_what_is_compared_at_once_are_compared_in_parts() {
+    fn long_rows_are_matched_in_parts() {
         let (before, after) = ("b".repeat(150), "a".repeat(100));
         let row = |before: &str, station: &str, after: &str| format!("{before},{station},1,A,{after}\n");
         let text = [
@@ -329,23 +341,23 @@ mod tests {
             row(&format!("{},", &before[1..]), "s1", &after),
             row(&before, "s1", &format!("{},", &after[1..])),
         ];
-        let other = || look(false, false, "");
+        let other = || outcome(false, false, "");
         assert_eq!(
-            looks(columns(2, 1, 3), &text.concat()),
-            [look(true, true, "A"), look(false, true, "A"), other(), other()]
+            match_lines(columns(2, 1, 3), &text.concat()),
+            [outcome(true, true, "A"), outcome(false, true, "A"), other(), other()]
         );
     }
 
     #[test]
-    fn a_byte_is_like_those_between_the_same_special_ones() {
+    fn byte_classes_exclude_special_bytes() {
         for delimiter in [b',', b';', b'\t'] {
-            let Kinds(kinds) = Kinds::new(delimiter);
+            let ByteClasses(classes) = ByteClasses::new(delimiter);
             let special = |byte: u8| byte == delimiter || matches!(byte, b'\n' | b'\r' | b'"');
             for byte in 0..=u8::MAX {
-                let (least, spread) = kinds[usize::from(byte)];
-                assert!((least..=least + spread).contains(&byte));
-                assert!(spread == 0 || !(least..=least + spread).any(special), "{byte}");
-                assert_eq!(Kinds(kinds).is_special(byte), special(byte) || spread == 0);
+                let (min, span) = classes[usize::from(byte)];
+                assert!((min..=min + span).contains(&byte));
+                assert!(span == 0 || !(min..=min + span).any(special), "{byte}");
+                assert_eq!(ByteClasses(classes).is_special(byte), special(byte) || span == 0);
             }
         }
     }

@@ -1,57 +1,59 @@
-//! Shares the work among threads: reading, digesting and counting blocks.
+//! Distributes the reading, hashing and counting of blocks among threads.
 //!
-//! Each thread takes whatever can be done next. The blocks of a file are read by any thread, those of a stream one after the other;
-//! cutting them into rows and digesting them go in order; counting goes in any order. Digesting comes first because it cannot be
-//! shared within an input. Then a thread counts what it read itself, which is still in its cache, then reads on as long as there
-//! are free buffers, and only then counts what others read; so memory stays at a few blocks whatever the size of the files.
+//! Each thread takes the next available job. Any thread may read a block of a file, but a stream is read sequentially.
+//! Blocks are split and hashed in order, and counted in any order.
+//!
+//! Hashing has the highest priority because it cannot be parallelised within an input. Next, a thread counts the blocks
+//! that it read itself, which are still in its cache. It then reads ahead while there are free buffers, and only then
+//! counts blocks read by other threads. Memory use therefore stays at a few blocks, regardless of file size.
 
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 use super::blocks::Block;
-use super::bytes::{self, Bytes, StreamError};
 use super::error::Error;
-use super::rows::Figures;
-use super::schedule::{Done, Job, Opened, Run, State};
+use super::rows::BlockStats;
+use super::schedule::{InputStats, Job, OpenedInput, RunOptions, State};
+use super::source::{self, Source, StreamError};
 
-/// How often a thread that has nothing to do looks again before it sleeps: some tens of microseconds.
-const TURNS: usize = 1000;
+/// The number of times an idle thread spins before it sleeps, which takes some tens of microseconds.
+const SPIN_LIMIT: usize = 1000;
 
-/// What all threads have.
+/// The state shared by all threads.
 struct Shared<'a> {
     state: Mutex<State>,
-    /// How many jobs were done.
-    done: AtomicUsize,
-    /// How many bytes were read.
-    read: AtomicU64,
+    /// The number of completed jobs.
+    jobs_done: AtomicUsize,
+    /// The number of bytes read.
+    bytes_read: AtomicU64,
     wake: Condvar,
-    run: Run,
-    open: &'a (dyn Fn(usize) -> Result<Opened, Error> + Sync),
+    options: RunOptions,
+    open: &'a (dyn Fn(usize) -> Result<OpenedInput, Error> + Sync),
     progress: &'a (dyn Fn(u64) + Sync),
 }
 
-/// Runs every block of `inputs` inputs through `count`, with one `make` for each thread, the first of which has the number 0, and
-/// gives what is known of the inputs and what the threads hold.
+/// Passes every block of `input_count` inputs to `count`. `init` creates each thread's state from its zero-based index.
+/// Returns the statistics of each input and the final state of each thread.
 pub(super) fn run<C: Send>(
-    inputs: usize,
-    run: Run,
-    open: &(dyn Fn(usize) -> Result<Opened, Error> + Sync),
+    input_count: usize,
+    options: RunOptions,
+    open: &(dyn Fn(usize) -> Result<OpenedInput, Error> + Sync),
     progress: &(dyn Fn(u64) + Sync),
-    make: impl Fn(usize) -> C + Sync,
-    count: impl Fn(&mut C, &Block) -> Result<Figures, Error> + Sync,
-) -> Result<(Vec<Done>, Vec<C>), Error> {
-    let threads = run.threads.max(1);
+    init: impl Fn(usize) -> C + Sync,
+    count: impl Fn(&mut C, &Block) -> Result<BlockStats, Error> + Sync,
+) -> Result<(Vec<InputStats>, Vec<C>), Error> {
+    let threads = options.threads.max(1);
     let shared = Shared {
-        state: Mutex::new(State::new(inputs, threads)),
-        done: AtomicUsize::new(0),
-        read: AtomicU64::new(0),
+        state: Mutex::new(State::new(input_count, threads)),
+        jobs_done: AtomicUsize::new(0),
+        bytes_read: AtomicU64::new(0),
         wake: Condvar::new(),
-        run: Run { threads, ..run },
+        options: RunOptions { threads, ..options },
         open,
         progress,
     };
     let work = |worker: usize| {
-        let mut counter = make(worker);
+        let mut counter = init(worker);
         shared.work(worker, &mut |block| count(&mut counter, block));
         counter
     };
@@ -71,18 +73,18 @@ pub(super) fn run<C: Send>(
     match state.error.take() {
         Some(Error::RowTooLong { input, line, limit }) => {
             let before: u64 =
-                state.done.get(usize::try_from(line).unwrap_or(0)).map_or(0, |done| done.lines.iter().sum());
+                state.stats.get(usize::try_from(line).unwrap_or(0)).map_or(0, |stats| stats.lines.iter().sum());
             Err(Error::RowTooLong { input, line: before + 1, limit })
         }
         Some(error) => Err(error),
-        None => Ok((state.done, counters)),
+        None => Ok((state.stats, counters)),
     }
 }
 
-/// Wakes the others if this thread panics, so that none waits for ever.
-struct Alarm<'a>(&'a Shared<'a>);
+/// A guard that wakes the other threads if this one panics, so that they do not wait forever.
+struct PanicGuard<'a>(&'a Shared<'a>);
 
-impl Drop for Alarm<'_> {
+impl Drop for PanicGuard<'_> {
     fn drop(&mut self) {
         if std::thread::panicking() {
             self.0.lock().stopped = true;
@@ -96,27 +98,27 @@ impl Shared<'_> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn work(&self, worker: usize, count: &mut dyn FnMut(&Block) -> Result<Figures, Error>) {
-        let _alarm = Alarm(self);
+    fn work(&self, worker: usize, count: &mut dyn FnMut(&Block) -> Result<BlockStats, Error>) {
+        let _guard = PanicGuard(self);
         let mut state = self.lock();
-        let mut waited = false;
+        let mut has_spun = false;
         loop {
-            let job = state.next_job(worker, self.run);
+            let job = state.next_job(worker, self.options);
             match job {
-                Job::Wait if !waited => {
-                    // What it waits for is most often done sooner than a sleeping thread wakes.
-                    let done = self.done.load(Ordering::Relaxed);
+                Job::Wait if !has_spun => {
+                    // Spin first: the awaited job usually finishes faster than a sleeping thread can wake.
+                    let jobs_before = self.jobs_done.load(Ordering::Relaxed);
                     drop(state);
-                    let mut turns = 0;
-                    while turns < TURNS && self.done.load(Ordering::Relaxed) == done {
+                    let mut spins = 0;
+                    while spins < SPIN_LIMIT && self.jobs_done.load(Ordering::Relaxed) == jobs_before {
                         std::hint::spin_loop();
-                        turns += 1;
+                        spins += 1;
                     }
-                    waited = turns == TURNS;
+                    has_spun = spins == SPIN_LIMIT;
                     state = self.lock();
                 }
                 Job::Wait => {
-                    waited = false;
+                    has_spun = false;
                     state.waiting += 1;
                     state = self.wake.wait(state).unwrap_or_else(PoisonError::into_inner);
                     state.waiting -= 1;
@@ -126,13 +128,13 @@ impl Shared<'_> {
                     return;
                 }
                 job => {
-                    waited = false;
+                    has_spun = false;
                     state.busy += 1;
                     drop(state);
-                    state = self.perform(worker, job, count);
+                    state = self.run_job(worker, job, count);
                     state.busy -= 1;
-                    self.done.fetch_add(1, Ordering::Relaxed);
-                    // Waking costs a call of the system even where nobody sleeps.
+                    self.jobs_done.fetch_add(1, Ordering::Relaxed);
+                    // Notifying costs a system call even if no thread is waiting.
                     if state.waiting > 0 {
                         self.wake.notify_all();
                     }
@@ -141,12 +143,12 @@ impl Shared<'_> {
         }
     }
 
-    /// Does a job and enters its result.
-    fn perform(
+    /// Runs a job and records its result in the shared state.
+    fn run_job(
         &self,
         worker: usize,
         job: Job,
-        count: &mut dyn FnMut(&Block) -> Result<Figures, Error>,
+        count: &mut dyn FnMut(&Block) -> Result<BlockStats, Error>,
     ) -> MutexGuard<'_, State> {
         match job {
             Job::Open(input) => {
@@ -154,28 +156,28 @@ impl Shared<'_> {
                 let mut state = self.lock();
                 state.opening -= 1;
                 match opened {
-                    Ok(opened) => state.enter_opened(input, opened, self.run.digest),
+                    Ok(opened) => state.on_opened(input, opened, self.options.digest),
                     Err(error) => state.fail(error),
                 }
                 state
             }
-            Job::Fetch(input, number, mut bytes, buffer) => {
-                let size = self.run.block_size;
+            Job::Fetch(input, index, mut bytes, buffer) => {
+                let size = self.options.block_size;
                 let fetched = match &mut bytes {
-                    Bytes::File(file) => bytes::fetch(file, number, size, buffer).map_err(StreamError::Source),
-                    Bytes::Stream(stream) => stream.fetch(size, buffer),
+                    Source::File(file) => source::fetch(file, index, size, buffer).map_err(StreamError::Source),
+                    Source::Stream(stream) => stream.fetch(size, buffer),
                 };
                 let read = fetched.as_ref().map_or(0, |fetched| fetched.read as u64);
-                (self.progress)(self.read.fetch_add(read, Ordering::Relaxed) + read);
+                (self.progress)(self.bytes_read.fetch_add(read, Ordering::Relaxed) + read);
                 let mut state = self.lock();
-                state.enter_fetched(worker, (input, number), bytes, fetched, size);
+                state.on_fetched(worker, (input, index), bytes, fetched, size);
                 state
             }
-            Job::Cut(input, mut reader, (owner, fetched), last) => {
+            Job::Split(input, mut reader, (owner, fetched), last) => {
                 let block = reader.next_block(fetched, last);
                 let mut state = self.lock();
-                state.done[input].bytes = reader.bytes;
-                state.enter(owner, (input, reader), block, self.run.digest, last);
+                state.stats[input].bytes = reader.bytes;
+                state.on_split(owner, (input, reader), block, self.options.digest, last);
                 state
             }
             Job::Digest(input, mut hasher, blocks) => {
@@ -183,21 +185,21 @@ impl Shared<'_> {
                     hasher.update(&block.data[block.read.clone()]);
                 }
                 let mut state = self.lock();
-                state.enter_digested(input, hasher, blocks);
+                state.on_digested(input, hasher, blocks);
                 state
             }
             Job::Count(block) => {
                 let counted = count(&block);
                 let mut state = self.lock();
                 match counted {
-                    Ok(figures) => {
-                        let done = &mut state.done[block.input];
-                        if done.lines.len() <= block.index {
-                            done.lines.resize(block.index + 1, 0);
+                    Ok(block_stats) => {
+                        let input_stats = &mut state.stats[block.input];
+                        if input_stats.lines.len() <= block.index {
+                            input_stats.lines.resize(block.index + 1, 0);
                         }
-                        done.lines[block.index] += figures.lines;
-                        done.rows_read += figures.rows_read;
-                        done.rows_counted += figures.rows_counted;
+                        input_stats.lines[block.index] += block_stats.lines;
+                        input_stats.rows_read += block_stats.rows_read;
+                        input_stats.rows_counted += block_stats.rows_counted;
                     }
                     Err(error) => state.fail(error),
                 }

@@ -1,101 +1,103 @@
-//! What the caller has resolved before a count starts: which column is what, and what each spelling means.
+//! The configuration of a count: the role of each column and the meaning of each spelling.
 
 use std::io::{self, Read};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-/// Opens an input from its start, as often as it is asked to.
+/// A function that opens an input from the start. It may be called repeatedly.
 pub type Open = Arc<dyn Fn() -> io::Result<Box<dyn Read + Send>> + Send + Sync>;
 
 /// One input of a count.
 pub struct Input {
-    /// The name used in places and messages, such as the path relative to the election's folder.
+    /// The name used in locations and messages, such as the path relative to the election folder.
     pub name: String,
-    /// Where its bytes come from.
+    /// The source of the input's bytes.
     pub content: Content,
 }
 
-/// Where the bytes of an input come from.
+/// The source of an input's bytes.
 pub enum Content {
-    /// A file, every byte of which is read once; once more only where a ballot number came twice.
+    /// A file. It is read once, or twice if a ballot number is duplicated.
     File(PathBuf),
-    /// Anything that can be opened again, such as a packed file; it must give the same bytes each time.
+    /// A source that can be reopened, such as a compressed file. It must yield the same bytes each time.
     Reopen(Open),
-    /// Anything that can be read once, such as standard input. With ballot numbers its bytes are also kept in an unnamed
-    /// temporary file, because a repeated number is looked up again.
+    /// A source that can be read only once, such as standard input. If ballots are numbered, the bytes are also copied
+    /// to an unnamed temporary file, because locating duplicates needs a second pass.
     Stream(Box<dyn Read + Send>),
-    /// A text that was looked at before and begins with these bytes. Where it does not when it is counted, it is another one, and what
-    /// was seen in it does not hold.
+    /// A source that was inspected earlier and must still start with these bytes. Otherwise the results of the
+    /// inspection no longer apply, and the count fails with [`Error::Changed`](crate::Error::Changed).
     Seen(Vec<u8>, Again),
 }
 
-/// What can be opened again.
+/// A source that can be reopened.
 #[derive(Clone)]
 pub enum Again {
     /// A file.
     File(PathBuf),
-    /// Anything else.
+    /// Any other source, opened by a function.
     Open(Open),
 }
 
-/// How many bytes a text is known by: the header stands there, and is not kept in whole where it is endless.
+/// The maximum number of leading bytes kept to identify an input. They contain the header, which is truncated if it is
+/// longer.
 pub const SEEN: usize = 16 << 10;
 
-/// Which column holds what; 0 is the first.
+/// The zero-based index of the column for each role.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Columns {
-    /// The number of the ballot; with it, repeated numbers are found.
+    /// The ballot number column. If set, duplicate numbers are detected.
     pub ballot: Option<usize>,
-    /// The station: usually one column, several are joined by `/`, none means that everything is one station.
+    /// The station columns, usually one. Multiple columns are joined with `/`. If empty, all rows belong to one
+    /// station.
     pub station: Vec<usize>,
-    /// The contest; without it every row belongs to [`Plan::default_contest`].
+    /// The contest column. If `None`, every row belongs to [`Plan::default_contest`].
     pub contest: Option<usize>,
-    /// The choice.
+    /// The choice column.
     pub choice: usize,
 }
 
-/// The stations a row may name.
+/// The stations that a row may refer to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stations {
-    /// Everything is this one station; the files name none.
+    /// All rows belong to this station, and the files have no station column.
     One(String),
-    /// The stations of a register, each name once; a row that names another is set aside.
+    /// The stations of a register, with unique names. A row with any other station is set aside.
     Known(Vec<KnownStation>),
-    /// Whatever stations the rows name; every contest then has exactly one ballot paper.
+    /// Stations are discovered from the rows. Every contest must have exactly one ballot paper.
     AsFound,
 }
 
-/// A station of the register.
+/// A station in the register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KnownStation {
-    /// Its name as the ballot files spell it.
+    /// The name as spelled in the ballot files.
     pub name: String,
-    /// For each contest of the plan, the index of the ballot paper used there; `None` where the station has no part in the
-    /// contest.
+    /// For each contest in the plan, the index of the station's ballot paper, or `None` if the station does not take
+    /// part.
     pub ballots: Vec<Option<usize>>,
 }
 
-/// A contest of the files.
+/// A contest to count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ContestPlan {
-    /// Its spelling in the contest column.
+    /// The contest's name as spelled in the contest column.
     pub id: String,
-    /// Its ballot papers, one a constituency.
+    /// The ballot papers, one per constituency.
     pub ballots: Vec<BallotPlan>,
 }
 
 /// The ballot paper of a constituency.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BallotPlan {
-    /// The constituency, for messages.
+    /// The name of the constituency, used in messages.
     pub constituency: String,
-    /// How many options the paper has.
+    /// The number of options on the paper.
     pub options: usize,
-    /// Each spelling of a choice and the option it means, 0 for the first. An option may have several spellings.
+    /// Each spelling of a choice, with the zero-based index of its option. An option may have several spellings.
     pub spellings: Vec<(String, usize)>,
 }
 
-/// The choices that are not an option. They may not be spelled like one.
+/// The spellings of choices that are not options. They must differ from the spellings of all options.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Marks {
     /// Spellings of a ballot with no mark.
@@ -104,7 +106,8 @@ pub struct Marks {
     pub invalid: Vec<String>,
     /// Spellings of a ballot with more marks than the voter has votes.
     pub overvoted: Vec<String>,
-    /// A choice with this byte between options of its ballot paper is overvoted, unless the whole of it is a spelling.
+    /// The byte that separates multiple options in one cell. Such a choice is overvoted, unless the whole cell is
+    /// itself a spelling.
     pub separator: Option<u8>,
 }
 
@@ -119,47 +122,48 @@ impl Default for Marks {
     }
 }
 
-/// All that a count needs to know about its files.
+/// A complete description of the files to count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// The byte between cells: any ASCII byte but the quote and the line ends.
+    /// The cell delimiter: any ASCII byte except a quote, CR or LF.
     pub delimiter: u8,
-    /// How many records stand above the data in each file; empty lines are no records.
+    /// The number of header records in each file. Empty lines do not count as records.
     pub header_rows: u64,
-    /// Which column holds what.
+    /// The role of each column.
     pub columns: Columns,
-    /// How many cells a row must have. `None` asks only for as many as the columns need.
+    /// The exact number of cells in a row. If `None`, a row only needs enough cells for `columns`.
     pub expected_cells: Option<usize>,
     /// The stations.
     pub stations: Stations,
     /// The contests.
     pub contests: Vec<ContestPlan>,
-    /// The choices that are not an option.
+    /// The spellings of choices that are not options.
     pub marks: Marks,
-    /// The contest of every row where there is no contest column.
+    /// The index of the contest to use if there is no contest column.
     pub default_contest: usize,
-    /// How the work is done; the result does not depend on it.
+    /// The performance and resource settings, which do not affect the counts.
     pub settings: Settings,
 }
 
-/// How the work is done. No figure, place or order of a result depends on any of it, except where a limit says so.
+/// Performance and resource settings. They do not affect the counts, locations or order in a result, except as
+/// documented for a limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// Threads to count with; 0 takes as many as the machine has.
+    /// The number of threads, or 0 to use all available cores.
     pub threads: usize,
-    /// Bytes read at a time.
+    /// The number of bytes to read at a time.
     pub block_size: usize,
-    /// Bytes that ballot numbers may take in memory before they go to temporary files. Numbers that count up densely take
-    /// two bits a ballot at most, others eight bytes.
+    /// The memory limit in bytes for ballot numbers, above which they spill to temporary files. Dense sequential
+    /// numbers take at most two bits each, and other numbers take eight bytes.
     pub memory_limit: usize,
-    /// Where temporary files are made; `None` takes the system's directory for them.
+    /// The directory for temporary files, or `None` for the system default.
     pub scratch: Option<PathBuf>,
-    /// Whether the SHA-256 digest of the bytes is taken. Certified counts always take it.
+    /// Whether to compute the SHA-256 digest of each input. Certified counts always do.
     pub digest: bool,
-    /// Which engine reads the rows.
+    /// The engine that parses the rows.
     pub scanner: Scanner,
-    /// Bytes that the texts and reasons of rows set aside may take. Beyond it the rows are still counted by their reason, and
-    /// those that come first by file and line are kept.
+    /// The memory limit in bytes for the text and reasons of rejected rows. Above the limit, only the earliest rows by
+    /// file and line are kept, but all are still counted by reason.
     pub set_aside_limit: usize,
 }
 
@@ -177,16 +181,16 @@ impl Default for Settings {
     }
 }
 
-/// Which engine reads the rows. All give the same result; they exist so that anybody can see that they do.
+/// The engine that parses the rows. All engines produce the same result, and can be selected in order to verify this.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Scanner {
-    /// The best instructions the machine has.
+    /// Use the best instruction set that the CPU supports.
     #[default]
     Fastest,
-    /// At most AVX2, where the machine has it.
+    /// Use AVX2 if the CPU supports it, but nothing newer.
     Avx2,
-    /// No instructions beyond those every machine has.
+    /// Use only baseline instructions.
     Portable,
-    /// The `csv` crate and plain maps on one thread, holding each file in memory: the reference.
+    /// Use the reference implementation, which runs the `csv` crate on one thread and loads each file into memory.
     Csv,
 }

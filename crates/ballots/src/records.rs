@@ -1,33 +1,34 @@
-//! A plain reader of one record at a time, exactly as the `csv` crate reads it.
+//! A simple record parser that behaves exactly like the `csv` crate.
 //!
-//! It is the slow path: rows with escaped quotes, a wrong number of cells, lone carriage returns and all that is to be set
-//! aside come here, so that the fast path need only be right about the rows it takes.
+//! The slow path uses it for rows with escaped quotes, a wrong number of cells or lone carriage returns, and for all
+//! rejected rows. The fast path therefore only has to be correct for the rows that it accepts.
 
 use std::borrow::Cow;
 
-/// Where a record stands in a block.
+/// The position of a record in a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Record {
-    /// The first byte.
+    /// The offset of the first byte.
     pub start: usize,
-    /// The end without the line end.
+    /// The end offset, excluding the line ending.
     pub end: usize,
-    /// Where the next record may start.
+    /// The offset at which the next record may start.
     pub next: usize,
     /// Whether the block ended within a quoted cell.
     pub unclosed: bool,
 }
 
-/// The bytes of a cell as they stand in the file, quotes included.
-pub(super) type Extent = std::ops::Range<usize>;
+/// The byte range of a raw cell, including its quotes.
+pub(super) type CellRange = std::ops::Range<usize>;
 
-/// Reads the record at or after `from`, skipping empty lines; its cells replace `cells`. `None` where the block ends first.
+/// Parses the record at or after `from`, skipping empty lines, and replaces the contents of `cells` with its cells.
+/// Returns `None` at the end of the block.
 pub(super) fn next_record(
     data: &[u8],
     from: usize,
     end: usize,
     delimiter: u8,
-    cells: &mut Vec<Extent>,
+    cells: &mut Vec<CellRange>,
 ) -> Option<Record> {
     cells.clear();
     let start = (from..end).find(|at| !matches!(data[*at], b'\n' | b'\r'))?;
@@ -56,7 +57,7 @@ pub(super) fn next_record(
     Some(Record { start, end: at, next, unclosed })
 }
 
-/// The byte after the closing quote of the cell that starts at `start`, and whether there was none.
+/// Returns the offset after the closing quote of the cell at `start`, and whether the cell is unclosed.
 fn skip_quoted(data: &[u8], start: usize, end: usize) -> (usize, bool) {
     let mut at = start + 1;
     loop {
@@ -68,8 +69,8 @@ fn skip_quoted(data: &[u8], start: usize, end: usize) -> (usize, bool) {
     }
 }
 
-/// The text of a cell: what stands between its quotes, with doubled quotes as one. Whatever follows the closing quote
-/// belongs to the text as it stands, as in the `csv` crate.
+/// Removes the quotes around a cell and unescapes doubled quotes. As in the `csv` crate, any text after the closing
+/// quote is kept verbatim.
 pub(super) fn unquote(cell: &[u8]) -> Cow<'_, [u8]> {
     let [b'"', inner @ ..] = cell else { return Cow::Borrowed(cell) };
     match memchr::memchr(b'"', inner) {
@@ -98,7 +99,7 @@ pub(super) fn unquote(cell: &[u8]) -> Cow<'_, [u8]> {
 mod tests {
     use super::*;
 
-    fn cells(text: &str) -> Vec<Vec<String>> {
+    fn parse(text: &str) -> Vec<Vec<String>> {
         let (data, mut cells, mut at, mut rows) = (text.as_bytes(), Vec::new(), 0, Vec::new());
         while let Some(record) = next_record(data, at, data.len(), b',', &mut cells) {
             rows.push(
@@ -110,20 +111,20 @@ mod tests {
     }
 
     #[test]
-    fn quotes_line_ends_and_empty_lines_are_read_as_the_standard_says() {
-        assert_eq!(cells("a,\"b,\"\"c\"\"\"\r\n\r\n\n\"d\ne\",f"), [["a", "b,\"c\""], ["d\ne", "f"]]);
-        assert_eq!(cells("a\rb\r"), [["a"], ["b"]]);
-        assert_eq!(cells("a,\n"), [["a", ""]]);
+    fn parses_quotes_and_line_endings() {
+        assert_eq!(parse("a,\"b,\"\"c\"\"\"\r\n\r\n\n\"d\ne\",f"), [["a", "b,\"c\""], ["d\ne", "f"]]);
+        assert_eq!(parse("a\rb\r"), [["a"], ["b"]]);
+        assert_eq!(parse("a,\n"), [["a", ""]]);
     }
 
     #[test]
-    fn odd_quotes_are_read_as_the_csv_crate_reads_them() {
-        assert_eq!(cells("a\"b\",\"c\"d\"e\n"), [["a\"b\"", "cd\"e"]]);
-        assert_eq!(cells("\"a\"\"\n"), [["a\"\n"]]);
+    fn parses_stray_quotes_like_csv_crate() {
+        assert_eq!(parse("a\"b\",\"c\"d\"e\n"), [["a\"b\"", "cd\"e"]]);
+        assert_eq!(parse("\"a\"\"\n"), [["a\"\n"]]);
     }
 
     #[test]
-    fn a_quote_that_is_never_closed_is_told() {
+    fn reports_unclosed_quote() {
         let mut found = Vec::new();
         let data = b"a,\"b\nc";
         assert!(next_record(data, 0, data.len(), b',', &mut found).unwrap().unclosed);

@@ -1,6 +1,6 @@
-//! The same count by the `csv` crate and plain maps: slow, simple, and written apart from the fast engine.
+//! The reference implementation: a slow, simple count based on the `csv` crate, independent of the fast engine.
 //!
-//! It is what the fast engine is tested against, and what anybody may choose to count with.
+//! The fast engine is tested against it, and users can select it with [`Scanner::Csv`](crate::Scanner::Csv).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
@@ -9,15 +9,15 @@ use std::io::Read;
 use saylau_tally::digest::{hexadecimal, sha256};
 use saylau_tally::text::is_control;
 
-use super::aside::{Aside, AsideRow, column, row_text};
 use super::error::Error;
-use super::layout::check;
+use super::layout::validate_plan;
+use super::output::{ContestTally, Reason, SetAsideRow, SourceFigures, StationTally, Tallied};
 use super::plan::{Again, BallotPlan, Content, Input, Plan, Stations};
-use super::tallied::{ContestTally, Reason, SetAsideRow, SourceFigures, StationTally, Tallied};
+use super::rejected::{RejectedRow, RejectedRows, column, row_text};
 
-/// What a choice means.
+/// The interpretation of a choice cell.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Meaning {
+enum Vote {
     Option(usize),
     Blank,
     Invalid,
@@ -26,19 +26,19 @@ enum Meaning {
 
 /// A row of a file.
 struct Row<'f> {
-    /// The texts of its cells.
+    /// The unquoted cells.
     cells: csv::ByteRecord,
-    /// Where its cells start in the file.
+    /// The offset of each cell in the file.
     starts: Vec<usize>,
-    /// The row as it stands in the file, without its line end.
+    /// The raw row, without its line ending.
     text: &'f [u8],
-    /// Where it starts in the file.
+    /// The offset of the row in the file.
     start: usize,
     unclosed: bool,
 }
 
-/// Why a row is set aside, and the column of the cell that is the reason.
-type Refused = (Reason, Option<usize>);
+/// The reason why a row is rejected, and the column of the offending cell.
+type Rejection = (Reason, Option<usize>);
 
 struct Reference<'p> {
     plan: &'p Plan,
@@ -49,9 +49,9 @@ struct Reference<'p> {
     numbers: BTreeMap<(usize, String), (usize, u64)>,
 }
 
-/// Counts by the `csv` crate; see [`super::count`].
+/// Counts with the `csv` crate. See [`super::count`].
 pub(super) fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + Sync)) -> Result<Tallied, Error> {
-    check(plan)?;
+    validate_plan(plan)?;
     let mut reference = Reference {
         plan,
         contests: plan.contests.iter().enumerate().map(|(index, contest)| (contest.id.as_str(), index)).collect(),
@@ -64,26 +64,26 @@ pub(super) fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + S
         tallies: BTreeMap::new(),
         numbers: BTreeMap::new(),
     };
-    let mut aside = Aside::new(plan.settings.set_aside_limit);
+    let mut rejected = RejectedRows::new(plan.settings.set_aside_limit);
     let (mut sources, mut read) = (Vec::new(), 0);
     for (number, input) in inputs.into_iter().enumerate() {
-        let failed = |source| Error::Read { input: input.name.clone(), source };
+        let read_error = |source| Error::Read { input: input.name.clone(), source };
         let mut bytes = Vec::new();
-        let mut begins = Vec::new();
+        let mut expected_prefix = Vec::new();
         let mut content: Box<dyn Read> = match input.content {
-            Content::File(path) => Box::new(File::open(path).map_err(failed)?),
-            Content::Reopen(open) => open().map_err(failed)?,
+            Content::File(path) => Box::new(File::open(path).map_err(read_error)?),
+            Content::Reopen(open) => open().map_err(read_error)?,
             Content::Stream(stream) => stream,
-            Content::Seen(text, again) => {
-                begins = text;
-                match again {
-                    Again::File(path) => Box::new(File::open(path).map_err(failed)?),
-                    Again::Open(open) => open().map_err(failed)?,
+            Content::Seen(text, reopener) => {
+                expected_prefix = text;
+                match reopener {
+                    Again::File(path) => Box::new(File::open(path).map_err(read_error)?),
+                    Again::Open(open) => open().map_err(read_error)?,
                 }
             }
         };
-        content.read_to_end(&mut bytes).map_err(failed)?;
-        if !bytes.starts_with(&begins) {
+        content.read_to_end(&mut bytes).map_err(read_error)?;
+        if !bytes.starts_with(&expected_prefix) {
             return Err(Error::Changed { input: input.name });
         }
         read += bytes.len() as u64;
@@ -96,16 +96,16 @@ pub(super) fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + S
             rows_counted: 0,
             rows_set_aside: 0,
         };
-        each_row(&bytes, plan, |row| {
+        for_each_row(&bytes, plan, |row| {
             source.rows_read += 1;
-            match reference.row(number, &bytes, row) {
+            match reference.count_row(number, &bytes, row) {
                 Ok(()) => source.rows_counted += 1,
                 Err((reason, cell)) => {
                     source.rows_set_aside += 1;
                     let at = cell.map_or(row.start, |cell| row.starts[cell]);
-                    let (lines, row_text) = (line(&bytes, at) - 1, row_text(row.text));
-                    let column = cell.map(|_| column(skip_mark(&bytes), at - (bytes.len() - skip_mark(&bytes).len())));
-                    aside.push(AsideRow {
+                    let (lines, row_text) = (line_number(&bytes, at) - 1, row_text(row.text));
+                    let column = cell.map(|_| column(strip_bom(&bytes), at - (bytes.len() - strip_bom(&bytes).len())));
+                    rejected.push(RejectedRow {
                         input: number,
                         block: 0,
                         offset: row.start,
@@ -117,32 +117,32 @@ pub(super) fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + S
                 }
             }
         })
-        .map_err(failed)?;
+        .map_err(read_error)?;
         sources.push(source);
     }
-    aside.append(Aside::new(plan.settings.set_aside_limit));
-    Ok(reference.tallied(sources, aside))
+    rejected.append(RejectedRows::new(plan.settings.set_aside_limit));
+    Ok(reference.into_tallied(sources, rejected))
 }
 
-/// The line of a byte of the file, 1 for the first.
-fn line(bytes: &[u8], at: usize) -> u64 {
+/// Returns the 1-based line number of the byte at `at`.
+fn line_number(bytes: &[u8], at: usize) -> u64 {
     1 + memchr::memchr_iter(b'\n', &bytes[..at]).count() as u64
 }
 
-fn skip_mark(bytes: &[u8]) -> &[u8] {
+fn strip_bom(bytes: &[u8]) -> &[u8] {
     bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)
 }
 
-/// Gives the data rows of a file, one after the other.
-fn each_row(bytes: &[u8], plan: &Plan, mut each: impl FnMut(&Row)) -> std::io::Result<()> {
+/// Calls `visit` for each data row of a file.
+fn for_each_row(bytes: &[u8], plan: &Plan, mut visit: impl FnMut(&Row)) -> std::io::Result<()> {
     let mut reader =
         csv::ReaderBuilder::new().has_headers(false).flexible(true).delimiter(plan.delimiter).from_reader(bytes);
     let mut cells = csv::ByteRecord::new();
     let mut number = 0;
-    let mark = bytes.len() - skip_mark(bytes).len();
+    let bom_len = bytes.len() - strip_bom(bytes).len();
     let offset = |position: &csv::Position| usize::try_from(position.byte()).unwrap_or(usize::MAX).min(bytes.len());
     loop {
-        let before = offset(reader.position()).max(mark);
+        let before = offset(reader.position()).max(bom_len);
         if !reader.read_byte_record(&mut cells)? {
             return Ok(());
         }
@@ -150,58 +150,58 @@ fn each_row(bytes: &[u8], plan: &Plan, mut each: impl FnMut(&Row)) -> std::io::R
         if number <= plan.header_rows {
             continue;
         }
-        // The reader stands before the empty lines that it is going to skip, and before the second half of a line end.
+        // The reader's position is before any empty lines that it will skip, and before the LF of a CRLF.
         let skipped = bytes[before..].iter().take_while(|byte| matches!(byte, b'\n' | b'\r')).count();
         let start = before + skipped;
-        let (starts, end, unclosed) = outline(bytes, start, plan.delimiter);
-        each(&Row { cells: std::mem::take(&mut cells), starts, text: &bytes[start..end], start, unclosed });
+        let (starts, end, unclosed) = locate_cells(bytes, start, plan.delimiter);
+        visit(&Row { cells: std::mem::take(&mut cells), starts, text: &bytes[start..end], start, unclosed });
     }
 }
 
-/// Where the cells of the row at `start` start, where the row ends, and whether it ends within quotes.
-fn outline(bytes: &[u8], start: usize, delimiter: u8) -> (Vec<usize>, usize, bool) {
+/// Returns the cell offsets of the row at `start`, the end of the row, and whether it ends inside quotes.
+fn locate_cells(bytes: &[u8], start: usize, delimiter: u8) -> (Vec<usize>, usize, bool) {
     #[derive(PartialEq)]
-    enum At {
+    enum State {
         CellStart,
         Plain,
         Quoted,
         AfterQuote,
     }
-    let (mut at, mut starts) = (At::CellStart, vec![start]);
+    let (mut state, mut starts) = (State::CellStart, vec![start]);
     for (index, byte) in bytes.iter().enumerate().skip(start) {
         let ends_row = matches!(byte, b'\n' | b'\r');
-        at = match at {
-            At::Quoted if *byte == b'"' => At::AfterQuote,
-            At::Quoted => At::Quoted,
-            At::CellStart | At::AfterQuote if *byte == b'"' => At::Quoted,
+        state = match state {
+            State::Quoted if *byte == b'"' => State::AfterQuote,
+            State::Quoted => State::Quoted,
+            State::CellStart | State::AfterQuote if *byte == b'"' => State::Quoted,
             _ if *byte == delimiter => {
                 starts.push(index + 1);
-                At::CellStart
+                State::CellStart
             }
             _ if ends_row => return (starts, index, false),
-            _ => At::Plain,
+            _ => State::Plain,
         };
     }
-    (starts, bytes.len(), at == At::Quoted)
+    (starts, bytes.len(), state == State::Quoted)
 }
 
 impl Reference<'_> {
-    fn row(&mut self, input: usize, bytes: &[u8], row: &Row) -> Result<(), Refused> {
+    fn count_row(&mut self, input: usize, bytes: &[u8], row: &Row) -> Result<(), Rejection> {
         let plan = self.plan;
         let columns = &plan.columns;
         if row.unclosed {
             return Err((Reason::QuoteUnclosed, Some(row.cells.len() - 1)));
         }
         let used = [Some(columns.choice), columns.ballot, columns.contest].into_iter().flatten();
-        let needed = used.chain(columns.station.iter().copied()).max().unwrap_or(0) + 1;
-        let length = Reason::RowLength { cells: row.cells.len(), expected: plan.expected_cells.unwrap_or(needed) };
-        if plan.expected_cells.is_some_and(|expected| expected != row.cells.len()) || row.cells.len() < needed {
+        let min_cells = used.chain(columns.station.iter().copied()).max().unwrap_or(0) + 1;
+        let length = Reason::RowLength { cells: row.cells.len(), expected: plan.expected_cells.unwrap_or(min_cells) };
+        if plan.expected_cells.is_some_and(|expected| expected != row.cells.len()) || row.cells.len() < min_cells {
             return Err((length, None));
         }
-        let station = self.station(row)?;
+        let station = self.resolve_station(row)?;
         let mut contest = plan.default_contest;
         if let Some(column) = columns.contest {
-            let name = name(row, column)?;
+            let name = required_text(row, column)?;
             let known = self.contests.get(name.as_str()).copied();
             contest = known.ok_or((Reason::ContestUnknown { contest: name }, Some(column)))?;
         }
@@ -213,28 +213,28 @@ impl Reference<'_> {
             let contest = plan.contests[contest].id.clone();
             return Err((Reason::ContestUnknown { contest }, columns.contest.or(columns.station.first().copied())));
         };
-        let meaning = self.choice(row, contest, ballot)?;
+        let vote = self.resolve_choice(row, contest, ballot)?;
         if let Some(column) = columns.ballot {
-            let number = name(row, column)?;
+            let number = required_text(row, column)?;
             if let Some(first) = self.numbers.get(&(contest, number.clone())) {
                 return Err((Reason::BallotRepeated { ballot: number, first: Some(*first) }, Some(column)));
             }
-            self.numbers.insert((contest, number), (input, line(bytes, row.starts[column])));
+            self.numbers.insert((contest, number), (input, line_number(bytes, row.starts[column])));
         }
         let options = plan.contests[contest].ballots[ballot].options;
-        let tally = self.tallies.entry((station, contest)).or_insert_with(|| empty(ballot, options));
-        match meaning {
-            Meaning::Option(option) => tally.votes[option] += 1,
-            Meaning::Blank => tally.blank += 1,
-            Meaning::Invalid => tally.invalid += 1,
-            Meaning::Overvoted => tally.overvoted += 1,
+        let tally = self.tallies.entry((station, contest)).or_insert_with(|| empty_tally(ballot, options));
+        match vote {
+            Vote::Option(option) => tally.votes[option] += 1,
+            Vote::Blank => tally.blank += 1,
+            Vote::Invalid => tally.invalid += 1,
+            Vote::Overvoted => tally.overvoted += 1,
         }
         Ok(())
     }
 
-    fn station(&self, row: &Row) -> Result<String, Refused> {
+    fn resolve_station(&self, row: &Row) -> Result<String, Rejection> {
         let columns = &self.plan.columns.station;
-        let parts = columns.iter().map(|column| name(row, *column)).collect::<Result<Vec<_>, _>>()?;
+        let parts = columns.iter().map(|column| required_text(row, *column)).collect::<Result<Vec<_>, _>>()?;
         let station = parts.join("/");
         let known = match &self.plan.stations {
             Stations::One(name) => return Ok(name.clone()),
@@ -244,33 +244,33 @@ impl Reference<'_> {
         if known { Ok(station) } else { Err((Reason::StationUnknown { station }, columns.first().copied())) }
     }
 
-    fn choice(&self, row: &Row, contest: usize, ballot: usize) -> Result<Meaning, Refused> {
+    fn resolve_choice(&self, row: &Row, contest: usize, ballot: usize) -> Result<Vote, Rejection> {
         let column = self.plan.columns.choice;
         let Ok(choice) = std::str::from_utf8(&row.cells[column]) else {
             return Err((Reason::NotUtf8 { column }, Some(column)));
         };
         let (marks, ballots) = (&self.plan.marks, &self.plan.contests[contest].ballots);
         let paper = &ballots[ballot];
-        if let Some(option) = option(paper, choice) {
-            return Ok(Meaning::Option(option));
+        if let Some(option) = find_option(paper, choice) {
+            return Ok(Vote::Option(option));
         }
-        let spelled = |spellings: &[String]| spellings.iter().any(|spelling| spelling == choice);
-        if spelled(&marks.blank) {
-            return Ok(Meaning::Blank);
+        let is_one_of = |spellings: &[String]| spellings.iter().any(|spelling| spelling == choice);
+        if is_one_of(&marks.blank) {
+            return Ok(Vote::Blank);
         }
-        if spelled(&marks.invalid) {
-            return Ok(Meaning::Invalid);
+        if is_one_of(&marks.invalid) {
+            return Ok(Vote::Invalid);
         }
         let separator = marks.separator.map(char::from).filter(|separator| choice.contains(*separator));
-        let options =
-            separator.is_some_and(|separator| choice.split(separator).all(|part| option(paper, part).is_some()));
-        if spelled(&marks.overvoted) || options {
-            return Ok(Meaning::Overvoted);
+        let has_multiple_options =
+            separator.is_some_and(|separator| choice.split(separator).all(|part| find_option(paper, part).is_some()));
+        if is_one_of(&marks.overvoted) || has_multiple_options {
+            return Ok(Vote::Overvoted);
         }
         let text = choice.to_owned();
         let reason = if choice.is_empty() {
             Reason::CellEmpty { column }
-        } else if ballots.iter().any(|other| option(other, choice).is_some()) {
+        } else if ballots.iter().any(|other| find_option(other, choice).is_some()) {
             Reason::OptionNotOnBallot { option: text, constituency: paper.constituency.clone() }
         } else {
             Reason::ChoiceUnknown { choice: text }
@@ -278,7 +278,7 @@ impl Reference<'_> {
         Err((reason, Some(column)))
     }
 
-    fn tallied(mut self, sources: Vec<SourceFigures>, aside: Aside) -> Tallied {
+    fn into_tallied(mut self, sources: Vec<SourceFigures>, rejected: RejectedRows) -> Tallied {
         let stations: Vec<String> = match &self.plan.stations {
             Stations::One(name) => vec![name.clone()],
             Stations::Known(known) => known.iter().map(|station| station.name.clone()).collect(),
@@ -296,25 +296,25 @@ impl Reference<'_> {
                     Stations::Known(known) => known[number].ballots[index],
                     Stations::AsFound => None,
                 };
-                let zero = ballot.map(|ballot| empty(ballot, contest.ballots[ballot].options));
+                let zero = ballot.map(|ballot| empty_tally(ballot, contest.ballots[ballot].options));
                 tallies.push(self.tallies.remove(&(station.clone(), index)).or(zero));
             }
             contests.push(ContestTally { stations: tallies });
         }
-        let place = |row: AsideRow| SetAsideRow {
+        let locate = |row: RejectedRow| SetAsideRow {
             input: row.input,
             line: row.lines + 1,
             column: row.column,
             reason: row.reason,
             row: row.row,
         };
-        let set_aside = aside.rows.into_iter().map(place).collect();
-        Tallied { stations, contests, sources, set_aside, set_aside_by_code: aside.by_code }
+        let set_aside = rejected.rows.into_iter().map(locate).collect();
+        Tallied { stations, contests, sources, set_aside, set_aside_by_code: rejected.by_code }
     }
 }
 
-/// The text of a cell that names something.
-fn name(row: &Row, column: usize) -> Result<String, Refused> {
+/// Returns the text of a cell, which must be non-empty UTF-8.
+fn required_text(row: &Row, column: usize) -> Result<String, Rejection> {
     match std::str::from_utf8(&row.cells[column]) {
         Ok("") => Err((Reason::CellEmpty { column }, Some(column))),
         Ok(name) => Ok(name.to_owned()),
@@ -322,10 +322,10 @@ fn name(row: &Row, column: usize) -> Result<String, Refused> {
     }
 }
 
-fn option(paper: &BallotPlan, choice: &str) -> Option<usize> {
+fn find_option(paper: &BallotPlan, choice: &str) -> Option<usize> {
     paper.spellings.iter().find(|(spelling, _)| spelling == choice).map(|(_, option)| *option)
 }
 
-fn empty(ballot: usize, options: usize) -> StationTally {
+fn empty_tally(ballot: usize, options: usize) -> StationTally {
     StationTally { ballot, votes: vec![0; options], blank: 0, invalid: 0, overvoted: 0 }
 }

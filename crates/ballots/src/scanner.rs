@@ -1,11 +1,12 @@
-//! Finds the separators of a window of bytes, 64 bytes at a time.
+//! Finds the separators in a window of bytes, 64 bytes at a time.
 //!
-//! Every variant gives the same positions. The classes of 64 bytes come as bit masks, bit 0 for the first byte; quotes are
-//! resolved on the masks by a running exclusive or, so that they cost only where they are. Positions have 16 bits and count
-//! from an origin that the caller chooses, so that half a line of cache holds the positions of a usual word.
+//! All implementations produce the same positions. Each 64-byte word is classified into bit masks, with bit 0 for the
+//! first byte. Quoted regions are found by a prefix XOR of the quote mask, so words without quotes pay nothing for
+//! them. Positions are 16-bit offsets from an origin chosen by the caller, so the positions of a typical word fit in
+//! half a cache line.
 //!
-//! The `unsafe` is of two kinds: calling a function compiled for instructions that the machine was asked for just before,
-//! and loads and stores through pointers into arrays whose length the type fixes.
+//! There are two kinds of `unsafe` code: calls to functions that require CPU features detected at run time, and loads
+//! and stores through pointers into arrays whose length is fixed by their type.
 #![allow(unsafe_code)]
 
 #[cfg(target_arch = "x86_64")]
@@ -13,10 +14,10 @@ use std::arch::x86_64::{_MM_HINT_T0, _mm_prefetch};
 
 use super::plan::Scanner;
 
-/// The bytes read and classified at once, and how many past the end of a window must be readable.
+/// The number of bytes classified at once. This many bytes must also be readable past the end of a window.
 pub(super) const WORD: usize = 64;
 
-/// The instructions a scan uses.
+/// The instruction set used for scanning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Instructions {
     #[cfg(target_arch = "x86_64")]
@@ -27,7 +28,7 @@ pub(super) enum Instructions {
 }
 
 impl Instructions {
-    /// The best instructions of this machine that `scanner` allows.
+    /// Returns the best instruction set that the CPU supports and `scanner` allows.
     pub(super) fn detect(scanner: Scanner) -> Self {
         #[cfg(target_arch = "x86_64")]
         {
@@ -51,75 +52,75 @@ impl Instructions {
     }
 }
 
-/// What is carried from one window to the next.
+/// The quote state carried from one window to the next.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Carry {
-    /// All ones within a quoted cell, else zero.
+    /// All ones inside a quoted cell, and zero otherwise.
     inside: u64,
-    /// 1 where a quote at the next byte may open a cell or be the second of a pair, else 0.
-    opens: u64,
+    /// 1 if a quote in the next byte may open a cell or be the second of a doubled quote, and 0 otherwise.
+    may_open: u64,
 }
 
 impl Carry {
     /// The state at the start of a record.
-    pub(super) const RECORD: Self = Self { inside: 0, opens: 1 };
+    pub(super) const RECORD: Self = Self { inside: 0, may_open: 1 };
 }
 
-/// What a window holds.
+/// A summary of a scanned window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
-pub(super) struct Window {
-    /// Separators written: delimiters and line feeds outside quotes.
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
+pub(super) struct WindowSummary {
+    /// The number of separators written, which are the unquoted delimiters and line feeds.
     pub separators: usize,
-    /// Line feeds outside quotes.
+    /// The number of unquoted line feeds.
     pub rows: usize,
-    /// All line feeds.
+    /// The total number of line feeds.
     pub lines: usize,
-    /// Whether there is a quote, or the window starts within quotes.
+    /// Whether the window contains a quote or starts inside quotes.
     pub quoted: bool,
-    /// Whether there is a carriage return outside quotes.
+    /// Whether there is an unquoted carriage return.
     pub returns: bool,
-    /// Whether a carriage return without a line feed stands outside quotes.
-    pub lone_return: bool,
-    /// Whether a quote stands where it neither opens nor closes a cell, so that the positions cannot be trusted.
-    pub odd_quote: bool,
+    /// Whether there is an unquoted carriage return that is not followed by a line feed.
+    pub lone_cr: bool,
+    /// Whether there is a quote that neither opens nor closes a cell. If so, the positions are unreliable.
+    pub stray_quote: bool,
 }
 
-/// The classes of 64 bytes.
+/// The positions of the special bytes in a 64-byte word, as bit masks.
 #[derive(Clone, Copy)]
 struct Masks {
     delimiter: u64,
     feed: u64,
-    ret: u64,
+    cr: u64,
     quote: u64,
 }
 
-/// Asks for the memory of an element before it is needed.
+/// Prefetches `slice[at]` into the cache, if it exists.
 #[inline(always)]
 #[expect(clippy::inline_always, reason = "one instruction")]
 pub(super) fn prefetch<T>(slice: &[T], at: usize) {
     #[cfg(target_arch = "x86_64")]
     if let Some(element) = slice.get(at) {
-        // SAFETY: a prefetch reads nothing; the address is that of a live element all the same.
+        // SAFETY: a prefetch does not dereference its pointer, which in any case points to a live element.
         unsafe { _mm_prefetch::<_MM_HINT_T0>(std::ptr::from_ref(element).cast()) };
     }
     #[cfg(not(target_arch = "x86_64"))]
     let _ = (slice, at);
 }
 
-/// The bytes to scan.
+/// The range of bytes to scan.
 #[derive(Clone, Copy)]
 pub(super) struct Span {
     pub from: usize,
     pub to: usize,
-    /// From where the positions count: at most [`super::view::REACH`] before `to`.
+    /// The offset that positions are relative to. Must be at most [`super::view::REACH`] before `to`.
     pub origin: usize,
 }
 
-/// Writes the positions of the separators of a span of `data` to `out` and tells what else is there.
+/// Writes the positions of the separators in a span of `data` to `out`, and returns a summary of the span.
 ///
-/// `data` must go on for [`WORD`] bytes after the span, and `out` must hold a position for every byte of it and [`WORD`]
-/// more; what it holds beyond the separators is meaningless afterwards.
+/// `data` must extend [`WORD`] bytes past the span, and `out` must have room for one position per byte of the span plus
+/// [`WORD`]. The contents of `out` after the last separator are unspecified.
 pub(super) fn index(
     instructions: Instructions,
     data: &[u8],
@@ -127,9 +128,9 @@ pub(super) fn index(
     delimiter: u8,
     carry: &mut Carry,
     out: &mut [u16],
-) -> Window {
+) -> WindowSummary {
     match instructions {
-        // SAFETY: the variant is only made after the machine said that it has these instructions.
+        // SAFETY: this variant is constructed only after the required CPU features have been detected.
         #[cfg(target_arch = "x86_64")]
         Instructions::Avx512 => unsafe { x86::index_avx512(data, span, delimiter, carry, out) },
         // SAFETY: as above.
@@ -141,11 +142,11 @@ pub(super) fn index(
     }
 }
 
-/// Writes the positions of the line feeds of a span of `data` to `out`, quotes or not, and gives their number. It needs the same
-/// room as [`index`].
+/// Writes the positions of all line feeds in a span of `data` to `out`, whether quoted or not, and returns their
+/// number. The buffer requirements are the same as for [`index`].
 pub(super) fn index_lines(instructions: Instructions, data: &[u8], span: Span, out: &mut [u16]) -> usize {
     match instructions {
-        // SAFETY: the variant is only made after the machine said that it has these instructions.
+        // SAFETY: this variant is constructed only after the required CPU features have been detected.
         #[cfg(target_arch = "x86_64")]
         Instructions::Avx512 => unsafe { x86::lines_avx512(data, span, out) },
         // SAFETY: as above.
@@ -155,9 +156,9 @@ pub(super) fn index_lines(instructions: Instructions, data: &[u8], span: Span, o
     }
 }
 
-/// The same for any way to find line feeds and to write their positions.
+/// Implements [`index_lines`], generic over how line feeds are found and their positions written.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the caller's instructions reach the body only when it is inlined")]
+#[expect(clippy::inline_always, reason = "must be inlined to use the caller's target features")]
 fn index_lines_with(
     data: &[u8],
     Span { from, to, origin }: Span,
@@ -169,19 +170,19 @@ fn index_lines_with(
     let mut found = 0;
     for (index, word) in words.iter().take((to - from).div_ceil(WORD)).enumerate() {
         let feeds = feeds(word);
-        let Some(room) = out[found..].first_chunk_mut::<WORD>() else { break };
+        let Some(chunk) = out[found..].first_chunk_mut::<WORD>() else { break };
         #[expect(clippy::cast_possible_truncation, reason = "the origin is less than 64 KiB before the end")]
-        flatten(feeds, (from - origin + index * WORD) as u16, room);
+        flatten(feeds, (from - origin + index * WORD) as u16, chunk);
         found += feeds.count_ones() as usize;
     }
-    // The last word may go on beyond the span.
-    let beyond = out[..found].iter().rev().take_while(|position| usize::from(**position) >= to - origin).count();
-    found - beyond
+    // The last word may extend past the span.
+    let excess = out[..found].iter().rev().take_while(|position| usize::from(**position) >= to - origin).count();
+    found - excess
 }
 
-/// The scan itself, for any way to classify a word, to follow its quotes and to write its positions.
+/// Implements [`index`], generic over how a word is classified, quotes are tracked and positions are written.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the caller's instructions reach the body only when it is inlined")]
+#[expect(clippy::inline_always, reason = "must be inlined to use the caller's target features")]
 fn index_with(
     data: &[u8],
     Span { from, to, origin }: Span,
@@ -190,47 +191,48 @@ fn index_with(
     classify: impl Fn(&[u8; WORD]) -> Masks,
     prefix_xor: impl Fn(u64) -> u64,
     flatten: impl Fn(u64, u16, &mut [u16; WORD]),
-) -> Window {
-    let mut found = Window::default();
-    let Carry { mut inside, mut opens } = *carry;
-    let (mut odd, mut lone, mut quoted_feeds) = (0, 0, 0);
+) -> WindowSummary {
+    let mut found = WindowSummary::default();
+    let Carry { mut inside, mut may_open } = *carry;
+    let (mut stray, mut lone, mut quoted_feeds) = (0, 0, 0);
     let mut at = from;
     while at < to {
         let Some(word) = data[at..].first_chunk::<WORD>() else { break };
         let live = if to - at < WORD { (1 << (to - at)) - 1 } else { u64::MAX };
-        let Masks { mut delimiter, mut feed, mut ret, mut quote } = classify(word);
-        (delimiter, feed, ret, quote) = (delimiter & live, feed & live, ret & live, quote & live);
-        let last = delimiter | feed | ret | quote;
+        let Masks { mut delimiter, mut feed, mut cr, mut quote } = classify(word);
+        (delimiter, feed, cr, quote) = (delimiter & live, feed & live, cr & live, quote & live);
+        let special = delimiter | feed | cr | quote;
         if quote | inside != 0 {
             let within = prefix_xor(quote) ^ inside;
-            odd |= quote & within & !(last << 1 | opens);
+            stray |= quote & within & !(special << 1 | may_open);
             inside = if within >> 63 == 1 { u64::MAX } else { 0 };
             quoted_feeds += (feed & within).count_ones() as usize;
-            (delimiter, feed, ret) = (delimiter & !within, feed & !within, ret & !within);
+            (delimiter, feed, cr) = (delimiter & !within, feed & !within, cr & !within);
             found.quoted = true;
         }
-        opens = last >> 63;
-        if ret != 0 {
-            let follows = u64::from(data.get(at + WORD) == Some(&b'\n'));
-            lone |= ret & !(feed >> 1 | follows << 63);
+        may_open = special >> 63;
+        if cr != 0 {
+            let next_is_feed = u64::from(data.get(at + WORD) == Some(&b'\n'));
+            lone |= cr & !(feed >> 1 | next_is_feed << 63);
             found.returns = true;
         }
         let separators = delimiter | feed;
         found.rows += feed.count_ones() as usize;
-        let Some(room) = out[found.separators..].first_chunk_mut::<WORD>() else { break };
+        let Some(chunk) = out[found.separators..].first_chunk_mut::<WORD>() else { break };
         #[expect(clippy::cast_possible_truncation, reason = "the origin is less than 64 KiB before the end")]
-        flatten(separators, at.wrapping_sub(origin) as u16, room);
+        flatten(separators, at.wrapping_sub(origin) as u16, chunk);
         found.separators += separators.count_ones() as usize;
         at += WORD;
     }
     found.lines = found.rows + quoted_feeds;
-    found.odd_quote = odd != 0;
-    found.lone_return = lone != 0;
-    *carry = Carry { inside, opens };
+    found.stray_quote = stray != 0;
+    found.lone_cr = lone != 0;
+    *carry = Carry { inside, may_open };
     found
 }
 
-/// Bit `i` of the result is the exclusive or of the bits up to `i`: set from an opening quote to before the closing one.
+/// Computes the prefix XOR: bit `i` of the result is the XOR of bits 0 to `i`. For a quote mask, this sets the bits
+/// from each opening quote up to, but excluding, the closing quote.
 fn prefix_xor(mut bits: u64) -> u64 {
     for shift in [1, 2, 4, 8, 16, 32] {
         bits ^= bits << shift;
@@ -238,12 +240,12 @@ fn prefix_xor(mut bits: u64) -> u64 {
     bits
 }
 
-/// The classes of a word.
+/// Finds the special bytes in a word.
 fn classify(word: &[u8; WORD], delimiter: u8) -> Masks {
-    Masks { delimiter: find(word, delimiter), feed: find(word, b'\n'), ret: find(word, b'\r'), quote: find(word, b'"') }
+    Masks { delimiter: find(word, delimiter), feed: find(word, b'\n'), cr: find(word, b'\r'), quote: find(word, b'"') }
 }
 
-/// Where a byte stands in a word, looked for sixteen bytes at a time.
+/// Returns a mask of the positions of `byte` in `word`, comparing 16 bytes at a time.
 #[cfg(all(target_arch = "wasm32", target_feature = "simd128"))]
 fn find(word: &[u8; WORD], byte: u8) -> u64 {
     use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_splat, u64x2};
@@ -254,31 +256,31 @@ fn find(word: &[u8; WORD], byte: u8) -> u64 {
     })
 }
 
-/// Where a byte stands in a word, looked for eight bytes at a time.
+/// Returns a mask of the positions of `byte` in `word`, comparing eight bytes at a time.
 #[cfg(not(all(target_arch = "wasm32", target_feature = "simd128")))]
 fn find(word: &[u8; WORD], byte: u8) -> u64 {
     let chunks = word.as_chunks::<8>().0.iter().enumerate();
-    chunks.fold(0, |found, (index, bytes)| found | equal(u64::from_le_bytes(*bytes), byte) << (index * 8))
+    chunks.fold(0, |found, (index, bytes)| found | equal_mask(u64::from_le_bytes(*bytes), byte) << (index * 8))
 }
 
-/// Bit `i` of the result, 0 to 7, is set where byte `i` of `bytes` equals `byte`.
+/// Returns an 8-bit mask in which bit `i` is set if byte `i` of `bytes` equals `byte`.
 #[cfg(not(all(target_arch = "wasm32", target_feature = "simd128")))]
-fn equal(bytes: u64, byte: u8) -> u64 {
+fn equal_mask(bytes: u64, byte: u8) -> u64 {
     const LOW: u64 = 0x7f7f_7f7f_7f7f_7f7f;
     let difference = bytes ^ (u64::from(byte) * 0x0101_0101_0101_0101);
-    // A byte keeps its top bit clear exactly where it is zero; no carry crosses into the next byte.
+    // Before the negation, a byte's top bit is clear only if the byte is zero. No carry crosses into the next byte.
     let zero = !(((difference & LOW) + LOW) | difference | LOW);
-    // Gathers the top bits of the eight bytes.
+    // Gather the top bits of the eight bytes.
     (zero >> 7).wrapping_mul(0x0102_0408_1020_4080) >> 56
 }
 
 /// Writes the position of each set bit.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "it is compiled anew for each set of instructions")]
+#[expect(clippy::inline_always, reason = "must be compiled separately for each instruction set")]
 fn flatten(mut mask: u64, base: u16, out: &mut [u16; WORD]) {
     let mut written = 0;
     while mask != 0 && written + 4 <= WORD {
-        // Four at a time without a test between them: what is written beyond the last bit is never read.
+        // Write four positions at a time without branching. Positions written past the last bit are never read.
         for slot in &mut out[written..written + 4] {
             #[expect(clippy::cast_possible_truncation, reason = "at most 64")]
             {
@@ -292,7 +294,7 @@ fn flatten(mut mask: u64, base: u16, out: &mut [u16; WORD]) {
 
 #[cfg(target_arch = "x86_64")]
 mod x86 {
-    //! The variants for x86-64.
+    //! The x86-64 implementations.
 
     use std::arch::x86_64::{
         __m256i, __m512i, _mm_clmulepi64_si128, _mm_cvtsi64_si128, _mm_cvtsi128_si64, _mm_set1_epi8, _mm256_add_epi16,
@@ -302,7 +304,7 @@ mod x86 {
         _mm512_maskz_compress_epi8, _mm512_set1_epi8, _mm512_set1_epi16, _mm512_storeu_si512,
     };
 
-    use super::{Carry, Masks, Span, WORD, Window, flatten, index_lines_with, index_with};
+    use super::{Carry, Masks, Span, WORD, WindowSummary, flatten, index_lines_with, index_with};
 
     /// The numbers 0 to 63.
     static IOTA: [u8; WORD] = {
@@ -318,7 +320,7 @@ mod x86 {
         numbers
     };
 
-    /// Bit `i` of the result is the exclusive or of the bits up to `i`: a product without carries.
+    /// Computes the prefix XOR with a carry-less multiplication.
     #[target_feature(enable = "pclmulqdq")]
     fn prefix_xor(bits: u64) -> u64 {
         let product = _mm_clmulepi64_si128::<0>(_mm_cvtsi64_si128(bits.cast_signed()), _mm_set1_epi8(-1));
@@ -326,20 +328,26 @@ mod x86 {
     }
 
     #[target_feature(enable = "avx512f,avx512bw,avx512vbmi2,pclmulqdq,popcnt")]
-    pub(super) fn index_avx512(data: &[u8], span: Span, delimiter: u8, carry: &mut Carry, out: &mut [u16]) -> Window {
+    pub(super) fn index_avx512(
+        data: &[u8],
+        span: Span,
+        delimiter: u8,
+        carry: &mut Carry,
+        out: &mut [u16],
+    ) -> WindowSummary {
         let delimiter = _mm512_set1_epi8(delimiter.cast_signed());
         let feed = _mm512_set1_epi8(b'\n'.cast_signed());
-        let ret = _mm512_set1_epi8(b'\r'.cast_signed());
+        let cr = _mm512_set1_epi8(b'\r'.cast_signed());
         let quote = _mm512_set1_epi8(b'"'.cast_signed());
-        // SAFETY: the array has the 64 bytes that are loaded, at any alignment.
+        // SAFETY: the array contains the 64 bytes being loaded, and the load may be unaligned.
         let iota = unsafe { _mm512_loadu_si512(IOTA.as_ptr().cast()) };
         let classify = |word: &[u8; WORD]| {
-            // SAFETY: the array has the 64 bytes that are loaded, at any alignment.
+            // SAFETY: the array contains the 64 bytes being loaded, and the load may be unaligned.
             let bytes = unsafe { _mm512_loadu_si512(word.as_ptr().cast()) };
             Masks {
                 delimiter: _mm512_cmpeq_epi8_mask(bytes, delimiter),
                 feed: _mm512_cmpeq_epi8_mask(bytes, feed),
-                ret: _mm512_cmpeq_epi8_mask(bytes, ret),
+                cr: _mm512_cmpeq_epi8_mask(bytes, cr),
                 quote: _mm512_cmpeq_epi8_mask(bytes, quote),
             }
         };
@@ -350,30 +358,30 @@ mod x86 {
             out,
             classify,
             |bits| prefix_xor(bits),
-            |mask, base, out| write(mask, base, iota, out),
+            |mask, base, out| write_positions(mask, base, iota, out),
         )
     }
 
     #[target_feature(enable = "avx512f,avx512bw,avx512vbmi2,popcnt")]
     pub(super) fn lines_avx512(data: &[u8], span: Span, out: &mut [u16]) -> usize {
         let feed = _mm512_set1_epi8(b'\n'.cast_signed());
-        // SAFETY: the array has the 64 bytes that are loaded, at any alignment.
+        // SAFETY: the array contains the 64 bytes being loaded, and the load may be unaligned.
         let iota = unsafe { _mm512_loadu_si512(IOTA.as_ptr().cast()) };
         let feeds = |word: &[u8; WORD]| {
-            // SAFETY: the array has the 64 bytes that are loaded, at any alignment.
+            // SAFETY: the array contains the 64 bytes being loaded, and the load may be unaligned.
             let bytes = unsafe { _mm512_loadu_si512(word.as_ptr().cast()) };
             _mm512_cmpeq_epi8_mask(bytes, feed)
         };
-        index_lines_with(data, span, out, feeds, |mask, base, out| write(mask, base, iota, out))
+        index_lines_with(data, span, out, feeds, |mask, base, out| write_positions(mask, base, iota, out))
     }
 
     /// Writes the position of each set bit.
     #[inline]
     #[target_feature(enable = "avx512f,avx512bw,avx512vbmi2,popcnt")]
-    fn write(mask: u64, base: u16, iota: __m512i, out: &mut [u16; WORD]) {
+    fn write_positions(mask: u64, base: u16, iota: __m512i, out: &mut [u16; WORD]) {
         let packed = _mm512_maskz_compress_epi8(mask, iota);
         let out = out.as_mut_ptr();
-        // SAFETY: the array has room for 64 positions, and at most 64 are stored, at any alignment.
+        // SAFETY: the array has room for 64 positions, at most 64 are stored, and the stores may be unaligned.
         unsafe {
             let base = base.cast_signed();
             let first = _mm256_cvtepu8_epi16(_mm512_castsi512_si128(packed));
@@ -388,11 +396,17 @@ mod x86 {
     }
 
     #[target_feature(enable = "avx2,bmi1,pclmulqdq,popcnt")]
-    pub(super) fn index_avx2(data: &[u8], span: Span, delimiter: u8, carry: &mut Carry, out: &mut [u16]) -> Window {
+    pub(super) fn index_avx2(
+        data: &[u8],
+        span: Span,
+        delimiter: u8,
+        carry: &mut Carry,
+        out: &mut [u16],
+    ) -> WindowSummary {
         let classify = |word: &[u8; WORD]| {
             let halves = halves(word);
             let find = |byte| find(halves, byte);
-            Masks { delimiter: find(delimiter), feed: find(b'\n'), ret: find(b'\r'), quote: find(b'"') }
+            Masks { delimiter: find(delimiter), feed: find(b'\n'), cr: find(b'\r'), quote: find(b'"') }
         };
         index_with(data, span, carry, out, classify, |bits| prefix_xor(bits), flatten)
     }
@@ -406,11 +420,11 @@ mod x86 {
     #[target_feature(enable = "avx2")]
     fn halves(word: &[u8; WORD]) -> (__m256i, __m256i) {
         let (low, high) = word.split_at(WORD / 2);
-        // SAFETY: each half has the 32 bytes that are loaded, at any alignment.
+        // SAFETY: each half contains the 32 bytes being loaded, and the loads may be unaligned.
         unsafe { (_mm256_loadu_si256(low.as_ptr().cast()), _mm256_loadu_si256(high.as_ptr().cast())) }
     }
 
-    /// Where a byte stands in two halves of a word.
+    /// Returns a mask of the positions of `byte` in the two halves of a word.
     #[inline]
     #[target_feature(enable = "avx2")]
     fn find((low, high): (__m256i, __m256i), byte: u8) -> u64 {
@@ -424,13 +438,13 @@ mod x86 {
 mod tests {
     use super::*;
 
-    /// Every variant that this machine has.
+    /// Returns the instruction sets that this CPU supports.
     fn variants() -> Vec<Instructions> {
         [Scanner::Fastest, Scanner::Avx2, Scanner::Portable].map(Instructions::detect).to_vec()
     }
 
-    /// What a plain walk over the bytes finds: the separators outside quotes.
-    fn by_hand(text: &[u8]) -> Vec<u16> {
+    /// Finds the unquoted separators one byte at a time.
+    fn naive_separators(text: &[u8]) -> Vec<u16> {
         let mut quoted = false;
         let separates = |(at, byte): (usize, &u8)| {
             quoted ^= *byte == b'"';
@@ -440,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn every_variant_finds_the_separators_that_a_plain_walk_finds() {
+    fn all_variants_match_naive_scan() {
         let cells = ["", "a", "\"b,\n\"\"c\"", "\"\"", "12345678901234567890", ",,,,", "\"\n\n\n\""];
         for seed in 0..200_usize {
             let cell = |at: usize| [cells[(seed * 7 + at * at) % cells.len()], [",", "\n", "\r\n"][at % 3]].concat();
@@ -451,17 +465,17 @@ mod tests {
                 let (mut out, mut carry) = (vec![0; text.len() + WORD], Carry::RECORD);
                 let span = Span { from: 0, to: text.len(), origin: 0 };
                 let found = index(instructions, &data, span, b',', &mut carry, &mut out);
-                assert_eq!(out[..found.separators], by_hand(text.as_bytes()), "{instructions:?}");
+                assert_eq!(out[..found.separators], naive_separators(text.as_bytes()), "{instructions:?}");
                 assert_eq!(found.lines, text.matches('\n').count());
-                assert_eq!((found.odd_quote, found.lone_return), (false, false));
+                assert_eq!((found.stray_quote, found.lone_cr), (false, false));
             }
         }
     }
 
     #[test]
-    fn a_quote_out_of_its_place_and_a_lone_return_are_told_by_every_variant() {
+    fn detects_stray_quote_and_lone_cr() {
         let padding = "x".repeat(70);
-        for (text, odd, lone) in
+        for (text, stray, lone) in
             [("a\"b", true, false), ("\"a\"", false, false), ("a\rb", false, true), ("a\r\n", false, false)]
         {
             let text = format!("{padding},{text}");
@@ -471,13 +485,13 @@ mod tests {
                 let (mut out, mut carry) = (vec![0; text.len() + WORD], Carry::RECORD);
                 let span = Span { from: 0, to: text.len(), origin: 0 };
                 let found = index(instructions, &data, span, b',', &mut carry, &mut out);
-                assert_eq!((found.odd_quote, found.lone_return), (odd, lone), "{text:?} {instructions:?}");
+                assert_eq!((found.stray_quote, found.lone_cr), (stray, lone), "{text:?} {instructions:?}");
             }
         }
     }
 
     #[test]
-    fn positions_count_from_the_origin() {
+    fn positions_are_relative_to_origin() {
         let data = [b"xxx,xx\n".as_slice(), &[0; WORD]].concat();
         for instructions in variants() {
             let mut out = vec![0; 2 * WORD];

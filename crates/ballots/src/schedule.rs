@@ -1,4 +1,4 @@
-//! What is to be done next, and what has been done: the order of the work that [`super::pipeline`] shares among threads.
+//! The scheduler, which tracks progress and selects the next job for each thread of [`super::pipeline`].
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fs::File;
@@ -7,119 +7,119 @@ use std::sync::Arc;
 use saylau_tally::digest::{Hasher, hexadecimal};
 
 use super::blocks::{Block, BlockReader};
-use super::bytes::{Bytes, Fetched, StreamError};
 use super::error::Error;
+use super::source::{RawBlock, Source, StreamError};
 
-/// How many blocks are digested before their buffers are given back.
-const DIGESTED: usize = 2;
+/// The maximum number of blocks hashed per job, after which their buffers are released.
+const DIGEST_BATCH_SIZE: usize = 2;
 
 /// An input that is ready to be read.
-pub struct Opened {
+pub struct OpenedInput {
     pub name: String,
-    pub bytes: Bytes,
+    pub bytes: Source,
     pub reader: BlockReader,
 }
 
-/// An input while it is worked on.
-struct Work {
+/// The state of an input that is being processed.
+struct InputState {
     name: String,
-    /// Where the bytes come from, unless a thread has them.
-    bytes: Option<Bytes>,
-    /// The number of the next block to read.
+    /// The source, or `None` while a thread is using it.
+    bytes: Option<Source>,
+    /// The index of the next block to read.
     next: usize,
-    /// The last block, once it is known.
+    /// The index of the last block, once known.
     last: Option<usize>,
-    /// Whether it was cut.
+    /// Whether the last block has been split.
     ended: bool,
-    /// Blocks that were read and not cut, each with the thread that read it.
-    fetched: BTreeMap<usize, (usize, Fetched)>,
-    /// What cuts them, unless a thread has it or it is at the end.
+    /// The blocks that have been read but not split, each with the thread that read it.
+    fetched: BTreeMap<usize, (usize, RawBlock)>,
+    /// The block reader, or `None` while a thread is using it or after an error.
     reader: Option<BlockReader>,
-    /// The digest so far, unless a thread has it or none is taken.
+    /// The digest state, or `None` while a thread is using it or if digests are disabled.
     hasher: Option<Hasher>,
-    /// Whether a thread has the digest.
+    /// Whether a thread is using the hasher.
     digesting: bool,
-    /// Blocks to digest, in order.
+    /// The blocks waiting to be hashed, in order.
     undigested: VecDeque<Arc<Block>>,
 }
 
-/// What is known of an input when all is done.
+/// The statistics of a fully processed input.
 #[derive(Default)]
-pub(super) struct Done {
+pub(super) struct InputStats {
     pub sha256: Option<String>,
     pub bytes: u64,
     pub rows_read: u64,
     pub rows_counted: u64,
-    /// Line feeds of each block.
+    /// The number of line feeds in each block.
     pub lines: Vec<u64>,
     pub spool: Option<File>,
 }
 
-/// How to run.
+/// The options for one run of the pipeline.
 #[derive(Clone, Copy)]
-pub(super) struct Run {
+pub(super) struct RunOptions {
     pub threads: usize,
-    /// Bytes of a block.
+    /// The block size in bytes.
     pub block_size: usize,
     pub digest: bool,
     /// Whether blocks are counted in order, all by the first thread.
     pub ordered: bool,
 }
 
-/// The state the threads share.
+/// The scheduler state shared by all threads.
 pub(super) struct State {
-    /// Opened inputs that are not yet done, by their number.
-    open: Vec<(usize, Work)>,
+    /// The open, unfinished inputs and their indices.
+    open: Vec<(usize, InputState)>,
     unopened: VecDeque<usize>,
-    /// Inputs that a thread is opening.
+    /// The number of inputs currently being opened.
     pub opening: usize,
-    /// Blocks to count, each with the thread that read it.
+    /// The blocks waiting to be counted, each with the thread that read it.
     uncounted: VecDeque<(usize, Arc<Block>)>,
     free: Vec<Vec<u8>>,
     buffers: usize,
     pub busy: usize,
-    /// Threads that wait for something to do.
+    /// The number of threads waiting for a job.
     pub waiting: usize,
-    pub done: Vec<Done>,
+    pub stats: Vec<InputStats>,
     pub error: Option<Error>,
     pub stopped: bool,
 }
 
-/// What a thread does next.
+/// A unit of work for a thread.
 pub(super) enum Job {
     Open(usize),
-    /// Reads the block of this number of a file or a stream.
-    Fetch(usize, usize, Bytes, Vec<u8>),
-    /// Cuts the bytes that this thread read, which may be the last.
-    Cut(usize, BlockReader, (usize, Fetched), bool),
+    /// Read the block with the given index from a file or stream.
+    Fetch(usize, usize, Source, Vec<u8>),
+    /// Split a raw block at its last row boundary. Includes the thread that read it and whether it is the last block.
+    Split(usize, BlockReader, (usize, RawBlock), bool),
     Digest(usize, Hasher, Vec<Arc<Block>>),
     Count(Arc<Block>),
     Wait,
     End,
 }
 
-impl Work {
-    /// What to read the next block from, if it can be read now.
-    fn take_bytes(&mut self) -> Option<Bytes> {
+impl InputState {
+    /// Returns the source from which to read the next block, if it is available.
+    fn take_source(&mut self) -> Option<Source> {
         if self.last.is_some() {
             return None;
         }
         match &self.bytes {
-            Some(Bytes::File(file)) => Some(Bytes::File(Arc::clone(file))),
+            Some(Source::File(file)) => Some(Source::File(Arc::clone(file))),
             _ => self.bytes.take(),
         }
     }
 
-    /// What cuts the next block, its bytes with the thread that read them, and whether it is the last.
-    fn take_cut(&mut self) -> Option<(BlockReader, (usize, Fetched), bool)> {
-        let number = self.reader.as_ref()?.blocks;
-        let fetched = self.fetched.remove(&number)?;
-        Some((self.reader.take()?, fetched, self.last == Some(number)))
+    /// Takes the reader, the next raw block with the thread that read it, and whether that block is the last.
+    fn take_split_job(&mut self) -> Option<(BlockReader, (usize, RawBlock), bool)> {
+        let index = self.reader.as_ref()?.blocks;
+        let fetched = self.fetched.remove(&index)?;
+        Some((self.reader.take()?, fetched, self.last == Some(index)))
     }
 }
 
 impl State {
-    /// Nothing is done yet.
+    /// Creates the initial state.
     pub(super) fn new(inputs: usize, threads: usize) -> Self {
         Self {
             open: Vec::new(),
@@ -130,15 +130,15 @@ impl State {
             buffers: 4 * threads + 4,
             busy: 0,
             waiting: 0,
-            done: (0..inputs).map(|_| Done::default()).collect(),
+            stats: (0..inputs).map(|_| InputStats::default()).collect(),
             error: None,
             stopped: false,
         }
     }
 
-    /// Enters an input that was opened.
-    pub(super) fn enter_opened(&mut self, input: usize, opened: Opened, digest: bool) {
-        let work = Work {
+    /// Registers a newly opened input.
+    pub(super) fn on_opened(&mut self, input: usize, opened: OpenedInput, digest: bool) {
+        let input_state = InputState {
             name: opened.name,
             bytes: Some(opened.bytes),
             next: 0,
@@ -150,58 +150,58 @@ impl State {
             digesting: false,
             undigested: VecDeque::new(),
         };
-        self.open.push((input, work));
+        self.open.push((input, input_state));
     }
 
-    pub(super) fn next_job(&mut self, worker: usize, run: Run) -> Job {
+    pub(super) fn next_job(&mut self, worker: usize, options: RunOptions) -> Job {
         if self.stopped {
             return Job::End;
         }
-        for (input, work) in &mut self.open {
-            if !work.undigested.is_empty()
-                && let Some(hasher) = work.hasher.take()
+        for (input, input_state) in &mut self.open {
+            if !input_state.undigested.is_empty()
+                && let Some(hasher) = input_state.hasher.take()
             {
-                work.digesting = true;
-                // Few at a time, so that their buffers are soon free for the thread that reads.
-                let few = work.undigested.len().min(DIGESTED);
-                return Job::Digest(*input, hasher, work.undigested.drain(..few).collect());
+                input_state.digesting = true;
+                // Hash only a few blocks at a time, so that their buffers are soon available for reading.
+                let batch_len = input_state.undigested.len().min(DIGEST_BATCH_SIZE);
+                return Job::Digest(*input, hasher, input_state.undigested.drain(..batch_len).collect());
             }
         }
-        for (input, work) in &mut self.open {
-            if let Some((reader, fetched, last)) = work.take_cut() {
-                return Job::Cut(*input, reader, fetched, last);
+        for (input, input_state) in &mut self.open {
+            if let Some((reader, fetched, last)) = input_state.take_split_job() {
+                return Job::Split(*input, reader, fetched, last);
             }
         }
-        // In order there is one thread that counts, whoever read.
-        let own = if run.ordered {
+        // In ordered mode, one thread counts all blocks, regardless of which thread read them.
+        let own_block = if options.ordered {
             0
         } else {
             self.uncounted.iter().position(|(reader, _)| *reader == worker).unwrap_or(usize::MAX)
         };
-        if (!run.ordered || worker == 0)
-            && let Some((_, block)) = self.uncounted.remove(own)
+        if (!options.ordered || worker == 0)
+            && let Some((_, block)) = self.uncounted.remove(own_block)
         {
             return Job::Count(block);
         }
         if self.error.is_none() {
             if self.buffers > 0 {
-                for (input, work) in &mut self.open {
-                    if let Some(bytes) = work.take_bytes() {
+                for (input, input_state) in &mut self.open {
+                    if let Some(bytes) = input_state.take_source() {
                         self.buffers -= 1;
-                        work.next += 1;
-                        return Job::Fetch(*input, work.next - 1, bytes, self.free.pop().unwrap_or_default());
+                        input_state.next += 1;
+                        return Job::Fetch(*input, input_state.next - 1, bytes, self.free.pop().unwrap_or_default());
                     }
                 }
             }
-            let most = if run.ordered { 1 } else { run.threads };
-            if self.open.len() + self.opening < most
+            let max_open = if options.ordered { 1 } else { options.threads };
+            if self.open.len() + self.opening < max_open
                 && let Some(input) = self.unopened.pop_front()
             {
                 self.opening += 1;
                 return Job::Open(input);
             }
         }
-        if !run.ordered
+        if !options.ordered
             && let Some((_, block)) = self.uncounted.pop_front()
         {
             return Job::Count(block);
@@ -213,44 +213,45 @@ impl State {
         self.error.get_or_insert(error);
     }
 
-    /// Enters bytes that were read.
-    pub(super) fn enter_fetched(
+    /// Records the result of reading a block.
+    pub(super) fn on_fetched(
         &mut self,
         worker: usize,
-        (input, number): (usize, usize),
-        bytes: Bytes,
-        fetched: Result<Fetched, StreamError>,
+        (input, index): (usize, usize),
+        bytes: Source,
+        fetched: Result<RawBlock, StreamError>,
         size: usize,
     ) {
-        // Of an input whose end was found meanwhile nothing more is wanted.
-        let work = self.open.iter_mut().find(|(open, _)| *open == input).map(|(_, work)| work);
-        let Some(work) = work.filter(|work| work.last.is_none_or(|last| number <= last)) else {
+        // Discard the block if it is past an end of input that was found in the meantime.
+        let input_state = self.open.iter_mut().find(|(open, _)| *open == input).map(|(_, input_state)| input_state);
+        let Some(input_state) = input_state.filter(|input_state| input_state.last.is_none_or(|last| index <= last))
+        else {
             self.buffers += 1;
             return;
         };
-        if matches!(bytes, Bytes::Stream(_)) {
-            work.bytes = Some(bytes);
+        if matches!(bytes, Source::Stream(_)) {
+            input_state.bytes = Some(bytes);
         }
         match fetched {
             Ok(fetched) => {
                 if fetched.read < size {
-                    work.last = Some(number);
-                    let beyond = work.fetched.split_off(&number);
-                    self.buffers += beyond.len();
-                    self.free.extend(beyond.into_values().map(|(_, fetched)| fetched.data));
+                    input_state.last = Some(index);
+                    let past_end = input_state.fetched.split_off(&index);
+                    self.buffers += past_end.len();
+                    self.free.extend(past_end.into_values().map(|(_, fetched)| fetched.data));
                 }
-                work.fetched.insert(number, (worker, fetched));
+                input_state.fetched.insert(index, (worker, fetched));
             }
             Err(StreamError::Source(source)) => {
-                let input = work.name.clone();
+                let input = input_state.name.clone();
                 self.fail(Error::Read { input, source });
             }
             Err(StreamError::Spool(error)) => self.fail(Error::Scratch(error)),
         }
     }
 
-    /// Enters a block that was cut.
-    pub(super) fn enter(
+    /// Records the result of splitting a block.
+    pub(super) fn on_split(
         &mut self,
         worker: usize,
         (input, reader): (usize, BlockReader),
@@ -258,50 +259,52 @@ impl State {
         digest: bool,
         last: bool,
     ) {
-        let Some((_, work)) = self.open.iter_mut().find(|(open, _)| *open == input) else { return };
+        let Some((_, input_state)) = self.open.iter_mut().find(|(open, _)| *open == input) else { return };
         match block {
             Ok(block) => {
-                work.reader = Some(reader);
-                work.ended = last;
+                input_state.reader = Some(reader);
+                input_state.ended = last;
                 let block = Arc::new(block);
                 if digest {
-                    work.undigested.push_back(Arc::clone(&block));
+                    input_state.undigested.push_back(Arc::clone(&block));
                 }
                 self.uncounted.push_back((worker, block));
-                self.close(input);
+                self.close_if_complete(input);
             }
             Err(Error::RowTooLong { input: name, limit, .. }) => {
-                // The line is found when the blocks before are counted; until then it holds the number of the input.
+                // The line number is computed after the preceding blocks are counted. Until then, `line` holds the
+                // input index.
                 self.fail(Error::RowTooLong { input: name, line: input as u64, limit });
             }
             Err(error) => self.fail(error),
         }
     }
 
-    /// Enters the digest of an input after these blocks.
-    pub(super) fn enter_digested(&mut self, input: usize, hasher: Hasher, blocks: Vec<Arc<Block>>) {
-        if let Some((_, work)) = self.open.iter_mut().find(|(open, _)| *open == input) {
-            (work.hasher, work.digesting) = (Some(hasher), false);
+    /// Stores the updated hasher and releases the hashed blocks.
+    pub(super) fn on_digested(&mut self, input: usize, hasher: Hasher, blocks: Vec<Arc<Block>>) {
+        if let Some((_, input_state)) = self.open.iter_mut().find(|(open, _)| *open == input) {
+            (input_state.hasher, input_state.digesting) = (Some(hasher), false);
         }
         for block in blocks {
             self.release(block);
         }
-        self.close(input);
+        self.close_if_complete(input);
     }
 
-    /// Closes an input whose end was reached and whose digest is complete.
-    fn close(&mut self, input: usize) {
-        let complete = |work: &Work| work.ended && work.undigested.is_empty() && !work.digesting;
-        if let Some(at) = self.open.iter().position(|(open, work)| *open == input && complete(work)) {
-            let (_, work) = self.open.remove(at);
-            self.done[input].sha256 = work.hasher.map(|hasher| hexadecimal(&hasher.finish()));
-            if let Some(Bytes::Stream(stream)) = work.bytes {
-                self.done[input].spool = stream.spool;
+    /// Closes an input if its end has been reached and its digest is complete.
+    fn close_if_complete(&mut self, input: usize) {
+        let complete =
+            |input_state: &InputState| input_state.ended && input_state.undigested.is_empty() && !input_state.digesting;
+        if let Some(at) = self.open.iter().position(|(open, input_state)| *open == input && complete(input_state)) {
+            let (_, input_state) = self.open.remove(at);
+            self.stats[input].sha256 = input_state.hasher.map(|hasher| hexadecimal(&hasher.finish()));
+            if let Some(Source::Stream(stream)) = input_state.bytes {
+                self.stats[input].spool = stream.spool;
             }
         }
     }
 
-    /// Takes back the buffer of a block that nobody needs any more.
+    /// Recycles the buffer of a block if this is the last reference to it.
     pub(super) fn release(&mut self, block: Arc<Block>) {
         if let Ok(block) = Arc::try_unwrap(block) {
             self.free.push(block.data);

@@ -1,77 +1,77 @@
-//! Brings together what the threads counted.
+//! Merges the counts of all threads.
 
 use super::error::Error;
-use super::layout::{BLANK, INVALID, Layout, MARKS, NOWHERE, OVERVOTED};
+use super::layout::{BLANK, INVALID, Layout, MARK_COUNT, NO_BASE, OVERVOTED};
 use super::names::{Key, Names};
-use super::numbering::Numbers;
+use super::number_check::NumberCheck;
+use super::output::{ContestTally, StationTally};
 use super::plan::Stations;
 use super::rows::Counter;
-use super::tallied::{ContestTally, StationTally};
 
-/// The counts of all places, together. Adding is commutative, and stations found are put in the order of their names at the end,
-/// so nothing depends on the order of the threads.
+/// The merged counts. Addition is commutative and discovered stations are sorted by name at the end, so the result does
+/// not depend on the order of the threads.
 pub(super) struct Sums {
     counts: Vec<u64>,
-    /// The stations found, where none are known: each has a run of counts after that of the one before.
-    found: Names,
+    /// The discovered stations, if there is no register. Their counts are stored consecutively, in the same order.
+    found_stations: Names,
 }
 
 impl Default for Sums {
     fn default() -> Self {
-        Self { counts: Vec::new(), found: Names::new() }
+        Self { counts: Vec::new(), found_stations: Names::new() }
     }
 }
 
 impl Sums {
-    /// Adds what a thread counted.
-    pub(super) fn add<N: Numbers>(&mut self, layout: &Layout, counter: &Counter<N>) -> Result<(), Error> {
+    /// Adds a thread's counts.
+    pub(super) fn add<N: NumberCheck>(&mut self, layout: &Layout, counter: &Counter<N>) -> Result<(), Error> {
         self.combine(layout, counter, u64::checked_add)
     }
 
-    /// Takes away what a thread counted, such as repeated ballots.
-    pub(super) fn subtract<N: Numbers>(&mut self, layout: &Layout, counter: &Counter<N>) -> Result<(), Error> {
+    /// Subtracts a thread's counts, such as those of duplicate ballots.
+    pub(super) fn subtract<N: NumberCheck>(&mut self, layout: &Layout, counter: &Counter<N>) -> Result<(), Error> {
         self.combine(layout, counter, u64::checked_sub)
     }
 
-    fn combine<N: Numbers>(
+    fn combine<N: NumberCheck>(
         &mut self,
         layout: &Layout,
         counter: &Counter<N>,
         apply: impl Fn(u64, u64) -> Option<u64>,
     ) -> Result<(), Error> {
-        let into = |ours: &mut [u64], first: usize| {
-            for (place, ours) in (first..).zip(ours) {
-                let sum = counter.total(place).and_then(|theirs| apply(*ours, theirs));
+        let combine_into = |ours: &mut [u64], first: usize| {
+            for (index, ours) in (first..).zip(ours) {
+                let sum = counter.total(index).and_then(|theirs| apply(*ours, theirs));
                 let Some(sum) = sum else { return Err(Error::Overflow) };
                 *ours = sum;
             }
             Ok(())
         };
-        if !layout.as_found {
+        if !layout.discovers_stations {
             self.counts.resize(counter.counts.len(), 0);
-            return into(&mut self.counts, 0);
+            return combine_into(&mut self.counts, 0);
         }
-        if self.found.len() == 0 {
-            self.found = counter.found.clone();
+        if self.found_stations.len() == 0 {
+            self.found_stations = counter.found_stations.clone();
         }
-        let run = counter.counts.len() / counter.found.len().max(1);
-        for (number, first) in (0..counter.counts.len()).step_by(run.max(1)).enumerate() {
-            let name = counter.found.name(u32::try_from(number).unwrap_or(u32::MAX));
-            let known = self.found.find(name).unwrap_or_else(|| self.found.add(name)) as usize;
-            self.counts.resize(self.found.len() * run, 0);
-            into(&mut self.counts[known * run..(known + 1) * run], first)?;
+        let stride = counter.counts.len() / counter.found_stations.len().max(1);
+        for (number, first) in (0..counter.counts.len()).step_by(stride.max(1)).enumerate() {
+            let name = counter.found_stations.name(u32::try_from(number).unwrap_or(u32::MAX));
+            let station = self.found_stations.find(name).unwrap_or_else(|| self.found_stations.add(name)) as usize;
+            self.counts.resize(self.found_stations.len() * stride, 0);
+            combine_into(&mut self.counts[station * stride..(station + 1) * stride], first)?;
         }
         Ok(())
     }
 
-    /// The stations and the tallies of each contest.
-    pub(super) fn tallies(self, layout: &Layout) -> (Vec<String>, Vec<ContestTally>) {
+    /// Returns the station names and the tallies of each contest.
+    pub(super) fn into_tallies(self, layout: &Layout) -> (Vec<String>, Vec<ContestTally>) {
         let contests = layout.plan.contests.len();
         let mut tallies = vec![ContestTally { stations: Vec::new() }; contests];
-        if !layout.as_found {
-            for (number, spot) in layout.spots.iter().enumerate() {
-                let tally =
-                    (spot.base != NOWHERE).then(|| tally(layout, spot.table, &self.counts[spot.base as usize..]));
+        if !layout.discovers_stations {
+            for (number, bucket) in layout.buckets.iter().enumerate() {
+                let tally = (bucket.base != NO_BASE)
+                    .then(|| bucket_tally(layout, bucket.table, &self.counts[bucket.base as usize..]));
                 tallies[number % contests].stations.push(tally);
             }
             let stations = match &layout.plan.stations {
@@ -81,19 +81,20 @@ impl Sums {
             };
             return (stations, tallies);
         }
-        let run = (self.counts.len() / self.found.len().max(1)).max(1);
+        let run = (self.counts.len() / self.found_stations.len().max(1)).max(1);
         let counted = (0..).zip(self.counts.chunks(run)).filter(|(_, run)| run.iter().any(|count| *count > 0));
-        // Most names differ in their first bytes already, and numbers are compared sooner than texts.
-        let start = |name: &[u8]| Key::of(&name[..name.len().min(8)]).low.swap_bytes();
-        let named = |(number, run)| (start(self.found.name(number)), self.found.name(number), run);
-        let mut found: Vec<(u64, &[u8], &[u64])> = counted.map(named).collect();
+        // Most names differ in their first eight bytes, and integers compare faster than strings.
+        let sort_prefix = |name: &[u8]| Key::new(&name[..name.len().min(8)]).low.swap_bytes();
+        let with_sort_key =
+            |(number, run)| (sort_prefix(self.found_stations.name(number)), self.found_stations.name(number), run);
+        let mut found: Vec<(u64, &[u8], &[u64])> = counted.map(with_sort_key).collect();
         found.sort_unstable();
         for (_, _, run) in &found {
             let mut rest = *run;
             for (paper, contest) in layout.papers.iter().zip(&mut tallies) {
-                let (own, after) = rest.split_at(paper.options + MARKS);
-                let counted = own.iter().any(|count| *count > 0);
-                contest.stations.push(counted.then(|| split(paper.ballot, paper.options, own)));
+                let (contest_counts, after) = rest.split_at(paper.options + MARK_COUNT);
+                let counted = contest_counts.iter().any(|count| *count > 0);
+                contest.stations.push(counted.then(|| station_tally(paper.ballot, paper.options, contest_counts)));
                 rest = after;
             }
         }
@@ -102,17 +103,17 @@ impl Sums {
     }
 }
 
-fn tally(layout: &Layout, table: u32, run: &[u64]) -> StationTally {
+fn bucket_tally(layout: &Layout, table: u32, counts: &[u64]) -> StationTally {
     let paper = layout.paper(table);
-    split(paper.ballot, paper.options, run)
+    station_tally(paper.ballot, paper.options, counts)
 }
 
-fn split(ballot: usize, options: usize, run: &[u64]) -> StationTally {
+fn station_tally(ballot: usize, options: usize, counts: &[u64]) -> StationTally {
     StationTally {
         ballot,
-        votes: run[..options].to_vec(),
-        blank: run[options + BLANK],
-        invalid: run[options + INVALID],
-        overvoted: run[options + OVERVOTED],
+        votes: counts[..options].to_vec(),
+        blank: counts[options + BLANK],
+        invalid: counts[options + INVALID],
+        overvoted: counts[options + OVERVOTED],
     }
 }

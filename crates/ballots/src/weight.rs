@@ -1,46 +1,48 @@
-//! Reads the usual weights of ballots straight from the bytes of their cells.
+//! Parses simple ballot weights directly from raw cells.
 
-/// A weight has at most so many digits, its decimals included.
-const MOST_DIGITS: usize = 12;
+/// The maximum number of digits in a weight, including decimals.
+const MAX_DIGITS: usize = 12;
 
-/// A column of weights that are written as digits, perhaps with decimals and in quotes.
+/// A column of weights written as digits, optionally with decimals and quotes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PlainWeight {
-    /// The column, 0 for the first.
+    /// The zero-based column index.
     pub column: usize,
-    /// Weights are counted in units of this decimal place.
+    /// The number of decimal places. Weights are returned as integers scaled by this power of ten.
     pub decimals: u8,
-    /// Whether a comma stands before the decimals, and not a point.
+    /// Whether the decimal separator is a comma rather than a point.
     pub decimal_comma: bool,
 }
 
 impl PlainWeight {
-    /// The weight in a cell as it stands in its file. `None` decides nothing: the cell has to be read in full.
+    /// Parses the weight in a raw cell. `None` does not imply that the weight is invalid, only that it needs the full
+    /// parser.
     #[inline]
     pub fn of(self, cell: &[u8]) -> Option<u64> {
         let cell = if let [b'"', inner @ .., b'"'] = cell { inner } else { cell };
-        if cell.is_empty() || cell.len() > MOST_DIGITS {
+        if cell.is_empty() || cell.len() > MAX_DIGITS {
             return None;
         }
         let point = if self.decimal_comma { b',' } else { b'.' };
-        let (mut units, mut whole) = (0, cell.len());
+        let (mut units, mut integer_len) = (0, cell.len());
         for (at, byte) in cell.iter().enumerate() {
             if byte.is_ascii_digit() {
                 units = units * 10 + u64::from(byte - b'0');
-            } else if *byte == point && at > 0 && whole == cell.len() {
-                whole = at;
+            } else if *byte == point && at > 0 && integer_len == cell.len() {
+                integer_len = at;
             } else {
                 return None;
             }
         }
-        let (written, wanted) = (cell.len().saturating_sub(whole + 1), usize::from(self.decimals));
-        if whole + wanted > MOST_DIGITS {
+        let (actual_decimals, target_decimals) =
+            (cell.len().saturating_sub(integer_len + 1), usize::from(self.decimals));
+        if integer_len + target_decimals > MAX_DIGITS {
             return None;
         }
-        // Further decimals may only be zeros.
-        for _ in wanted..written {
+        // Any additional decimals must be zeros.
+        for _ in target_decimals..actual_decimals {
             units = (units % 10 == 0).then_some(units / 10)?;
         }
-        Some((written..wanted).fold(units, |units, _| units * 10))
+        Some((actual_decimals..target_decimals).fold(units, |units, _| units * 10))
     }
 }

@@ -1,14 +1,15 @@
-//! Counts the days in timestamps, which tell no groups apart.
+//! Counts rows by day in timestamp columns, which are not part of the group key.
 
 use std::collections::BTreeMap;
 
-/// The length of the longest day, `"1999-01-10` with its quote, and of the sign after it.
+/// The maximum length of a date prefix: an opening quote, a date such as `1999-01-10`, and the separator after it.
 const DAY_BYTES: usize = 12;
 
 /// The number of rows by input, column and day.
 pub(super) type Counts = BTreeMap<(usize, usize, String), u64>;
 
-/// A day as its cells begin. It is held as a number, so that one comparison finds it in the next row.
+/// A date prefix and its row count. The prefix is stored as an integer so that the next row can be matched with one
+/// comparison.
 #[derive(Clone, Copy, Default)]
 struct Day {
     bytes: u128,
@@ -16,7 +17,7 @@ struct Day {
     rows: u64,
 }
 
-/// The days of one column in one block, the latest first.
+/// The days in one column of one block, with the most recently seen first.
 #[derive(Clone, Default)]
 pub(super) struct Days(Vec<Day>);
 
@@ -25,12 +26,12 @@ impl Days {
     pub(super) fn add(&mut self, cell: &[u8]) {
         match (self.0.first_mut(), cell.first_chunk()) {
             (Some(day), Some(start)) if u128::from_le_bytes(*start) & day.mask == day.bytes => day.rows += 1,
-            _ if cell.len() > DAY_BYTES => self.add_other(cell),
+            _ if cell.len() > DAY_BYTES => self.add_slow(cell),
             _ => {}
         }
     }
 
-    fn add_other(&mut self, cell: &[u8]) {
+    fn add_slow(&mut self, cell: &[u8]) {
         let end = cell[..DAY_BYTES].iter().position(|byte| !matches!(byte, b'-'..=b'9' | b'"'));
         let Some(end) = end.filter(|end| matches!(cell[*end], b' ' | b'T') && cell.contains(&b':')) else { return };
         let bytes = cell[..=end].iter().rfold(0, |bytes, byte| bytes << 8 | u128::from(*byte));
@@ -42,7 +43,7 @@ impl Days {
         self.0.swap(0, at);
     }
 
-    pub(super) fn hand_over(self, input: usize, column: usize, all: &mut Counts) {
+    pub(super) fn merge_into(self, input: usize, column: usize, all: &mut Counts) {
         for Day { bytes, rows, .. } in self.0 {
             let day =
                 bytes.to_le_bytes().into_iter().filter(|byte| matches!(byte, b'-'..=b'9')).map(char::from).collect();

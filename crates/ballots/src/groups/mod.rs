@@ -1,106 +1,116 @@
-//! Counts rows by what they say, without knowing what that means.
+//! Groups and counts identical rows without interpreting them.
 //!
-//! Apart from its number and perhaps a time, a ballot says the same as thousands of others. So twelve million rows become some hundred thousand
-//! groups, each one row with the number of rows like it. Whoever reads the groups needs no list of names beforehand, and may take any number of
-//! columns for choices. The few rows that have to be seen one by one, with their lines, are [picked](Groups::pick) in a further reading.
+//! Apart from its number and perhaps a timestamp, a ballot is identical to thousands of others. Twelve million rows
+//! therefore reduce to a few hundred thousand groups, each a representative row with a count. The caller needs no list
+//! of names in advance, and may treat any number of columns as choices. The few rows that must be examined individually
+//! are [picked](Groups::pick), with their line numbers, in an additional pass.
 
+mod columnar;
 mod days;
 mod table;
 #[cfg(test)]
 mod tests;
-mod usual;
 mod walk;
 
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
+use self::columnar::{RowValues, Rows};
 use self::table::{Sums, Table};
-use self::usual::{Own, Rows};
-use self::walk::{Cutter, Number, Row, Visit, Walker};
+use self::walk::{KeyBuilder, Number, Row, Visitor, Walker};
 use crate::blocks::{Block, count_lines};
-use crate::numbering::{Numbers, Place};
-use crate::numbers::{Ledger, Marker};
-use crate::pass::{Pass, starts};
-use crate::repeated::Repeated;
-use crate::schedule::Done;
+use crate::duplicates::Duplicates;
+use crate::number_check::{Location, NumberCheck};
+use crate::numbers::{Marker, NumberSet};
+use crate::pass::{Pass, first_line_numbers};
+use crate::schedule::InputStats;
 use crate::weight::PlainWeight;
 use crate::{Error, Input, Settings};
 
-/// Rows of several series may alternate, and a marker is quick only as long as it stays with one.
-const MARKERS: usize = 4;
+/// The number of markers per thread. Rows may alternate between series, and a marker is fast only while it stays on one
+/// series.
+const MARKERS_PER_THREAD: usize = 4;
 
-/// How the rows of an input lie, and which of their cells do not tell groups apart. Columns count from 0.
+/// The layout of an input's rows, and the columns to ignore when grouping them. Column indices are zero-based.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grouping {
-    /// The byte between cells.
+    /// The cell delimiter.
     pub delimiter: u8,
-    /// How many rows stand above the data.
+    /// The number of header rows.
     pub header_rows: u64,
-    /// How many cells a row has. A row with another number is grouped only with rows that are the same to the byte.
+    /// The expected number of cells per row. A row with a different number is grouped only with byte-identical rows.
     pub width: usize,
-    /// With it, a row that has so many cells and only empty ones beyond the width is made as wide as the others.
+    /// If set, a row with at least this many cells is padded or truncated to `width`, provided that any extra cells are
+    /// empty.
     pub min_cells: Option<usize>,
-    /// The column of the ballot's number. In the row of a group it holds `0`, unless it was empty.
+    /// The ballot number column. In a group's representative row, a non-empty number is replaced by `0`.
     pub number: Option<usize>,
-    /// Whether a number without a digit stays as it is too, so that the `Total` of a row can be seen.
+    /// Whether a ballot number without digits is also preserved, so that a `Total` row can be recognised.
     pub keeps_words: bool,
-    /// The columns that are empty in the row of a group.
+    /// The columns to ignore. They are empty in a group's representative row.
     pub left_out: Vec<usize>,
-    /// The column of weights that are added up. In the row of a group it holds `0`, unless it was not plain.
+    /// The column of weights to sum. In a group's representative row, a plain weight is replaced by `0`.
     pub weight: Option<PlainWeight>,
 }
 
-/// Rows that say the same.
+/// A set of equivalent rows.
 pub struct Group {
-    /// Its place among the groups of all inputs.
+    /// The index of the group among the groups of all inputs.
     pub index: usize,
-    /// The byte at which its row starts in the text that [`Groups::of`] gives.
+    /// The offset of the representative row in the text returned by [`Groups::of`].
     pub start: usize,
-    /// How many rows it has.
+    /// The number of rows.
     pub rows: u64,
-    /// The sum of their plain weights.
+    /// The sum of the rows' plain weights.
     pub weight: u64,
-    /// Stands for the lowest ballot number among them: only the order of these values has a meaning.
+    /// A sort key for the lowest ballot number in the group. Only the order of these values is meaningful.
     pub lowest: u64,
 }
 
-/// A row as it stands in its input.
+/// A raw row selected by [`Groups::pick`].
 #[derive(Debug, PartialEq, Eq)]
 pub struct Picked {
-    /// The input.
+    /// The index of the input.
     pub input: usize,
-    /// The line it starts in, 1 for the first.
+    /// The 1-based line on which the row starts.
     pub line: u64,
-    /// The [index](Group::index) of its group.
+    /// The [index](Group::index) of the row's group.
     pub group: usize,
-    /// Its bytes, without the line end.
+    /// The bytes of the row, without the line ending.
     pub row: Vec<u8>,
 }
 
-/// The rows of some inputs, grouped.
+/// The grouped rows of a set of inputs.
 pub struct Groups {
     pass: Pass,
-    done: Vec<Done>,
-    cutters: Vec<Cutter>,
+    stats: Vec<InputStats>,
+    key_builders: Vec<KeyBuilder>,
     table: Table,
-    /// The groups by input and first row.
+    /// The group indices, sorted by input and first row.
     order: Vec<u32>,
     has_repeats: bool,
-    initials: Initials,
+    initials: FirstBytes,
     days: days::Counts,
     has_long_rows: bool,
-    endings: Endings,
+    endings: SuffixFlags,
 }
 
-/// Whether some ballot number ends otherwise than in `.0`, and whether some ends so.
-type Endings = [bool; 2];
+/// Two flags: whether any ballot number lacks the suffix `.0`, and whether any has it.
+type SuffixFlags = [bool; 2];
 
-/// For each byte, whether a ballot number begins with it.
-type Initials = [bool; 256];
+/// The set of first bytes of ballot numbers, indexed by byte.
+type FirstBytes = [bool; 256];
 
-/// Groups the rows of each input, and compares the ballot numbers of all. `progress` is told how many bytes have been read so far.
-/// `copy` gets every block as it was read, with its input and its offset there.
+/// Groups the rows of each input, and checks for duplicate ballot numbers across all inputs.
+///
+/// `progress` is called with the number of bytes read so far. `copy` is called for every block with the input index,
+/// the offset in that input and the raw bytes.
+///
+/// # Errors
+///
+/// Returns an error if an input or a temporary file cannot be read or written, an input no longer starts with its
+/// expected prefix, a row is longer than 16 MiB, or there are too many groups.
 pub fn group(
     inputs: Vec<(Input, Grouping)>,
     settings: &Settings,
@@ -108,56 +118,64 @@ pub fn group(
     copy: &(dyn Fn(usize, u64, &[u8]) + Sync),
 ) -> Result<Groups, Error> {
     let (inputs, groupings): (Vec<Input>, Vec<Grouping>) = inputs.into_iter().unzip();
-    let shapes = groupings.iter().map(|grouping| (grouping.delimiter, grouping.header_rows)).collect();
-    let pass = Pass::new(inputs, shapes, settings, true);
+    let formats = groupings.iter().map(|grouping| (grouping.delimiter, grouping.header_rows)).collect();
+    let pass = Pass::new(inputs, formats, settings, true);
 
-    let cutters: Vec<Cutter> = groupings.into_iter().map(Cutter::new).collect();
-    let (ledger, all) = (Ledger::new(settings), Mutex::new(Table::default()));
-    let hand_over = |own: &mut Table| all.lock().unwrap_or_else(PoisonError::into_inner).take(own);
-    let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger), [false; 256], [false; 2]);
-    let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker, initials, endings), block| {
+    let key_builders: Vec<KeyBuilder> = groupings.into_iter().map(KeyBuilder::new).collect();
+    let (number_set, shared) = (NumberSet::new(settings), Mutex::new(Table::default()));
+    let merge = |local: &mut Table| shared.lock().unwrap_or_else(PoisonError::into_inner).append(local);
+    let init =
+        |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), [false; 256], [false; 2]);
+    let (stats, threads) = pass.run(false, progress, init, |(walker, local, marker, initials, endings), block| {
         copy(block.input, block.offset, &block.data[block.read.clone()]);
 
-        let grouper =
-            Grouper { input: block.input, block: block.index, own: Vec::new(), table: own, marker, initials, endings };
-        let figures = walker.walk(block, &cutters[block.input], grouper);
-        own.settle();
+        let grouper = Grouper {
+            input: block.input,
+            block: block.index,
+            row_values: Vec::new(),
+            table: local,
+            marker,
+            initials,
+            endings,
+        };
+        let block_stats = walker.walk(block, &key_builders[block.input], grouper);
+        local.flush();
         marker.end_block()?;
-        // Where stations stand in no order, every thread would come to hold all groups.
-        if own.is_large() {
-            hand_over(own)?;
+        // If the stations are unordered, every thread would otherwise end up with a copy of every group.
+        if local.is_large() {
+            merge(local)?;
         }
-        Ok(figures)
+        Ok(block_stats)
     })?;
     let mut initials = [false; 256];
     let (mut days, mut has_long_rows, mut endings) = (days::Counts::new(), false, [false; 2]);
-    for (walker, mut own, mut marker, seen, own_endings) in threads {
+    for (walker, mut local, mut marker, seen, local_endings) in threads {
         for (day, rows) in walker.days {
             *days.entry(day).or_default() += rows;
         }
         has_long_rows |= walker.has_long_rows;
-        endings = [0, 1].map(|at| endings[at] || own_endings[at]);
+        endings = [0, 1].map(|at| endings[at] || local_endings[at]);
         initials.iter_mut().zip(seen).for_each(|(initial, seen)| *initial |= seen);
         marker.finish()?;
-        hand_over(&mut own)?;
+        merge(&mut local)?;
     }
-    let table = all.into_inner().unwrap_or_else(PoisonError::into_inner);
-    let (order, has_repeats) = (table.order(), !ledger.repeated()?.is_empty());
-    Ok(Groups { pass, done, cutters, table, order, has_repeats, initials, days, has_long_rows, endings })
+    let table = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let (order, has_repeats) = (table.sorted_indices(), !number_set.into_duplicates()?.is_empty());
+    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, initials, days, has_long_rows, endings })
 }
 
-/// Adds the rows of a block to their groups.
+/// A visitor that adds the rows of a block to their groups.
 struct Grouper<'g, 'l> {
     input: usize,
     block: usize,
-    own: Vec<Own>,
+    row_values: Vec<RowValues>,
     table: &'g mut Table,
     marker: &'g mut Marker<'l>,
-    initials: &'g mut Initials,
-    endings: &'g mut Endings,
+    initials: &'g mut FirstBytes,
+    endings: &'g mut SuffixFlags,
 }
 
-impl Visit for Grouper<'_, '_> {
+impl Visitor for Grouper<'_, '_> {
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn visit(&mut self, row: &Row) {
@@ -166,20 +184,20 @@ impl Visit for Grouper<'_, '_> {
         self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
         mark(self.marker, 0, row);
         match &row.number {
-            Some(number) => self.note_spelling(number.text(), rank),
+            Some(number) => self.record_affixes(number.text(), rank),
             None => self.endings[0] = true,
         }
     }
 
-    fn visit_usual(&mut self, rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
-        self.take_usual(rows, grouping, key)
+    fn visit_regular(&mut self, rows: Rows, grouping: &Grouping, key: Range<usize>) -> usize {
+        self.add_regular_rows(rows, grouping, key)
     }
 }
 
 impl Grouper<'_, '_> {
-    /// Notes how a number begins and ends.
+    /// Records the first byte of a number and whether it ends in `.0`.
     #[inline]
-    fn note_spelling(&mut self, number: &[u8], rank: u64) {
+    fn record_affixes(&mut self, number: &[u8], rank: u64) {
         self.initials[usize::from(number.first().copied().unwrap_or(b' '))] = true;
         self.endings[usize::from(rank & 0xffff == u64::from(u16::from_be_bytes(*b".0")))] = true;
     }
@@ -189,152 +207,165 @@ impl Grouper<'_, '_> {
 #[expect(clippy::inline_always, reason = "the body of a hot loop")]
 fn mark(marker: &mut Marker, series: usize, row: &Row) {
     match &row.number {
-        Some(Number::Cell(cell)) => marker.note(series, *cell),
-        Some(Number::Text(text)) => drop(marker.settle(series, text, Place { input: 0, block: 0, lines: 0 })),
+        Some(Number::Cell(cell)) => marker.mark_cell(series, *cell),
+        Some(Number::Text(text)) => drop(marker.check(series, text, Location { input: 0, block: 0, lines: 0 })),
         None => {}
     }
 }
 
 impl Groups {
-    /// How many groups there are in all inputs.
+    /// Returns the number of groups across all inputs.
     pub fn len(&self) -> usize {
         self.order.len()
     }
 
-    /// Whether no input has a row.
+    /// Returns `true` if no input has any rows.
     pub fn is_empty(&self) -> bool {
         self.order.is_empty()
     }
 
-    /// Whether any ballot number stands twice in all inputs together, or two have the same hash.
+    /// Returns `true` if a ballot number occurs twice across all inputs, or two numbers have the same hash.
     pub fn has_repeats(&self) -> bool {
         self.has_repeats
     }
 
-    /// Whether some row has a line end inside quotes.
+    /// Returns `true` if any row contains a quoted line ending.
     #[doc(hidden)]
     pub fn has_long_rows(&self) -> bool {
         self.has_long_rows
     }
 
-    /// Whether some ballot numbers end in `.0`, and others do not.
+    /// Returns `true` if some ballot numbers end in `.0` and others do not.
     #[doc(hidden)]
     pub fn has_mixed_numbers(&self) -> bool {
         self.endings == [true; 2]
     }
 
-    /// The days of the timestamps in a column that is left out, each with its number of rows.
+    /// Returns the days of the timestamps in an ignored column, each with its number of rows.
     #[doc(hidden)]
     pub fn days(&self, input: usize, column: usize) -> impl Iterator<Item = (&str, u64)> {
         let days = self.days.range((input, column, String::new())..(input, column + 1, String::new()));
         days.map(|((.., day), rows)| (day.as_str(), *rows))
     }
 
-    /// How many line ends an input has.
+    /// Returns the number of line feeds in an input.
     pub fn line_ends(&self, input: usize) -> u64 {
-        self.done[input].lines.iter().sum()
+        self.stats[input].lines.iter().sum()
     }
 
-    /// The bytes that ballot numbers begin with.
+    /// Returns the distinct first bytes of the ballot numbers.
     pub fn initials(&self) -> impl Iterator<Item = u8> {
         (0..=u8::MAX).filter(|byte| self.initials[usize::from(*byte)])
     }
 
-    /// The SHA-256 digest of an input, where one was taken, and its length.
+    /// Returns the SHA-256 digest of an input, if computed, and the input's length in bytes.
     pub fn digest(&self, input: usize) -> (Option<&str>, u64) {
-        (self.done[input].sha256.as_deref(), self.done[input].bytes)
+        (self.stats[input].sha256.as_deref(), self.stats[input].bytes)
     }
 
-    /// The groups of an input in the order of their first rows, and a text with one row for each.
+    /// Returns the groups of an input in order of first occurrence, and a text with one representative row per group.
     pub fn of(&self, input: usize) -> (Vec<Group>, Vec<u8>) {
         let before = |input| self.order.partition_point(|at| self.table.key(*at as usize).input() < input);
         let mut text = Vec::new();
         let group = |at: &u32| {
             let start = text.len();
-            self.cutters[input].write(self.table.key(*at as usize), &mut text);
+            self.key_builders[input].write(self.table.key(*at as usize), &mut text);
             text.push(b'\n');
             self.table.group(*at as usize, start)
         };
         (self.order[before(input)..before(input + 1)].iter().map(group).collect(), text)
     }
 
-    /// The rows of the `wanted` groups, and all rows whose number stands twice in one series, by input and line. `series` has the series of each
-    /// group, counted from 0; the numbers of a group without one are not compared. Past [`Settings::set_aside_limit`] the answer is an error.
+    /// Returns the rows of the `wanted` groups and all rows whose number is duplicated within a series, sorted by input
+    /// and line.
+    ///
+    /// `series` contains the zero-based series of each group. The numbers in a group without a series are not compared.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the selected rows exceed [`Settings::set_aside_limit`], an input has changed or cannot be
+    /// read again, or a temporary file cannot be used.
     pub fn pick(&self, wanted: &[bool], series: &[Option<u32>]) -> Result<Vec<Picked>, Error> {
-        let repeated = if self.has_repeats { self.repeated(series)? } else { Repeated::default() };
-        if repeated.is_empty() && !wanted.contains(&true) {
+        let duplicates = if self.has_repeats { self.find_duplicates(series)? } else { Duplicates::default() };
+        if duplicates.is_empty() && !wanted.contains(&true) {
             return Ok(Vec::new());
         }
-        let (held, limit) = (AtomicUsize::new(0), self.pass.settings.set_aside_limit);
-        let threads = self.read_again(Vec::new, |picked, block, group, row| {
-            let twice = |(series, number): (u32, &Number)| repeated.has(series as usize, number.text());
-            if !(wanted[group] || series[group].zip(row.number.as_ref()).is_some_and(twice))
-                || held.fetch_add(row.bytes.len() + size_of::<Picked>(), Ordering::Relaxed) > limit
+        let (used_bytes, limit) = (AtomicUsize::new(0), self.pass.settings.set_aside_limit);
+        let threads = self.rescan(Vec::new, |picked, block, group, row| {
+            let is_duplicate = |(series, number): (u32, &Number)| duplicates.contains(series as usize, number.text());
+            if !(wanted[group] || series[group].zip(row.number.as_ref()).is_some_and(is_duplicate))
+                || used_bytes.fetch_add(row.bytes.len() + size_of::<Picked>(), Ordering::Relaxed) > limit
             {
                 return;
             }
-            let place = (block.input, block.index, row.bytes.start);
+            let position = (block.input, block.index, row.bytes.start);
             let (from, before) = match picked.last() {
-                Some(((input, index, start), Picked { line, .. })) if (*input, *index) == (place.0, place.1) => {
+                Some(((input, index, start), Picked { line, .. })) if (*input, *index) == (position.0, position.1) => {
                     (*start, *line)
                 }
                 _ => (block.text, 0),
             };
             let line = before + count_lines(&block.data[from..row.bytes.start]);
-            picked.push((place, Picked { input: block.input, line, group, row: block.data[row.bytes.clone()].into() }));
+            picked.push((
+                position,
+                Picked { input: block.input, line, group, row: block.data[row.bytes.clone()].into() },
+            ));
         });
         let mut picked: Vec<_> = threads?.into_iter().flatten().collect();
-        picked.sort_unstable_by_key(|(place, _)| *place);
-        if let Some(((input, ..), _)) = picked.first().filter(|_| held.into_inner() > limit) {
+        picked.sort_unstable_by_key(|(position, _)| *position);
+        if let Some(((input, ..), _)) = picked.first().filter(|_| used_bytes.into_inner() > limit) {
             return Err(Error::TooManyPicked { input: self.pass.names[*input].clone() });
         }
-        let starts: Vec<Vec<u64>> = self.done.iter().map(|done| starts(&done.lines)).collect();
-        let placed = |((input, block, _), one): ((usize, usize, usize), Picked)| Picked {
-            line: starts[input].get(block).unwrap_or(&0) + one.line + 1,
-            ..one
+        let first_lines: Vec<Vec<u64>> = self.stats.iter().map(|stats| first_line_numbers(&stats.lines)).collect();
+        let locate = |((input, block, _), row): ((usize, usize, usize), Picked)| Picked {
+            line: first_lines[input].get(block).unwrap_or(&0) + row.line + 1,
+            ..row
         };
-        Ok(picked.into_iter().map(placed).collect())
+        Ok(picked.into_iter().map(locate).collect())
     }
 
-    /// The numbers that stand twice in one series.
-    fn repeated(&self, series: &[Option<u32>]) -> Result<Repeated, Error> {
-        let ledger = Ledger::new(&self.pass.settings);
-        let begin = || (std::array::from_fn::<_, MARKERS, _>(|_| Marker::new(&ledger)), None, Ok(()));
-        let threads = self.read_again(begin, |(markers, last, failure), block, group, row| {
+    /// Finds the numbers that occur more than once within a series.
+    fn find_duplicates(&self, series: &[Option<u32>]) -> Result<Duplicates, Error> {
+        let number_set = NumberSet::new(&self.pass.settings);
+        let init = || (std::array::from_fn::<_, MARKERS_PER_THREAD, _>(|_| Marker::new(&number_set)), None, Ok(()));
+        let threads = self.rescan(init, |(markers, last, failure), block, group, row| {
             if last.replace((block.input, block.index)) != Some((block.input, block.index)) && failure.is_ok() {
                 *failure = markers.iter_mut().try_for_each(Marker::end_block);
             }
             if let Some(series) = series[group] {
-                mark(&mut markers[series as usize % MARKERS], series as usize, row);
+                mark(&mut markers[series as usize % MARKERS_PER_THREAD], series as usize, row);
             }
         })?;
         for (mut markers, _, failure) in threads {
             failure?;
             markers.iter_mut().try_for_each(Marker::finish)?;
         }
-        ledger.repeated()
+        number_set.into_duplicates()
     }
 
-    /// Gives every row with its group to `each`, and makes sure that the inputs are what they were.
-    fn read_again<T: Send>(
+    /// Reads the inputs again and passes every row and its group to `visit`. Fails if an input has changed.
+    fn rescan<T: Send>(
         &self,
-        begin: impl Fn() -> T + Sync,
-        each: impl Fn(&mut T, &Block, usize, &Row) + Sync,
+        init: impl Fn() -> T + Sync,
+        visit: impl Fn(&mut T, &Block, usize, &Row) + Sync,
     ) -> Result<Vec<T>, Error> {
         let changed = |input: usize| Error::Changed { input: self.pass.names[input].clone() };
-        let begin = |_| (Walker::new(self.pass.instructions), begin());
-        let (done, threads) = self.pass.again(&self.done)?.run(false, &|_| {}, begin, |(walker, own), block| {
+        let init = |_| (Walker::new(self.pass.instructions), init());
+        let (stats, threads) = self.pass.reopen(&self.stats)?.run(false, &|_| {}, init, |(walker, state), block| {
             let mut all_known = true;
-            let figures = walker.walk(block, &self.cutters[block.input], |row: &Row| match self.table.find(row.key) {
-                Some(group) => each(own, block, group, row),
-                None => all_known = false,
-            });
-            if all_known { Ok(figures) } else { Err(changed(block.input)) }
+            let block_stats =
+                walker.walk(block, &self.key_builders[block.input], |row: &Row| match self.table.find(row.key) {
+                    Some(group) => visit(state, block, group, row),
+                    None => all_known = false,
+                });
+            if all_known { Ok(block_stats) } else { Err(changed(block.input)) }
         })?;
-        let differs = |(first, now): (&Done, &Done)| (&first.sha256, first.bytes) != (&now.sha256, now.bytes);
-        match self.done.iter().zip(&done).position(differs) {
+        let differs = |(first, second): (&InputStats, &InputStats)| {
+            (&first.sha256, first.bytes) != (&second.sha256, second.bytes)
+        };
+        match self.stats.iter().zip(&stats).position(differs) {
             Some(input) => Err(changed(input)),
-            None => Ok(threads.into_iter().map(|(_, own)| own).collect()),
+            None => Ok(threads.into_iter().map(|(_, state)| state).collect()),
         }
     }
 }

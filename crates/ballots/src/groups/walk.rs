@@ -1,54 +1,54 @@
-//! Takes the rows of a block apart into the key of their group and their ballot number.
+//! Splits each row of a block into a group key and a ballot number.
 //!
-//! A window in which every row has the right number of cells is cut by the separators that the scanner finds. Any other is read by the book, and
-//! both ways give the same key for the same row.
+//! If every row in a window has the expected number of cells, the window is split at the separators found by the
+//! scanner. Otherwise it is parsed record by record. Both paths produce the same key for the same row.
 
 use std::ops::Range;
 
 use super::Grouping;
+use super::columnar::Rows;
 use super::days::{Counts, Days};
 use super::table::Key;
-use super::usual::Rows;
 use crate::blocks::{Block, count_lines};
-use crate::records::{Extent, next_record, unquote};
-use crate::rows::Figures;
+use crate::records::{CellRange, next_record, unquote};
+use crate::rows::BlockStats;
 use crate::scanner::{Carry, Instructions, Span, WORD, index};
 use crate::view::{Bounds, Cell, View};
 
-/// Bytes indexed at a time: they and their positions stay in the first cache.
+/// The number of bytes indexed at a time, chosen so that the bytes and their positions fit in the L1 cache.
 const WINDOW: usize = 16 * 1024;
 
-/// What the row of a group has for the numbers and weights of its rows.
-const STAND_IN: &[u8] = b"0";
+/// The text that replaces the ballot number and the weight in a group's representative row.
+const PLACEHOLDER: &[u8] = b"0";
 
 /// A row of a block.
 pub(super) struct Row<'r> {
     pub key: Key<'r>,
-    /// Its ballot number, unless it has none that could be counted.
+    /// The ballot number, or `None` if the row has no usable number.
     pub number: Option<Number<'r>>,
-    /// Its weight, if that is added up and no part of the key; else 0.
+    /// The weight if it is summed rather than part of the key, or 0 otherwise.
     pub weight: u64,
-    /// Where it stands, without the line end.
+    /// The range of the row in the block, without the line ending.
     pub bytes: Range<usize>,
 }
 
-/// Takes rows. Where every instruction counts it is no closure, for those cannot be made a part of the loop.
-pub(super) trait Visit {
+/// A row visitor. Hot paths implement this trait directly, because closures cannot be force-inlined into the loop.
+pub(super) trait Visitor {
     fn visit(&mut self, row: &Row);
 
-    /// May take the first of some rows together, and says how many. Their `key` is a run of columns.
-    fn visit_usual(&mut self, _rows: Rows, _grouping: &Grouping, _key: Range<usize>) -> usize {
+    /// Optionally processes a prefix of `rows` in bulk and returns its length. `key` is the range of key columns.
+    fn visit_regular(&mut self, _rows: Rows, _grouping: &Grouping, _key: Range<usize>) -> usize {
         0
     }
 }
 
-impl<F: FnMut(&Row)> Visit for F {
+impl<F: FnMut(&Row)> Visitor for F {
     fn visit(&mut self, row: &Row) {
         self(row);
     }
 }
 
-/// A ballot number without quotes and spaces around it.
+/// A ballot number without surrounding quotes and whitespace.
 pub(super) enum Number<'r> {
     Cell(Cell<'r>),
     Text(&'r [u8]),
@@ -62,7 +62,8 @@ impl Number<'_> {
         }
     }
 
-    /// Its length and its last seven bytes: numbers that count up have ranks that do.
+    /// Returns a sort key built from the length and the last seven bytes, so that increasing numbers have increasing
+    /// ranks.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     pub(super) fn rank(&self) -> u64 {
@@ -74,43 +75,47 @@ impl Number<'_> {
     }
 }
 
-/// Makes the keys of one input.
-pub(super) struct Cutter {
+/// Builds the group keys for one input.
+pub(super) struct KeyBuilder {
     grouping: Grouping,
-    /// Whether each column is a part of the key.
-    kept: Vec<bool>,
-    /// Those columns, where they stand side by side: then the key is a part of the row as it stands, and nothing is copied.
-    run: Option<Range<usize>>,
+    /// Whether each column is part of the key.
+    in_key: Vec<bool>,
+    /// The key columns, if they are contiguous. The key is then a slice of the row and needs no copying.
+    key_columns: Option<Range<usize>>,
 }
 
-impl Cutter {
+impl KeyBuilder {
     pub(super) fn new(grouping: Grouping) -> Self {
-        let mut kept = vec![true; grouping.width];
+        let mut in_key = vec![true; grouping.width];
         for column in grouping.left_out.iter().chain(&grouping.number) {
-            kept[*column] = false;
+            in_key[*column] = false;
         }
         if let Some(weight) = grouping.weight {
-            kept[weight.column] = false;
+            in_key[weight.column] = false;
         }
-        let (first, last) = (kept.iter().position(|kept| *kept), kept.iter().rposition(|kept| *kept));
-        let run =
-            first.zip(last).map(|(first, last)| first..last + 1).filter(|run| !kept[run.clone()].contains(&false));
-        Self { grouping, kept, run }
+        let (first, last) = (in_key.iter().position(|in_key| *in_key), in_key.iter().rposition(|in_key| *in_key));
+        let key_columns = first
+            .zip(last)
+            .map(|(first, last)| first..last + 1)
+            .filter(|key_columns| !in_key[key_columns.clone()].contains(&false));
+        Self { grouping, in_key, key_columns }
     }
 
-    /// Writes the row of a group.
+    /// Appends the representative row for `key` to `text`.
     pub(super) fn write(&self, key: Key, text: &mut Vec<u8>) {
-        let Some(run) = self.run.clone().filter(|_| !key.is_whole()) else { return text.extend_from_slice(key.bytes) };
-        let stand_in =
-            |column| if Some(column) == self.grouping.number || self.is_weight(column) { STAND_IN } else { &[] };
-        for column in 0..run.start {
-            text.extend_from_slice(stand_in(column));
+        let Some(key_columns) = self.key_columns.clone().filter(|_| !key.is_whole()) else {
+            return text.extend_from_slice(key.bytes);
+        };
+        let placeholder =
+            |column| if Some(column) == self.grouping.number || self.is_weight(column) { PLACEHOLDER } else { &[] };
+        for column in 0..key_columns.start {
+            text.extend_from_slice(placeholder(column));
             text.push(self.grouping.delimiter);
         }
         text.extend_from_slice(key.bytes);
-        for column in run.end..self.kept.len() {
+        for column in key_columns.end..self.in_key.len() {
             text.push(self.grouping.delimiter);
-            text.extend_from_slice(stand_in(column));
+            text.extend_from_slice(placeholder(column));
         }
     }
 
@@ -118,11 +123,11 @@ impl Cutter {
         self.grouping.weight.is_some_and(|weight| weight.column == column)
     }
 
-    /// Makes the row of a group out of the cells of one of its rows.
-    fn join(&self, data: &[u8], cell: impl Fn(usize) -> Extent, [number, weight]: [&[u8]; 2], row: &mut Vec<u8>) {
+    /// Builds a group's representative row from the cells of one of its rows.
+    fn join(&self, data: &[u8], cell: impl Fn(usize) -> CellRange, [number, weight]: [&[u8]; 2], row: &mut Vec<u8>) {
         row.clear();
-        for (column, kept) in self.kept.iter().enumerate() {
-            if *kept {
+        for (column, in_key) in self.in_key.iter().enumerate() {
+            if *in_key {
                 row.extend_from_slice(&data[cell(column)]);
             } else if Some(column) == self.grouping.number {
                 row.extend_from_slice(number);
@@ -134,46 +139,51 @@ impl Cutter {
         row.pop();
     }
 
-    /// The key of a row whose number and weight are usual ones.
+    /// Returns the key of a row with a regular ballot number and weight.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
-    fn key<'k>(&self, block: &'k Block, cell: impl Fn(usize) -> Extent, room: &'k mut Vec<u8>) -> Key<'k> {
-        if let Some(run) = &self.run {
-            return Key::new(block.input, false, &block.data[cell(run.start).start..cell(run.end - 1).end]);
+    fn key<'k>(&self, block: &'k Block, cell: impl Fn(usize) -> CellRange, buffer: &'k mut Vec<u8>) -> Key<'k> {
+        if let Some(key_columns) = &self.key_columns {
+            return Key::new(
+                block.input,
+                false,
+                &block.data[cell(key_columns.start).start..cell(key_columns.end - 1).end],
+            );
         }
-        self.join(&block.data, cell, [STAND_IN; 2], room);
-        Key::new(block.input, true, room)
+        self.join(&block.data, cell, [PLACEHOLDER; 2], buffer);
+        Key::new(block.input, true, buffer)
     }
 
-    /// The number in a cell, without quotes and spaces around it, where it stands there in one piece and is a usual one.
+    /// Returns the ballot number in a cell without surrounding quotes and whitespace, or `None` if it needs unescaping
+    /// or is irregular.
     #[inline(never)]
-    fn usual<'v>(&self, view: View<'v>, cell: Bounds) -> Option<Cell<'v>> {
-        let mut bounds = view.text_of(cell)?;
+    fn regular_number<'v>(&self, view: View<'v>, cell: Bounds) -> Option<Cell<'v>> {
+        let mut bounds = view.unquoted_bounds(cell)?;
         while view.cell(bounds).text().first().is_some_and(u8::is_ascii_whitespace) {
             bounds.before += 1;
         }
         while view.cell(bounds).text().last().is_some_and(u8::is_ascii_whitespace) {
             bounds.after -= 1;
         }
-        Some(view.cell(bounds)).filter(|number| self.is_usual(number.text()) && is_text(number.text()))
+        Some(view.cell(bounds)).filter(|number| self.is_regular(number.text()) && is_utf8(number.text()))
     }
 
-    /// Whether a number makes no group of its own.
-    fn is_usual(&self, number: &[u8]) -> bool {
+    /// Returns `true` if `number` can be left out of the group key.
+    fn is_regular(&self, number: &[u8]) -> bool {
         number.iter().rev().any(u8::is_ascii_digit) || !(number.is_empty() || self.grouping.keeps_words)
     }
 }
 
-/// One thread's way through blocks.
+/// The per-thread state for iterating over the rows of blocks.
 pub(super) struct Walker {
     instructions: Instructions,
     separators: Vec<u16>,
-    cells: Vec<Extent>,
-    room: Vec<u8>,
-    /// The days of each column that is left out, in the present block.
-    in_block: Vec<Days>,
+    cells: Vec<CellRange>,
+    buffer: Vec<u8>,
+    /// The day counts of each ignored column in the current block.
+    block_days: Vec<Days>,
     pub days: Counts,
-    /// Whether some row has a line end inside quotes.
+    /// Whether any row contains a quoted line ending.
     pub has_long_rows: bool,
 }
 
@@ -183,67 +193,80 @@ impl Walker {
             instructions,
             separators: vec![0; WINDOW + 2 * WORD],
             cells: Vec::new(),
-            room: Vec::new(),
-            in_block: Vec::new(),
+            buffer: Vec::new(),
+            block_days: Vec::new(),
             days: Counts::new(),
             has_long_rows: false,
         }
     }
 
-    /// Gives each row of a block to `each`, in their order.
-    pub(super) fn walk(&mut self, block: &Block, cutter: &Cutter, mut each: impl Visit) -> Figures {
+    /// Passes each row of a block to `visitor`, in order.
+    pub(super) fn walk(&mut self, block: &Block, key_builder: &KeyBuilder, mut visitor: impl Visitor) -> BlockStats {
         let mut separators = std::mem::take(&mut self.separators);
-        let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &cutter.grouping);
+        let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &key_builder.grouping);
         let (mut at, mut lines) = (block.rows.start, count_lines(&data[block.text..block.rows.start]));
-        self.in_block.resize(cutter.grouping.left_out.len(), Days::default());
+        self.block_days.resize(key_builder.grouping.left_out.len(), Days::default());
         while at < block.rows.end {
             let span = Span { from: at, to: block.rows.end.min(at + WINDOW), origin: at - 1 };
             let found = index(self.instructions, data, span, *delimiter, &mut { Carry::RECORD }, &mut separators[1..]);
             let ends_line = |row: usize| data[span.origin + usize::from(separators[row * width])] == b'\n';
             let rows = separators[..=found.separators].get(..=found.rows * width).filter(|_| {
-                !(found.odd_quote || found.lone_return || found.rows == 0) && (1..=found.rows).all(ends_line)
+                !(found.stray_quote || found.lone_cr || found.rows == 0) && (1..=found.rows).all(ends_line)
             });
             let from = at;
             if let Some((rows, view)) = rows.zip(View::new(data, span.origin)) {
                 let all = Rows { view, separators: rows, width: *width, has_returns: found.returns };
-                let taken = self.by_columns(cutter, all, &mut each);
-                self.by_separators(block, cutter, view, &rows[taken * width..], &mut each);
+                let visited = self.visit_columns(key_builder, all, &mut visitor);
+                self.visit_indexed_rows(block, key_builder, view, &rows[visited * width..], &mut visitor);
                 at = view.at(rows[rows.len() - 1]) + 1;
-                let more = if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
-                self.has_long_rows |= more > found.rows as u64;
-                lines += more;
+                let line_feeds =
+                    if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
+                self.has_long_rows |= line_feeds > found.rows as u64;
+                lines += line_feeds;
             } else {
                 while at < span.to {
-                    at = self.by_the_book(block, cutter, at, &mut each);
+                    at = self.visit_record(block, key_builder, at, &mut visitor);
                 }
                 lines += count_lines(&data[from..at]);
             }
         }
         self.separators = separators;
-        for (days, column) in self.in_block.drain(..).zip(&cutter.grouping.left_out) {
-            days.hand_over(block.input, *column, &mut self.days);
+        for (days, column) in self.block_days.drain(..).zip(&key_builder.grouping.left_out) {
+            days.merge_into(block.input, *column, &mut self.days);
         }
-        Figures { lines, ..Figures::default() }
+        BlockStats { lines, ..BlockStats::default() }
     }
 
-    /// Takes the usual rows at the start of a window, and says how many.
-    fn by_columns(&mut self, Cutter { grouping, run, .. }: &Cutter, mut rows: Rows, each: &mut impl Visit) -> usize {
-        // With one column, a line may be empty.
-        let Some(key) = run.clone().filter(|_| rows.width > 1) else { return 0 };
+    /// Visits the regular rows at the start of a window column by column, and returns how many were visited.
+    fn visit_columns(
+        &mut self,
+        KeyBuilder { grouping, key_columns, .. }: &KeyBuilder,
+        mut rows: Rows,
+        visitor: &mut impl Visitor,
+    ) -> usize {
+        // With a single column, a row could be an empty line.
+        let Some(key) = key_columns.clone().filter(|_| rows.width > 1) else { return 0 };
         for column in &grouping.left_out {
-            rows = rows.first(rows.column(*column).take_while(|cell| is_text(cell.text())).count());
+            rows = rows.first(rows.column(*column).take_while(|cell| is_utf8(cell.text())).count());
         }
-        let taken = each.visit_usual(rows, grouping, key);
-        for (days, column) in self.in_block.iter_mut().zip(&grouping.left_out) {
-            rows.first(taken).column(*column).for_each(|cell| days.add(cell.text()));
+        let visited = visitor.visit_regular(rows, grouping, key);
+        for (days, column) in self.block_days.iter_mut().zip(&grouping.left_out) {
+            rows.first(visited).column(*column).for_each(|cell| days.add(cell.text()));
         }
-        taken
+        visited
     }
 
-    /// Takes rows that all have the right number of cells. The first of the separators stands before them.
+    /// Visits rows that all have the expected number of cells. The first separator precedes the first row.
     #[inline(never)]
-    fn by_separators(&mut self, block: &Block, cutter: &Cutter, view: View, all: &[u16], each: &mut impl Visit) {
-        let (data, Grouping { width, number, left_out, weight, .. }) = (block.data.as_slice(), &cutter.grouping);
+    fn visit_indexed_rows(
+        &mut self,
+        block: &Block,
+        key_builder: &KeyBuilder,
+        view: View,
+        all: &[u16],
+        visitor: &mut impl Visitor,
+    ) {
+        let (data, Grouping { width, number, left_out, weight, .. }) = (block.data.as_slice(), &key_builder.grouping);
         for separators in all.windows(width + 1).step_by(*width) {
             let last = separators[*width];
             let last = last - u16::from(last - 1 > separators[0] && data[view.at(last) - 1] == b'\r');
@@ -254,33 +277,39 @@ impl Walker {
                 continue;
             }
             let number = number.map(|column| {
-                let code = Some(view.cell(bounds(column)).bare()).filter(|cell| cell.is_code());
-                code.or_else(|| cutter.usual(view, bounds(column)))
+                let code = Some(view.cell(bounds(column)).unquoted()).filter(|cell| cell.is_simple_id());
+                code.or_else(|| key_builder.regular_number(view, bounds(column)))
             });
             let weight = weight.map_or(Some(0), |weight| weight.of(&data[cell(weight.column)]));
             if let Some(weight) = weight
                 && number.is_none_or(|number| number.is_some())
-                && left_out.iter().all(|column| is_text(&data[cell(*column)]))
+                && left_out.iter().all(|column| is_utf8(&data[cell(*column)]))
             {
-                self.in_block.iter_mut().zip(left_out).for_each(|(days, column)| days.add(&data[cell(*column)]));
+                self.block_days.iter_mut().zip(left_out).for_each(|(days, column)| days.add(&data[cell(*column)]));
                 let number = number.flatten().map(Number::Cell);
-                each.visit(&Row { key: cutter.key(block, cell, &mut self.room), number, weight, bytes });
+                visitor.visit(&Row { key: key_builder.key(block, cell, &mut self.buffer), number, weight, bytes });
             } else {
-                self.by_the_book(block, cutter, bytes.start, each);
+                self.visit_record(block, key_builder, bytes.start, visitor);
             }
         }
     }
 
-    /// Takes one row, whatever it is like, and gives its end.
+    /// Parses and visits one row of any form, and returns the offset of the next row.
     #[inline(never)]
-    fn by_the_book(&mut self, block: &Block, cutter: &Cutter, from: usize, each: &mut dyn Visit) -> usize {
+    fn visit_record(
+        &mut self,
+        block: &Block,
+        key_builder: &KeyBuilder,
+        from: usize,
+        visitor: &mut dyn Visitor,
+    ) -> usize {
         let (data, Grouping { delimiter, width, min_cells, number, weight, .. }) =
-            (block.data.as_slice(), &cutter.grouping);
+            (block.data.as_slice(), &key_builder.grouping);
         let Some(record) = next_record(data, from, block.rows.end, *delimiter, &mut self.cells) else {
             return block.rows.end;
         };
         let is_short = self.cells.len() < *width;
-        if min_cells.is_some_and(|least| self.cells.len() >= least)
+        if min_cells.is_some_and(|min| self.cells.len() >= min)
             && self.cells.iter().skip(*width).all(|cell| unquote(&data[cell.clone()]).trim_ascii().is_empty())
         {
             self.cells.resize(*width, record.end..record.end);
@@ -288,37 +317,54 @@ impl Walker {
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
         self.has_long_rows |= data[bytes.clone()].contains(&b'\n');
         let is_readable =
-            |column: usize| cutter.kept[column] || cutter.is_weight(column) || is_text(&data[cell(column)]);
+            |column: usize| key_builder.in_key[column] || key_builder.is_weight(column) || is_utf8(&data[cell(column)]);
         if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {
-            each.visit(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, weight: 0, bytes });
+            visitor.visit(&Row {
+                key: Key::new(block.input, true, &data[bytes.clone()]),
+                number: None,
+                weight: 0,
+                bytes,
+            });
             return record.next;
         }
-        self.in_block
+        self.block_days
             .iter_mut()
-            .zip(&cutter.grouping.left_out)
+            .zip(&key_builder.grouping.left_out)
             .for_each(|(days, column)| days.add(&data[cell(*column)]));
-        let written = number.map(|column| &data[cell(column)]);
-        let text = written.map(unquote);
+        let raw = number.map(|column| &data[cell(column)]);
+        let text = raw.map(unquote);
         let text = text.as_deref().map(<[u8]>::trim_ascii);
-        let odd_number = written.filter(|_| text.is_some_and(|text| !cutter.is_usual(text)));
-        // Beside an odd number, the weight may be the figure of a total.
-        let plain = weight.and_then(|weight| weight.of(&data[cell(weight.column)])).filter(|_| odd_number.is_none());
-        let odd_weight = weight.filter(|_| plain.is_none()).map(|weight| &data[cell(weight.column)]);
-        let key = if is_short || odd_number.or(odd_weight).is_some() {
-            cutter.join(data, cell, [odd_number, odd_weight].map(|odd| odd.unwrap_or(STAND_IN)), &mut self.room);
-            Key::new(block.input, true, &self.room)
+        let irregular_number = raw.filter(|_| text.is_some_and(|text| !key_builder.is_regular(text)));
+        // If the ballot number is irregular, the weight may be the value of a total row.
+        let plain_weight =
+            weight.and_then(|weight| weight.of(&data[cell(weight.column)])).filter(|_| irregular_number.is_none());
+        let irregular_weight = weight.filter(|_| plain_weight.is_none()).map(|weight| &data[cell(weight.column)]);
+        let key = if is_short || irregular_number.or(irregular_weight).is_some() {
+            key_builder.join(
+                data,
+                cell,
+                [irregular_number, irregular_weight].map(|cell_text| cell_text.unwrap_or(PLACEHOLDER)),
+                &mut self.buffer,
+            );
+            Key::new(block.input, true, &self.buffer)
         } else {
-            cutter.key(block, cell, &mut self.room)
+            key_builder.key(block, cell, &mut self.buffer)
         };
-        // Spaces alone are a number to a reader that keeps spaces, so they are compared like one.
-        let number = text.zip(written).filter(|(_, written)| !unquote(written).is_empty());
-        each.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), weight: plain.unwrap_or(0), bytes });
+        // A reader that does not trim whitespace treats a blank cell as a ballot number, so check it for duplicates
+        // too.
+        let number = text.zip(raw).filter(|(_, raw)| !unquote(raw).is_empty());
+        visitor.visit(&Row {
+            key,
+            number: number.map(|(text, _)| Number::Text(text)),
+            weight: plain_weight.unwrap_or(0),
+            bytes,
+        });
         record.next
     }
 }
 
 #[inline(always)]
 #[expect(clippy::inline_always, reason = "the body of a hot loop")]
-fn is_text(bytes: &[u8]) -> bool {
+fn is_utf8(bytes: &[u8]) -> bool {
     bytes.is_ascii() || std::str::from_utf8(bytes).is_ok()
 }

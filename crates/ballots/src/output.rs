@@ -1,4 +1,4 @@
-//! What a count gives back.
+//! The output of a count.
 
 use saylau_tally::finding::Code;
 use std::collections::BTreeMap;
@@ -6,138 +6,137 @@ use std::collections::BTreeMap;
 /// The result of a count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tallied {
-    /// The stations: those of the plan in its order, or those found, sorted by their bytes.
+    /// The station names, in plan order or, if discovered from the input, sorted bytewise.
     pub stations: Vec<String>,
     /// One tally for each contest of the plan.
     pub contests: Vec<ContestTally>,
     /// One entry for each input, in the order given.
     pub sources: Vec<SourceFigures>,
-    /// The rows set aside, sorted by input and position; the first ones where [`super::Settings::set_aside_limit`] is passed.
+    /// The rejected rows, sorted by input and position. Only the earliest are kept if
+    /// [`super::Settings::set_aside_limit`] is exceeded.
     pub set_aside: Vec<SetAsideRow>,
-    /// How many rows each reason set aside, by [`Reason::code`]; complete whatever the limit.
+    /// The number of rejected rows for each [`Reason::code`]. These counts are complete regardless of the limit.
     pub set_aside_by_code: BTreeMap<&'static str, u64>,
 }
 
 /// The counts of one contest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ContestTally {
-    /// One entry for each station of [`Tallied::stations`]; `None` where the station has no part in the contest or, for
-    /// stations as found, no counted ballot in it.
+    /// One entry for each station in [`Tallied::stations`]. An entry is `None` if the station does not take part in the
+    /// contest or, for discovered stations, has no counted ballots in it.
     pub stations: Vec<Option<StationTally>>,
 }
 
-/// The ballots of one station in one contest. Every counted row is in exactly one of the figures.
+/// The ballots of one station in one contest. Every counted row contributes to exactly one count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StationTally {
     /// The index of the ballot paper in the contest's plan.
     pub ballot: usize,
-    /// The votes of each option.
+    /// The number of votes for each option.
     pub votes: Vec<u64>,
     /// Ballots with no mark.
     pub blank: u64,
-    /// Ballots invalid for another reason than no mark or too many.
+    /// Ballots that are invalid but neither blank nor overvoted.
     pub invalid: u64,
     /// Ballots with too many marks.
     pub overvoted: u64,
 }
 
-/// An input as it was read.
+/// The statistics of one input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SourceFigures {
     /// The name of the input.
     pub name: String,
-    /// The SHA-256 digest in lower-case hexadecimal digits, where it was asked for.
+    /// The SHA-256 digest in lower-case hexadecimal, if requested.
     pub sha256: Option<String>,
     /// The length in bytes.
     pub bytes: u64,
-    /// Data rows read, header rows not counted.
+    /// The number of data rows read, excluding headers.
     pub rows_read: u64,
-    /// Rows counted.
+    /// The number of rows counted.
     pub rows_counted: u64,
-    /// Rows set aside. Read = counted + set aside, always.
+    /// The number of rows rejected. Always equal to `rows_read - rows_counted`.
     pub rows_set_aside: u64,
 }
 
-/// A row that was read and not counted.
+/// A row that was read but not counted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SetAsideRow {
     /// The index of the input.
     pub input: usize,
-    /// The line of the cell that is the reason, or of the row's start: 1 and the number of line feeds before it.
+    /// The 1-based line of the offending cell, or of the start of the row. Only line feeds start a new line.
     pub line: u64,
-    /// Its column in characters, 1 for the first, where one cell is the reason. A byte that begins no character counts as
-    /// none of its own.
+    /// The 1-based column in characters of the offending cell, if any. UTF-8 continuation bytes are not counted.
     pub column: Option<u64>,
-    /// Why.
+    /// The reason for the rejection.
     pub reason: Reason,
-    /// The row as it stands in the file, without its line end; bytes that are not UTF-8 are replaced, and a row longer than
-    /// [`ROW_TEXT_LIMIT`] is cut there.
+    /// The raw row without its line ending. Invalid UTF-8 is replaced, and the text is truncated to [`ROW_TEXT_LIMIT`].
     pub row: String,
 }
 
-/// The longest text of a row that is kept, in bytes.
+/// The maximum length in bytes of the stored text of a row.
 pub const ROW_TEXT_LIMIT: usize = 64 * 1024;
 
-/// Why a row was set aside: the first of these that holds, in this order.
+/// The reason why a row was set aside. If several apply, the first in this order is reported.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
     /// A quoted cell is not closed before the end of the file.
     QuoteUnclosed,
-    /// The row has another number of cells than expected, or fewer than the columns need.
+    /// The row has an unexpected number of cells, or too few for the configured columns.
     RowLength {
-        /// How many it has.
+        /// The actual number of cells.
         cells: usize,
-        /// How many it should have.
+        /// The expected number of cells.
         expected: usize,
     },
-    /// A cell that names something is empty.
+    /// A required cell is empty.
     CellEmpty {
-        /// The column, 0 for the first.
+        /// The zero-based column index.
         column: usize,
     },
-    /// A cell that is needed is not UTF-8.
+    /// A required cell is not valid UTF-8.
     NotUtf8 {
-        /// The column, 0 for the first.
+        /// The zero-based column index.
         column: usize,
     },
-    /// The station is not in the register, or, as found, holds a control character.
+    /// The station is not in the register or, if there is no register, its name contains a control character.
     StationUnknown {
-        /// The station as spelled.
+        /// The station name as written in the row.
         station: String,
     },
-    /// The contest is not in the plan, or the station has no part in it.
+    /// The contest is not in the plan, or the station does not take part in it.
     ContestUnknown {
-        /// The contest as spelled.
+        /// The name of the contest.
         contest: String,
     },
-    /// The choice is on another ballot paper of the contest.
+    /// The choice is on another ballot paper of the contest, but not on this station's.
     OptionNotOnBallot {
-        /// The choice as spelled.
+        /// The choice as written in the row.
         option: String,
         /// The constituency whose paper the station uses.
         constituency: String,
     },
-    /// The choice is on no ballot paper of the contest and no mark.
+    /// The choice is neither on any ballot paper of the contest nor one of the [`Marks`](crate::Marks).
     ChoiceUnknown {
-        /// The choice as spelled.
+        /// The choice as written in the row.
         choice: String,
     },
     /// An earlier row with the same number in the same contest was counted.
     BallotRepeated {
-        /// The number.
+        /// The ballot number.
         ballot: String,
-        /// The input and line of the earlier row; `None` for those after the first million repeated numbers.
+        /// The input and line of the earlier row. Only recorded for the first million duplicated numbers.
         first: Option<(usize, u64)>,
     },
 }
 
 impl Reason {
-    /// The name of the finding's code.
+    /// Returns the finding code as a string.
     pub fn code(&self) -> &'static str {
         self.finding().name()
     }
 
-    /// The code of the finding.
+    /// Returns the finding code for this reason.
     pub fn finding(&self) -> Code {
         match self {
             Self::QuoteUnclosed => Code::QuoteUnclosed,
